@@ -2849,7 +2849,7 @@ components:
       description: Set exactly one of preferred, node and acceptLoss. acceptLoss can be combined with node.
       properties:
         preferred: {type: boolean, description: Elect the preferred leader if it is in sync}
-        acceptLoss: {type: boolean, description: "If no in-sync replica is running, elect another replica and lose the records that it does not have"}
+        acceptLoss: {type: boolean, description: "If no in-sync replica is running, elect another replica and lose the records that it does not have. New records start recovery.offset.gap offsets later"}
         node: {type: integer, format: int32, minimum: 0, description: "Elect the replica on this node. It must be in sync, or with acceptLoss, running"}
       example: {preferred: true}
     ElectionResult:
@@ -3188,6 +3188,7 @@ components:
         topic: {type: string}
         partition: {type: integer, format: int32, minimum: 0}
         offset: {type: integer, format: int64, minimum: 0}
+        topicId: {type: string, description: "Only for commits: the id of the topic that was read. If that topic is deleted, a commit leaves the offset out, and a transaction gets REBALANCE_IN_PROGRESS"}
     FetchRequest:
       type: object
       description: Set either positions or cursor.
@@ -3312,6 +3313,7 @@ components:
       properties:
         group: {type: string}
         lagRecords: {type: integer, format: int64, description: Total of the partitions whose lag is known}
+        unavailablePartitions: {type: integer, format: int32, description: Partitions that the totals lack because no leader answers. Absent if there are none}
         lagSeconds: {type: integer, format: int64, description: Lag of the partition that is furthest behind}
         partitions: {type: array, items: {$ref: '#/components/schemas/PartitionLag'}}
     LagSample:

@@ -24,6 +24,7 @@ export function LagPanel({ lag, at, samples }: LagPanelProps) {
     <section className="panel" aria-label="Consumer lag">
       <header>
         <h2>Consumer lag</h2>
+        {lag.unavailablePartitions !== undefined && <span className="quiet">at least</span>}
         <strong>{grouped(lag.lagRecords)}</strong>
         <span className="quiet">records, {duration(lag.lagSeconds * 1000)}</span>
       </header>

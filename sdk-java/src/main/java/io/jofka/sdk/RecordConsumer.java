@@ -1,5 +1,6 @@
 package io.jofka.sdk;
 
+import io.jofka.api.fault.Fault;
 import io.jofka.api.model.GroupOffset;
 import io.jofka.sdk.admin.Admin;
 import io.jofka.sdk.consume.AssignmentListener;
@@ -14,6 +15,7 @@ import io.jofka.sdk.consume.ReadSettings;
 import io.jofka.sdk.consume.UnconfirmedRecords;
 import io.jofka.sdk.error.DataException;
 import io.jofka.sdk.error.JofkaException;
+import io.jofka.sdk.error.ProblemException;
 import io.jofka.sdk.error.UnreadableRecord;
 import io.jofka.sdk.http.Nodes;
 import io.jofka.sdk.metrics.ClientMetrics;
@@ -179,7 +181,12 @@ final class RecordConsumer<K, V> implements Consumer<K, V> {
             }
         } catch (Throwable failure) {
             fetcher.untake(fetched.subList(done, fetched.size()));
-            if (records.isEmpty() && failure instanceof JofkaException request && request.isTransient()) {
+            // the next fetch finds out what became of a deleted topic
+            boolean isDeleted =
+                    failure instanceof ProblemException problem && problem.is(Fault.UNKNOWN_TOPIC_OR_PARTITION);
+            if (records.isEmpty()
+                    && failure instanceof JofkaException request
+                    && (request.isTransient() || isDeleted)) {
                 poller.pauseAfter(request, endNanos);
             } else if (records.isEmpty()) {
                 throw failure;

@@ -91,7 +91,7 @@ final class ConsumeCommand implements Callable<Integer> {
                 .maxRecords((int) Math.min(most, 500));
         try (Consumer<byte[], byte[]> consumer = main.client().consumer(settings, Serde.bytes(), Serde.bytes())) {
             main.interruption().onRequest(consumer::wakeUp);
-            StartPosition reading = new StartPosition(consumer, main.admin().topics(), main.err());
+            StartPosition reading = new StartPosition(consumer, main);
             if (group.isEmpty()) {
                 reading.assign(topics, partitions, start);
             } else {

@@ -78,7 +78,11 @@ final class GroupCommands {
             return;
         }
         main.out().details(found);
-        main.out().line("\nTotal lag: " + NumberFormat.of(lag.lagRecords(), "record"));
+        main.out()
+                .line("\nTotal lag: " + NumberFormat.of(lag.lagRecords(), "record")
+                        + (lag.unavailablePartitions() instanceof Integer count
+                                ? ", and an unknown number in " + NumberFormat.of(count, "unavailable partition")
+                                : ""));
         main.out()
                 .list(
                         lag.partitions(),

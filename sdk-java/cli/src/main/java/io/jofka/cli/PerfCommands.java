@@ -115,7 +115,7 @@ final class PerfCommands {
         try (Progress progress = main.progress();
                 Consumer<byte[], byte[]> consumer = main.client().consumer(settings, Serde.bytes(), Serde.bytes())) {
             main.interruption().onRequest(consumer::wakeUp);
-            StartPosition reading = new StartPosition(consumer, main.admin().topics(), main.err());
+            StartPosition reading = new StartPosition(consumer, main);
             reading.assign(List.of(topic), null, StartOffset.of("earliest"));
             figures = new PerfStats(progress, records);
             do {

@@ -2,9 +2,12 @@ package io.jofka.cli;
 
 import io.jofka.sdk.Consumer;
 import io.jofka.sdk.TopicPartition;
-import java.io.PrintStream;
+import io.jofka.sdk.http.HttpRequest;
+import io.jofka.sdk.http.Nodes;
+import io.jofka.sdk.json.Json;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -82,24 +85,42 @@ record StartOffset(String text) {
     }
 
     /** Moves the consumer to this offset. Prints a note for each partition that does not have it. */
-    void seek(Consumer<?, ?> consumer, Map<TopicPartition, Span> spans, PrintStream remarks) {
+    void seek(Consumer<?, ?> consumer, Map<TopicPartition, Span> spans, Main main) {
         Set<TopicPartition> all = spans.keySet();
         if (isUsual()) {
             return;
         }
         if (text.startsWith("-")) {
-            spans.forEach((partition, span) ->
-                    consumer.seek(partition, Math.max(span.first(), span.end() + Long.parseLong(text))));
+            try (Nodes nodes = main.nodes()) {
+                spans.forEach((partition, span) -> consumer.seek(partition, startOfLast(nodes, partition, span)));
+            }
         } else if (isOffset()) {
             spans.forEach((partition, span) -> {
                 if (!span.has(offset())) {
-                    remarks.println("note: " + words(partition, span) + "; reading starts at its "
-                            + (offset() < span.first() ? "first record" : "end"));
+                    main.err()
+                            .println("note: " + words(partition, span) + "; reading starts at its "
+                                    + (offset() < span.first() ? "first record" : "end"));
                 }
                 consumer.seek(partition, Math.clamp(offset(), span.first(), span.end()));
             });
         } else {
             consumer.seek(all, Instant.parse(text));
         }
+    }
+
+    /** A node counts the records, since not every offset has one. */
+    private long startOfLast(Nodes nodes, TopicPartition partition, Span span) {
+        long byOffsets = Math.max(span.first(), span.end() + offset());
+        if (offset() == 0 || byOffsets == span.first()) {
+            return byOffsets;
+        }
+        HttpRequest request = HttpRequest.get("/api/v1/topics/" + HttpRequest.encoded(partition.topic())
+                + "/partitions/" + partition.partition() + "/records?format=base64&maxRecords=1&offset=" + text);
+        return Json.members(nodes.call(request).body()).get("records") instanceof List<?> records
+                        && !records.isEmpty()
+                        && records.getFirst() instanceof Map<?, ?> first
+                        && first.get("offset") instanceof Long found
+                ? Math.min(found, byOffsets)
+                : span.first();
     }
 }

@@ -7,7 +7,6 @@ import io.jofka.sdk.RebalanceListener;
 import io.jofka.sdk.TopicPartition;
 import io.jofka.sdk.admin.TopicAdmin;
 import io.jofka.sdk.error.ProblemException;
-import java.io.PrintStream;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,13 +17,13 @@ import org.jspecify.annotations.Nullable;
 final class StartPosition {
     private final Consumer<?, ?> consumer;
     private final TopicAdmin topics;
-    private final PrintStream remarks;
+    private final Main main;
     private final Map<TopicPartition, Span> spans = new LinkedHashMap<>();
 
-    StartPosition(Consumer<?, ?> consumer, TopicAdmin topics, PrintStream remarks) {
+    StartPosition(Consumer<?, ?> consumer, Main main) {
         this.consumer = consumer;
-        this.topics = topics;
-        this.remarks = remarks;
+        this.topics = main.admin().topics();
+        this.main = main;
     }
 
     /** Reads these partitions (all if null) from a start offset. */
@@ -37,7 +36,7 @@ final class StartPosition {
         }
         StartOffset resolved = start.within(spans);
         consumer.assign(spans.keySet());
-        resolved.seek(consumer, spans, remarks);
+        resolved.seek(consumer, spans, main);
     }
 
     /** Joins the group. The start offset applies to partitions without a committed offset. */
@@ -53,7 +52,7 @@ final class StartPosition {
                 Map<TopicPartition, Span> fresh = spans(topics, names, null);
                 fresh.keySet().retainAll(partitions);
                 fresh.keySet().removeAll(consumer.committed().keySet());
-                resolved.seek(consumer, fresh, remarks);
+                resolved.seek(consumer, fresh, main);
             }
         });
     }

@@ -85,7 +85,7 @@ record UncleanElections(Main main) {
         }
         if (!acceptsLoss && !results.isEmpty()) {
             main.note(
-                    "nothing was changed; --accept-loss elects these leaders. New records get those offsets again, except after raft recover");
+                    "nothing was changed; --accept-loss elects these leaders. New records then start recovery.offset.gap offsets later, so that no reader skips them");
         }
     }
 

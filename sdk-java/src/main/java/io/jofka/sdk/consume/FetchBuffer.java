@@ -1,6 +1,7 @@
 package io.jofka.sdk.consume;
 
 import io.jofka.api.batch.LogRecord;
+import io.jofka.api.model.FetchPosition;
 import io.jofka.sdk.error.JofkaException;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -189,7 +190,7 @@ final class FetchBuffer {
     Map<PartitionName, Long> positions() {
         Map<PartitionName, Long> positions = new LinkedHashMap<>();
         spots.values().stream()
-                .filter(spot -> !spot.awaitsOffset && !spot.awaitsSeek && !spot.isRestarted)
+                .filter(spot -> !spot.awaitsOffset && !spot.awaitsSeek)
                 .forEach(spot -> positions.put(spot.partition, spot.next));
         return positions;
     }
@@ -273,13 +274,13 @@ final class FetchBuffer {
             return false;
         }
         UUID before = order.spot().topicId;
-        order.spot().topicId = topicId;
+        order.spot().topicId = before == null ? topicId : before;
         return before != null && !before.equals(topicId);
     }
 
-    /** Ends a fetch that has found another topic. Nothing is fetched or committed until {@link #takeRestarted}. */
+    /** Ends a fetch that has found another topic. The position stays in the earlier one until {@link #takeRestarted}. */
     void restart(Order order, long offset) {
-        order.spot().moveTo(offset);
+        order.spot().clear();
         order.spot().isRestarted = true;
         order.spot().restartOffset = offset;
     }
@@ -290,11 +291,26 @@ final class FetchBuffer {
         for (Spot spot : spots.values()) {
             if (spot.isRestarted) {
                 spot.isRestarted = false;
+                spot.topicId = null;
                 spot.moveTo(spot.restartOffset);
                 restarted.add(spot.partition);
             }
         }
         return restarted;
+    }
+
+    /** Names the topics that were read, so that these offsets are never committed in later ones. */
+    List<FetchPosition> withTopicIds(Map<PartitionName, Long> offsets) {
+        List<FetchPosition> all = new ArrayList<>();
+        offsets.forEach((partition, offset) -> {
+            Spot spot = spots.get(partition);
+            all.add(new FetchPosition(
+                    partition.topic(),
+                    partition.partition(),
+                    offset,
+                    spot == null || spot.topicId == null ? null : spot.topicId.toString()));
+        });
+        return all;
     }
 
     /** Ends a fetch without a result. */

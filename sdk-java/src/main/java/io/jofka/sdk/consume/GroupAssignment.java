@@ -204,15 +204,15 @@ public final class GroupAssignment implements PartitionAssignment {
     }
 
     @Override
-    public void commit(Map<PartitionName, Long> offsets) {
+    public void commit(List<FetchPosition> offsets) {
         if (!offsets.isEmpty()) {
-            member.commit(ManualAssignment.positions(offsets));
+            member.commit(offsets);
         }
     }
 
     @Override
-    public void commit(Map<PartitionName, Long> offsets, Consumer<Map<String, Object>> transaction) {
-        member.commit(ManualAssignment.positions(offsets), transaction);
+    public void commit(List<FetchPosition> offsets, Consumer<Map<String, Object>> transaction) {
+        member.commit(offsets, transaction);
     }
 
     /** Notifies the listener while the partitions still belong to this member, as Kafka's consumer does. */

@@ -39,12 +39,6 @@ public final class ManualAssignment implements PartitionAssignment {
         this.partitions = Set.copyOf(partitions);
     }
 
-    static List<FetchPosition> positions(Map<PartitionName, Long> offsets) {
-        return offsets.entrySet().stream()
-                .map(at -> new FetchPosition(at.getKey().topic(), at.getKey().partition(), at.getValue()))
-                .toList();
-    }
-
     @Override
     public boolean prepare() {
         fetcher.run(FetchBuffer::takeRestarted);
@@ -116,21 +110,21 @@ public final class ManualAssignment implements PartitionAssignment {
     }
 
     @Override
-    public void commit(Map<PartitionName, Long> offsets) {
+    public void commit(List<FetchPosition> offsets) {
         if (group.isEmpty()) {
             throw new IllegalStateException("A consumer without a group cannot commit offsets.");
         }
         if (!offsets.isEmpty()) {
-            admin.groups().resetOffsets(group, new OffsetReset(null, null, null, positions(offsets)));
+            admin.groups().resetOffsets(group, new OffsetReset(null, null, null, offsets));
         }
     }
 
     @Override
-    public void commit(Map<PartitionName, Long> offsets, Consumer<Map<String, Object>> transaction) {
+    public void commit(List<FetchPosition> offsets, Consumer<Map<String, Object>> transaction) {
         if (group.isEmpty()) {
             throw new IllegalStateException("A consumer without a group cannot commit offsets.");
         }
-        transaction.accept(Map.of("group", group, "offsets", positions(offsets)));
+        transaction.accept(Map.of("group", group, "offsets", offsets));
     }
 
     @Override

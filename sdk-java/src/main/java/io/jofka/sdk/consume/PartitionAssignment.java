@@ -1,5 +1,7 @@
 package io.jofka.sdk.consume;
 
+import io.jofka.api.model.FetchPosition;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
@@ -19,14 +21,14 @@ public sealed interface PartitionAssignment permits GroupAssignment, ManualAssig
     }
 
     /** Commits the offset of the next record to read in each partition. Thread-safe. */
-    void commit(Map<PartitionName, Long> offsets);
+    void commit(List<FetchPosition> offsets);
 
     /**
      * Commits offsets as part of a transaction.
      *
      * @param transaction takes the body of the request, without a cursor
      */
-    void commit(Map<PartitionName, Long> offsets, Consumer<Map<String, Object>> transaction);
+    void commit(List<FetchPosition> offsets, Consumer<Map<String, Object>> transaction);
 
     /** Releases the partitions. */
     void close();

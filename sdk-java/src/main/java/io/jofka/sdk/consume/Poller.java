@@ -1,6 +1,9 @@
 package io.jofka.sdk.consume;
 
+import io.jofka.api.fault.Fault;
+import io.jofka.api.model.FetchPosition;
 import io.jofka.sdk.error.JofkaException;
+import io.jofka.sdk.error.ProblemException;
 import io.jofka.sdk.runtime.RateLimitedLog;
 import io.jofka.sdk.runtime.Threads;
 import io.jofka.sdk.runtime.Timeouts;
@@ -255,7 +258,21 @@ public final class Poller implements AutoCloseable {
         if (to == null) {
             throw new IllegalStateException("The consumer has no subscription and no assignment.");
         }
-        to.commit(offsets, transaction);
+        send(fetcher.with(buffer -> buffer.withTopicIds(offsets)), positions -> to.commit(positions, transaction));
+    }
+
+    private static void send(List<FetchPosition> offsets, Consumer<List<FetchPosition>> request) {
+        try {
+            request.accept(offsets);
+        } catch (ProblemException e) {
+            if (!e.is(Fault.INVALID_BODY) || offsets.stream().allMatch(at -> at.topicId() == null)) {
+                throw e;
+            }
+            // during an upgrade, the node may be older than the one that has told the ids
+            request.accept(offsets.stream()
+                    .map(at -> new FetchPosition(at.topic(), at.partition(), at.offset()))
+                    .toList());
+        }
     }
 
     /** The transaction with these offsets was committed. */
@@ -301,10 +318,11 @@ public final class Poller implements AutoCloseable {
         }
         Map<PartitionName, Long> copy = Map.copyOf(offsets);
         copy.forEach(lastPoll::replace);
+        List<FetchPosition> positions = fetcher.with(buffer -> buffer.withTopicIds(copy));
         CompletableFuture<Void> next = commits.handle((done, failed) -> failed)
                 .thenAcceptAsync(
                         before -> {
-                            to.commit(copy);
+                            send(positions, to::commit);
                             committed.putAll(copy);
                             onCommit.accept(copy);
                         },

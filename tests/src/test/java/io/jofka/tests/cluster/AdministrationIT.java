@@ -267,7 +267,14 @@ class AdministrationIT {
         produce(stays, "lossy", 1);
         cluster.start(only);
         cluster.awaitInSync("lossy", 2);
-        assertThat(partition(stays, "lossy").path("logEndOffset").asLong(), is(6L));
+        assertThat(partition(stays, "lossy").path("logEndOffset").asLong(), is(1_000_000_006L));
+        assertThat(
+                "a reader that had all lost records gets the new one",
+                Await.served("a read", () -> api(stays).get("/topics/lossy/partitions/0/records?offset=12"))
+                        .json()
+                        .path("records")
+                        .size(),
+                is(1));
     }
 
     @Test

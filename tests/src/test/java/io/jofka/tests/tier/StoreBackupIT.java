@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -286,6 +287,29 @@ class StoreBackupIT {
             assertThat(post(node, "/backups", "").path("state").asText(), is("damaged"));
             cli(node, "restore file:DIR/store --topic history --as rest --accept-loss");
             assertThat(cli(node, "consume rest --end"), is("v2\n"));
+        }
+    }
+
+    @Test
+    void aGapCountsNeitherAsRecordsNorAsJobs() {
+        try (TestNode node = TestNode.start(options())) {
+            // more than a queue reads ahead
+            TestQueue queue = TestQueue.create(node.api(), "jobs", 1, "");
+            IntStream.range(0, 5).forEach(_ -> queue.produce(1_000, i -> "{'value':'old','delayMs':" + (i + 1) + "}"));
+            List.of("backup", "topic delete jobs", "restore file:DIR/store --topic jobs --offset-gap 1000000")
+                    .forEach(line -> cli(node, line));
+            produce(node, "jobs", "new");
+
+            assertThat(cli(node, "consume jobs --from=-3 --end --format value"), is("old\nold\nnew\n"));
+            List.of("group reset g --topic jobs --to latest", "group reset g --shift-by=-3")
+                    .forEach(line -> cli(node, line));
+            assertThat(node.api().get("/groups/g/lag").json().path("lagRecords").asLong(), is(3L));
+            post(node, "/topics/jobs/partitions/0/truncate", "{'beforeOffset':1005000}");
+            Await.until(
+                    DEADLINE,
+                    "jobs expire",
+                    () -> node.api().get("/queues/jobs").json().path("expired").asLong() >= 5_000);
+            assertThat(node.api().get("/queues/jobs").json().path("expired").asLong(), is(5_000L));
         }
     }
 }

@@ -7,6 +7,7 @@ import io.jofka.node.admin.rest.ClusterDenials;
 import io.jofka.node.admin.rest.DamageResource;
 import io.jofka.node.admin.rest.DenialsResource;
 import io.jofka.node.admin.rest.ElectionsResource;
+import io.jofka.node.admin.rest.GapRecorder;
 import io.jofka.node.admin.rest.NodesResource;
 import io.jofka.node.admin.rest.PartitionsResource;
 import io.jofka.node.admin.rest.QuotasResource;

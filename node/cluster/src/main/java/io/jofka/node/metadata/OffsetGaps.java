@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The offsets that a recovery or restore has left unused. Lag and counts of records leave them out. */
+/** The offsets that an unclean election, a recovery or a restore has left unused. Lag and counts of records leave them out. */
 public final class OffsetGaps {
     /** By topic id, partition and first offset: the offset after the gap. */
     public static final String TABLE = "offset.gaps";
@@ -54,5 +54,34 @@ public final class OffsetGaps {
 
     private static String prefix(TopicPartition partition) {
         return partition.topicId() + "/" + partition.partition() + "/";
+    }
+
+    /** A gap from the end of a log. It also passes earlier gaps that the log has lost. */
+    public static Gap next(ClusterImage image, TopicPartition partition, long logEnd, long size) {
+        return new Gap(
+                partition,
+                logEnd,
+                of(image, partition).stream().mapToLong(Gap::end).reduce(logEnd, Math::max) + size);
+    }
+
+    /** The offset that is so many used ones after this one, or before it if the count is negative. */
+    public static long shift(ClusterImage image, TopicPartition partition, long offset, long count) {
+        long to = offset + count;
+        List<Gap> gaps = of(image, partition);
+        long passed = offset;
+        if (count < 0) {
+            for (Gap gap : gaps.stream()
+                    .sorted(Comparator.comparingLong(Gap::end).reversed())
+                    .toList()) {
+                to -= gap.end() > to ? Math.max(0, Math.min(passed, gap.end()) - gap.start()) : 0;
+                passed = Math.min(passed, gap.start());
+            }
+        } else {
+            for (Gap gap : gaps) {
+                to += gap.start() < to ? Math.max(0, gap.end() - Math.max(passed, gap.start())) : 0;
+                passed = Math.max(passed, gap.end());
+            }
+        }
+        return Math.max(0, to);
     }
 }

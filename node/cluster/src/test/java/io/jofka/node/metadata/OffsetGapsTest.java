@@ -26,5 +26,11 @@ class OffsetGapsTest {
         }
 
         assertThat(OffsetGaps.used(replay.image(), FIRST, from, to), is(used));
+        assertThat(
+                OffsetGaps.used(replay.image(), FIRST, from, OffsetGaps.shift(replay.image(), FIRST, from, used)),
+                is(used));
+        assertThat(
+                OffsetGaps.used(replay.image(), FIRST, OffsetGaps.shift(replay.image(), FIRST, to, -used), to),
+                is(used));
     }
 }

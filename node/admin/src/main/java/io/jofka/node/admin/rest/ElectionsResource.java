@@ -7,6 +7,7 @@ import io.jofka.node.broker.LeaderElections;
 import io.jofka.node.broker.LeaderElections.Candidate;
 import io.jofka.node.broker.LeaderElections.Elected;
 import io.jofka.node.broker.ReplicaDescriptions.LogEnd;
+import io.jofka.node.common.TopicPartition;
 import io.jofka.node.controller.ClusterAdmin.Ballot;
 import io.jofka.node.controller.ClusterAdmin.Election;
 import io.jofka.node.controller.ClusterAdmin.Place;
@@ -61,6 +62,15 @@ public final class ElectionsResource {
         TopicImage topic = views.find(name);
         int number = views.find(topic, partition).partition();
         Ballot ballot = new Ballot(new Place(topic.name(), number), node(spec));
+        if (!dryRun && kind(spec) == Election.UNCLEAN && !topic.internal()) {
+            Elected plan = changes.await(
+                            elections.elect(Election.UNCLEAN, List.of(ballot), true, timeoutMs), timeoutMs, "")
+                    .value();
+            if (view(topic.name(), number, plan, null).lostFromOffset() instanceof Long logEnd) {
+                new GapRecorder(platform).plan(new TopicPartition(topic.id(), number), logEnd);
+                ballot = new Ballot(new Place(topic.name(), number), plan.leader());
+            }
+        }
         MetadataChanges.Done<Elected> done =
                 changes.await(elections.elect(kind(spec), List.of(ballot), dryRun, timeoutMs), timeoutMs, "");
         Optional<Integer> epoch = dryRun

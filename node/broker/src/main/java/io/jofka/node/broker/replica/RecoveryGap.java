@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * After a recovery of the quorum, clients may have positions among records that are lost. The first leader fills those offsets
+ * After an unclean election or a recovery of the quorum, clients may have positions among records that are lost. The first leader fills those offsets
  * with empty batches, so that every reader continues with the first new record.
  */
 record RecoveryGap(MetadataImages images, EffectiveConfigs configs, Consumer<OffsetGaps.Gap> written)
@@ -28,19 +28,31 @@ record RecoveryGap(MetadataImages images, EffectiveConfigs configs, Consumer<Off
     @Override
     public void run(TopicPartition partition, Log log, int leaderEpoch) {
         ClusterImage image = images.current();
-        // a new partition may replace one that the recovered metadata lacks
-        boolean isFirstLeader =
-                log.logEndOffset() == 0 || leaderEpoch - log.latestEpoch() >= RecoveryMargins.EPOCHS / 2;
-        if (!isFirstLeader
-                || !configs.isRecovering(image)
-                || image.topic(partition.topicId()).filter(TopicImage::internal).isPresent()
+        if (image.topic(partition.topicId()).filter(TopicImage::internal).isPresent()
                 || image.table(TierTables.RESTORING)
                         .rows()
                         .containsKey(partition.topicId().toString())) {
             return;
         }
-        long start = log.logEndOffset();
-        long end = start + Long.parseLong(configs.nodeValue(image, NodeConfigKeys.RECOVERY_GAP));
+        // a new partition may replace one that the recovered metadata lacks
+        boolean isFirstLeader =
+                log.logEndOffset() == 0 || leaderEpoch - log.latestEpoch() >= RecoveryMargins.EPOCHS / 2;
+        long size = isFirstLeader && configs.isRecovering(image)
+                ? Long.parseLong(configs.nodeValue(image, NodeConfigKeys.RECOVERY_GAP))
+                : 0;
+        if (size > 0) {
+            OffsetGaps.Gap gap = OffsetGaps.next(image, partition, log.logEndOffset(), size);
+            fill(log, gap.end(), leaderEpoch);
+            written.accept(gap);
+        }
+        for (OffsetGaps.Gap planned : OffsetGaps.of(image, partition)) {
+            if (planned.start() <= log.logEndOffset() && log.logEndOffset() < planned.end()) {
+                fill(log, planned.end(), leaderEpoch);
+            }
+        }
+    }
+
+    private static void fill(Log log, long end, int leaderEpoch) {
         while (log.logEndOffset() < end) {
             BatchBuilder builder = new BatchBuilder(Compression.NONE, -1);
             builder.skip((int) Math.min(BATCH_OFFSETS, end - log.logEndOffset()));
@@ -48,8 +60,5 @@ record RecoveryGap(MetadataImages images, EffectiveConfigs configs, Consumer<Off
             log.append(new ByteBuffer[] {batch}, List.of(BatchHeader.read(batch, batch.position())));
         }
         log.force();
-        if (end > start) {
-            written.accept(new OffsetGaps.Gap(partition, start, end));
-        }
     }
 }

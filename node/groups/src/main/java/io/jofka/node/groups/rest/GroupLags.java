@@ -57,11 +57,13 @@ record GroupLags(Platform platform, GroupCalls groups, GroupOffsets offsets) {
         Map<TopicPartition, Long> ages = ages(rows);
         List<PartitionLag> lags =
                 rows.stream().map(row -> view(row, ages.get(row.partition()))).toList();
+        int unavailable = (int) rows.stream().filter(row -> row.end() < 0).count();
         return new GroupLag(
                 group,
                 rows.stream().mapToLong(row -> Math.max(0, row.records())).sum(),
                 ages.values().stream().mapToLong(Long::longValue).max().orElse(0),
-                lags);
+                lags,
+                unavailable == 0 ? null : unavailable);
     }
 
     private List<Row> rows(

@@ -17,6 +17,7 @@ import io.jofka.node.groups.message.GroupRequest.CommitOffsets;
 import io.jofka.node.groups.message.GroupRequest.DescribeGroup;
 import io.jofka.node.groups.message.GroupRequest.FetchOffsets;
 import io.jofka.node.groups.message.GroupRequest.NewOffset;
+import io.jofka.node.metadata.OffsetGaps;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.records.read.OffsetSpec;
 import io.jofka.node.rest.CallerAccess;
@@ -104,7 +105,9 @@ record OffsetResets(GroupCalls groups, MetadataImages images, OffsetService offs
                 if (at.offset() < 0) {
                     throw BodyFields.invalid(pointer + "/offset", "The offset must be 0 or more.");
                 }
-                moves.add(move(committed, partition(at, pointer), new OffsetSpec.At(at.offset())));
+                if (!CommittedOffsets.isOfDeletedTopic(images, at.topic(), at.topicId(), i)) {
+                    moves.add(move(committed, partition(at, pointer), new OffsetSpec.At(at.offset())));
+                }
             }
             return moves;
         }
@@ -120,7 +123,8 @@ record OffsetResets(GroupCalls groups, MetadataImages images, OffsetService offs
         }
         for (TopicPartition partition : partitions) {
             if (committed.containsKey(partition)) {
-                long shifted = Math.max(0, committed.getOrDefault(partition, 0L) + shift);
+                long shifted =
+                        OffsetGaps.shift(images.current(), partition, committed.getOrDefault(partition, 0L), shift);
                 moves.add(move(committed, partition, new OffsetSpec.At(shifted)));
             }
         }

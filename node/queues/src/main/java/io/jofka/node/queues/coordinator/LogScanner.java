@@ -54,6 +54,8 @@ record LogScanner(FetchService log, MetadataImages images) {
             ScanResult.Builder result = ScanResult.newBuilder();
             for (int i = 0; i < asked.size(); i++) {
                 PartitionScan.Builder one = partition(scan, asked.get(i), outcomes.get(i));
+                one.setSkippedBeforeStart(OffsetGaps.skipped(
+                        images.current(), positions.get(i).partition(), one.getNext(), one.getLogStart()));
                 long from = Math.max(one.getNext(), one.getLogStart());
                 result.addPartitions(one.setSkipped(
                         OffsetGaps.skipped(images.current(), positions.get(i).partition(), from, one.getEnd())));

@@ -77,7 +77,7 @@ final class Scans {
         }
         partition.scanOffset = result.getNext();
         partition.scanEpoch = result.getLastEpoch();
-        expire(queue, partition, result.getLogStart(), nowMs);
+        expire(queue, partition, result, nowMs);
         if (partition.spans.isEmpty() && partition.position < partition.scanOffset) {
             partition.position = partition.scanOffset;
             partition.epoch = partition.scanEpoch;
@@ -86,7 +86,8 @@ final class Scans {
     }
 
     /** Locked records can still be accepted, and dying ones still get their copy. */
-    private static void expire(QueueState queue, PartitionState partition, long logStart, long nowMs) {
+    private static void expire(QueueState queue, PartitionState partition, PartitionScan result, long nowMs) {
+        long logStart = result.getLogStart();
         for (Run run : OpenRecords.between(partition, 0, logStart - 1)) {
             if (run.state != State.LOCKED && run.state != State.DYING) {
                 new Acknowledgements(queue, nowMs).expire(queue.open.part(run, 0, logStart - 1));
@@ -99,7 +100,7 @@ final class Scans {
             queue.moved(partition);
         }
         if (partition.scanOffset < logStart) {
-            partition.expired += logStart - partition.scanOffset;
+            partition.expired += logStart - partition.scanOffset - result.getSkippedBeforeStart();
             partition.scanOffset = logStart;
             partition.scanEpoch = -1;
         }

@@ -39,6 +39,9 @@ record FetchMany(
                 RequestBody.json(request, MAX_BODY_BYTES, context.admission().bodies(), FetchBody.class);
         List<OffsetAt> starts = OffsetAt.list(
                 "positions", requested.positions(), context.limits().maxFetchPositions());
+        if (starts.stream().anyMatch(at -> at.topicId() != null)) {
+            throw BodyFields.invalid("/positions", "A topicId is only for commits.");
+        }
         String cursor = Objects.requireNonNullElse(requested.cursor(), "");
         if (starts.isEmpty() == cursor.isEmpty()) {
             throw BodyFields.invalid("", "Either positions or a cursor is required.");

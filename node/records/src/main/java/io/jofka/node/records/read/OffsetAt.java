@@ -7,7 +7,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** An offset in a partition, as named in a request body. */
-public record OffsetAt(String topic, int partition, long offset) {
+public record OffsetAt(
+        String topic, int partition, long offset, @Nullable String topicId) {
     /** Checks the offsets of a body. Each partition may occur only once. */
     public static List<OffsetAt> list(String name, @Nullable List<OffsetAt> given, int max) {
         List<OffsetAt> offsets = BodyFields.list(name, given, max);

@@ -14,11 +14,13 @@ import io.jofka.node.groups.message.GroupAnswer.Committed;
 import io.jofka.node.groups.message.GroupRequest.CommitInTransaction;
 import io.jofka.node.groups.message.GroupRequest.CommitOffsets;
 import io.jofka.node.groups.message.GroupRequest.NewOffset;
+import io.jofka.node.groups.rest.CommittedOffsets;
 import io.jofka.node.groups.rest.GroupCalls;
-import io.jofka.node.groups.rest.member.CommittedOffsets;
 import io.jofka.node.groups.rest.member.MemberId;
 import io.jofka.node.groups.rest.member.MemberOffsets;
 import io.jofka.node.rest.CallerAccess;
+import io.jofka.node.rest.Parameters;
+import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.body.BodyFields;
 import io.jofka.node.rest.data.exchange.TransactionCursor;
 import io.jofka.node.transactions.coordinator.ClusterCoordinators;
@@ -100,6 +102,12 @@ public final class GroupOffsetsInTransaction {
         for (FetchPosition one : BodyFields.list("offsets", body.offsets(), MAX_OFFSETS)) {
             if (one.offset() < 0) {
                 throw BodyFields.invalid("/offsets/" + offsets.size() + "/offset", "The offset must be 0 or more.");
+            }
+            if (CommittedOffsets.isOfDeletedTopic(images, one.topic(), one.topicId(), offsets.size())) {
+                throw new ProblemException(
+                        Fault.REBALANCE_IN_PROGRESS,
+                        "Topic '" + Parameters.shown(one.topic())
+                                + "' was deleted after it was read. Abort, and poll again.");
             }
             offsets.add(
                     CommittedOffsets.of(images.current(), one.topic(), one.partition(), one.offset(), offsets.size()));

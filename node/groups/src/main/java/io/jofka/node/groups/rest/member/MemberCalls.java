@@ -206,7 +206,11 @@ record MemberCalls(GroupCalls groups, MetadataImages images, StartPositions star
             LockSupport.parkNanos(PENDING_PAUSE_NANOS);
             found = ask(memberId, request);
         }
-        return starts.find(session, missing.minus(found.unstable()), found.positions());
+        PartitionSet stable = missing.minus(found.unstable());
+        if (session.reset() == OffsetResetPolicy.LATEST && found.positions().size() < stable.size()) {
+            found = ask(memberId, new FetchOffsets(memberId.group(), Optional.empty(), -1, Optional.empty()));
+        }
+        return starts.find(session, stable, found.positions());
     }
 
     private void awaitTopics(PartitionSet partitions) {

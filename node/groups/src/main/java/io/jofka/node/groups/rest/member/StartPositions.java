@@ -17,6 +17,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the start position of partitions in which a member has none: the committed offset, or else the member's reset
@@ -29,6 +31,9 @@ record StartPositions(MetadataImages images, OffsetService offsets) {
         Map<TopicPartition, Long> offsetsByPartition = new HashMap<>();
         committed.forEach(entry -> offsetsByPartition.put(
                 entry.offset().partition(), entry.offset().offset()));
+        Map<UUID, Long> oldestCommitMs = new HashMap<>();
+        committed.forEach(
+                entry -> oldestCommitMs.merge(entry.offset().partition().topicId(), entry.committedAtMs(), Math::min));
         List<Unavailable> unavailable = new ArrayList<>(0);
         for (TopicPartition partition : partitions) {
             Optional<String> topic = images.current().topic(partition.topicId()).map(TopicImage::name);
@@ -41,7 +46,7 @@ record StartPositions(MetadataImages images, OffsetService offsets) {
                 continue;
             }
             try {
-                byResetPolicy(session, topic.get(), partition);
+                byResetPolicy(session, topic.get(), partition, oldestCommitMs.get(partition.topicId()));
             } catch (ProblemException refusal) {
                 unavailable.add(new Unavailable(new Position(topic.get(), partition, 0), refusal.problem()));
             }
@@ -49,13 +54,16 @@ record StartPositions(MetadataImages images, OffsetService offsets) {
         return unavailable;
     }
 
-    private void byResetPolicy(MemberSession session, String topic, TopicPartition partition) {
+    /** @param readSinceMs since when the group reads the topic at least; it must not skip what an added partition has got since */
+    private void byResetPolicy(
+            MemberSession session, String topic, TopicPartition partition, @Nullable Long readSinceMs) {
         switch (session.reset()) {
             case EARLIEST -> session.put(topic, partition, CommitPosition.FRESH, 0);
             case LATEST -> {
                 // Committed with the next poll, so that no record is skipped if the member fails before it receives the
                 // first one.
-                long end = new OffsetSpec.FromEnd(0).resolve(offsets, partition, Isolation.READ_COMMITTED);
+                OffsetSpec start = readSinceMs == null ? new OffsetSpec.FromEnd(0) : new OffsetSpec.AtTime(readSinceMs);
+                long end = start.resolve(offsets, partition, Isolation.READ_COMMITTED);
                 session.put(topic, partition, CommitPosition.AHEAD, end);
             }
             case NONE ->

@@ -1,0 +1,78 @@
+package io.jofka.node.admin.rest;
+
+import io.jofka.api.fault.Fault;
+import io.jofka.node.common.Outcome;
+import io.jofka.node.common.TopicPartition;
+import io.jofka.node.metadata.ClusterImage;
+import io.jofka.node.metadata.EffectiveConfigs;
+import io.jofka.node.metadata.OffsetGaps;
+import io.jofka.node.metadata.RemoteLog;
+import io.jofka.node.metadata.TierTables;
+import io.jofka.node.metadata.config.NodeConfigKeys;
+import io.jofka.node.rest.ProblemException;
+import io.jofka.node.server.Platform;
+
+/** Stores gaps of offsets in the metadata, where leaders and all nodes that count records find them. Thread-safe; blocks. */
+public final class GapRecorder {
+    private static final System.Logger LOG = System.getLogger(GapRecorder.class.getName());
+    private static final int TIMEOUT_MS = 5_000;
+
+    private final Platform platform;
+
+    public GapRecorder(Platform platform) {
+        this.platform = platform;
+    }
+
+    /** For a gap that a leader has already written. */
+    public void record(OffsetGaps.Gap gap) {
+        if (store(gap) instanceof Outcome.Refused<Long> refused) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "Lag and counts may include the skipped offsets " + gap.start() + " to " + gap.end() + " of "
+                            + gap.partition() + ": " + refused.detail());
+        }
+    }
+
+    /** Has the next leader skip offsets after this end of its log. In recovery mode, it does so unasked. Throws a problem if that fails. */
+    void plan(TopicPartition partition, long logEnd) {
+        ClusterImage image = platform.images().current();
+        EffectiveConfigs configs = platform.metadata().configs();
+        long size = Long.parseLong(configs.nodeValue(image, NodeConfigKeys.RECOVERY_GAP));
+        long start = Math.max(
+                logEnd,
+                TierTables.log(image, partition).map(RemoteLog::remoteEnd).orElse(0L));
+        // with nodes of the first versions, there are no tables
+        if (size > 0
+                && !configs.isRecovering(image)
+                && store(OffsetGaps.next(image, partition, start, size)) instanceof Outcome.Refused<Long> refused
+                && refused.fault() != Fault.FEATURE_OFF) {
+            throw new ProblemException(refused.fault(), refused.detail());
+        }
+    }
+
+    /** One at a time, since concurrent changes of a table reject each other. */
+    private synchronized Outcome<Long> store(OffsetGaps.Gap gap) {
+        try {
+            Outcome<Long> outcome;
+            do {
+                outcome = attempt(gap);
+            } while (outcome instanceof Outcome.Refused<Long> refused
+                    && refused.fault() == Fault.PRECONDITION_FAILED
+                    && platform.images().catchUp(TIMEOUT_MS));
+            return outcome;
+        } catch (InterruptedException stopping) {
+            Thread.currentThread().interrupt();
+            return Outcome.refused(Fault.SHUTTING_DOWN, "The node is shutting down.");
+        }
+    }
+
+    private Outcome<Long> attempt(OffsetGaps.Gap gap) {
+        long revision = platform.images().current().table(OffsetGaps.TABLE).revision();
+        return platform.metadata()
+                .tables()
+                .change(OffsetGaps.TABLE, revision, gap.row(), TIMEOUT_MS)
+                .join()
+                .outcomes()
+                .getFirst();
+    }
+}
