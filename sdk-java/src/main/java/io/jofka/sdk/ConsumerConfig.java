@@ -33,9 +33,10 @@ public final class ConsumerConfig {
     private Optional<java.util.function.Consumer<UnreadableRecord>> onUnreadable = Optional.empty();
     private final List<Interceptor> interceptors = new ArrayList<>(0);
 
-    /** Where to start reading if no offset is committed, or if the log no longer has the offset. */
+    /** Where to start reading if no offset is committed, or if the log ends before the offset. */
     public enum From {
         EARLIEST(ReadSettings.Reset.EARLIEST),
+        /** A group still reads partitions from their start that were created after it first subscribed. */
         LATEST(ReadSettings.Reset.LATEST),
         /** {@code poll} fails until you call {@code seek}. */
         NONE(ReadSettings.Reset.NONE);

@@ -410,7 +410,9 @@ public final class Fetcher implements AutoCloseable {
             buffer.fail(order, new ProblemException(problem));
             return true;
         }
-        long to = settings.reset() == Reset.EARLIEST ? part.logStart() : part.highWatermark();
+        long to = settings.reset() == Reset.EARLIEST || order.offset() < part.logStart()
+                ? part.logStart()
+                : part.highWatermark();
         if (to >= 0) {
             if (buffer.isCurrent(order)) {
                 String why =

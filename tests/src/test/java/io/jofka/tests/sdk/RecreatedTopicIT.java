@@ -9,6 +9,7 @@ import io.jofka.api.model.SchemaSpec;
 import io.jofka.sdk.Consumer;
 import io.jofka.sdk.ConsumerConfig;
 import io.jofka.sdk.JofkaClient;
+import io.jofka.sdk.RebalanceListener;
 import io.jofka.sdk.Serde;
 import io.jofka.sdk.TopicPartition;
 import io.jofka.tests.harness.Await;
@@ -113,24 +114,46 @@ class RecreatedTopicIT {
         }
     }
 
-    @Test
-    void aGroupThatStartsAtTheEndReadsPartitionsThatWereAddedInItsAbsence() {
+    @ParameterizedTest
+    @ValueSource(strings = {"grown", "replaced", "truncated", "matched"})
+    void aGroupStartsAtTheEndOnlyOnce(String change) {
         sdk.numbers("t", 1, 2);
         ConsumerConfig config = new ConsumerConfig("g").from(ConsumerConfig.From.LATEST);
         try (var consumer = sdk.client.consumer(config, Serde.text(), Serde.text())) {
-            consumer.subscribe("t");
+            subscribe(consumer, change);
             Await.until(
                     SdkFixture.DEADLINE,
                     "the start is committed",
                     () -> consumer.poll(Duration.ofMillis(100)).isEmpty() && sdk.committed("g") == 2);
         }
-        node.api().patch("/topics/t", "{\"partitions\":2}").orFail();
-        sdk.send("t", 1, "a", "b");
+        switch (change) {
+            case "grown" -> {
+                node.api().patch("/topics/t", "{\"partitions\":2}").orFail();
+                sdk.send("t", 1, "a", "b", "c");
+            }
+            case "replaced" -> replaceTopic();
+            case "truncated" -> {
+                sdk.send("t", 0, "deleted", "a", "b", "c");
+                sdk.client.admin().topics().truncate("t", 0, 3);
+            }
+            default -> {
+                sdk.client.admin().topics().create("t2", 1);
+                sdk.send("t2", 0, "a", "b", "c");
+            }
+        }
         try (var consumer = sdk.client.consumer(config, Serde.text(), Serde.text())) {
-            consumer.subscribe("t");
-            pollUntil(consumer, "b");
+            subscribe(consumer, change);
+            pollUntil(consumer, "c");
         }
 
-        assertThat(seen, contains("a", "b"));
+        assertThat(seen, contains("a", "b", "c"));
+    }
+
+    private static void subscribe(Consumer<String, String> consumer, String change) {
+        if (change.equals("matched")) {
+            consumer.subscribeMatching("t.*", new RebalanceListener() {});
+        } else {
+            consumer.subscribe("t");
+        }
     }
 }

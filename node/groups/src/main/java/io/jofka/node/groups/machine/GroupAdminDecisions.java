@@ -17,6 +17,7 @@ import io.jofka.node.groups.message.GroupRequest.DeleteOffsets;
 import io.jofka.node.groups.message.GroupRequest.ListGroups;
 import io.jofka.node.groups.message.GroupRequest.Protocol;
 import io.jofka.node.groups.message.GroupType;
+import io.jofka.node.groups.message.SubscriptionStart;
 import io.jofka.node.groups.streams.TaskAssignor;
 import io.jofka.node.shard.ImmutableBytes;
 import io.jofka.node.shard.PartitionSet;
@@ -149,6 +150,10 @@ record GroupAdminDecisions(Assignments assignments) {
             }
             if (!subscribed && group.offsets().containsKey(partition)) {
                 step.remove(new GroupKey.OfOffset(group.id(), partition));
+                step.topics
+                        .withId(partition.topicId())
+                        .map(topic -> group.offsets().get(SubscriptionStart.key(topic.name())))
+                        .ifPresent(start -> step.remove(start.key()));
             }
             results.add(subscribed ? Optional.of(Fault.GROUP_SUBSCRIBED_TO_TOPIC) : Optional.empty());
         }

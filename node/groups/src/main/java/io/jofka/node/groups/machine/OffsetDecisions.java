@@ -14,6 +14,7 @@ import io.jofka.node.groups.message.GroupRequest.NewOffset;
 import io.jofka.node.groups.message.GroupRequest.WhilePending;
 import io.jofka.node.groups.message.GroupSettings;
 import io.jofka.node.groups.message.GroupType;
+import io.jofka.node.groups.message.SubscriptionStart;
 import io.jofka.node.shard.PartitionSet;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -124,6 +125,9 @@ final class OffsetDecisions {
     }
 
     private Optional<Fault> problem(Step step, NewOffset offset) {
+        if (SubscriptionStart.of(offset).isPresent()) {
+            return Optional.empty();
+        }
         boolean exists = step.topics
                 .withId(offset.partition().topicId())
                 .filter(topic -> offset.partition().partition() < topic.partitions())
@@ -175,6 +179,8 @@ final class OffsetDecisions {
                         .map(partition -> group.offsets().get(partition))
                         .filter(Objects::nonNull)
                         .toList())
-                .orElseGet(group.offsets()::values);
+                .orElseGet(() -> group.offsets().values().stream()
+                        .filter(one -> SubscriptionStart.of(one.offset()).isEmpty())
+                        .toList());
     }
 }

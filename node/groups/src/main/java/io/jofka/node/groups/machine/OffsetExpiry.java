@@ -6,7 +6,9 @@ import io.jofka.node.groups.message.GroupRecord.ConsumerGroup;
 import io.jofka.node.groups.message.GroupRecord.Head;
 import io.jofka.node.groups.message.GroupRecord.Offset;
 import io.jofka.node.groups.message.GroupSettings;
+import io.jofka.node.groups.message.SubscriptionStart;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /** Periodically deletes expired offsets, and groups that have neither members nor offsets. */
@@ -56,7 +58,12 @@ final class OffsetExpiry {
         Predicate<TopicPartition> inUse = inUse(step, group);
         for (Offset offset : List.copyOf(group.offsets().values())) {
             TopicPartition partition = offset.offset().partition();
-            boolean isDeleted = step.topics.withId(partition.topicId()).isEmpty();
+            Optional<SubscriptionStart> start = SubscriptionStart.of(offset.offset());
+            if (start.isPresent() && isSubscribed(step, group, start.get().name(), inUse)) {
+                continue;
+            }
+            boolean isDeleted =
+                    start.isEmpty() && step.topics.withId(partition.topicId()).isEmpty();
             long usedMs = Math.max(offset.committedAtMs(), group.members().isEmpty() ? emptySinceMs : 0);
             boolean isExpired =
                     offset.expiresAtMs().isPresent() ? offset.expiresAtMs().getAsLong() <= nowMs : usedMs < oldest;
@@ -72,6 +79,18 @@ final class OffsetExpiry {
             group.topology().ifPresent(_ -> step.remove(new GroupKey.OfTopology(group.id())));
             step.remove(new GroupKey.OfGroup(group.id()));
         }
+    }
+
+    private static boolean isSubscribed(Step step, Group group, String name, Predicate<TopicPartition> inUse) {
+        return step.topics
+                        .named(name)
+                        .filter(topic -> inUse.test(new TopicPartition(topic.id(), 0)))
+                        .isPresent()
+                || group.members().stream()
+                        .map(GroupMember::self)
+                        .anyMatch(member -> name.equals(SubscriptionStart.PATTERN)
+                                ? !member.pattern().isEmpty()
+                                : member.topics().contains(name));
     }
 
     /** Partitions that members subscribe to; all partitions if only the members know what they read. */

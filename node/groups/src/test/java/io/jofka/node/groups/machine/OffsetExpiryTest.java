@@ -16,6 +16,7 @@ import io.jofka.node.groups.message.GroupRequest.ConsumerHeartbeat;
 import io.jofka.node.groups.message.GroupRequest.FetchOffsets;
 import io.jofka.node.groups.message.GroupRequest.ListGroups;
 import io.jofka.node.groups.message.GroupRequest.NewOffset;
+import io.jofka.node.groups.message.SubscriptionStart;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -109,5 +110,26 @@ final class OffsetExpiryTest {
         coordinator.change(coordinator.topics.without("orders"));
         coordinator.pass(HOUR_MS);
         assertThat(committed(), contains(offset("other", 0, 1)));
+    }
+
+    @Test
+    void theStartOfASubscriptionIsHiddenAndLastsAsLongAsIt() {
+        member.join();
+        NewOffset subscribed = new SubscriptionStart("orders", 7, 2).stored();
+        NewOffset abandoned = new SubscriptionStart("gone", 7, 0).stored();
+        FetchOffsets both = new FetchOffsets(
+                "g", Optional.empty(), -1, Optional.of(List.of(subscribed.partition(), abandoned.partition())));
+        commit("m", member.epoch, subscribed, abandoned);
+        coordinator.move();
+
+        live(HOUR_MS);
+        assertThat(committed(), is(empty()));
+        assertThat(coordinator.ask(both).offsets(), hasSize(2));
+        live(24 * HOUR_MS);
+        assertThat(
+                coordinator.ask(both).offsets().stream()
+                        .map(GroupAnswer.CommittedOffset::offset)
+                        .toList(),
+                contains(subscribed));
     }
 }

@@ -5,6 +5,7 @@ import io.jofka.node.access.AclOperation;
 import io.jofka.node.access.ResourceType;
 import io.jofka.node.common.Clock;
 import io.jofka.node.common.Outcome;
+import io.jofka.node.common.TopicPartition;
 import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.groups.message.GroupAnswer;
 import io.jofka.node.groups.message.GroupAnswer.ConsumerBeat;
@@ -19,6 +20,7 @@ import io.jofka.node.groups.message.GroupRequest.FetchOffsets;
 import io.jofka.node.groups.message.GroupRequest.NewOffset;
 import io.jofka.node.groups.message.GroupRequest.WhilePending;
 import io.jofka.node.groups.rest.GroupCalls;
+import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.records.read.MultiPartitionReader.Unavailable;
 import io.jofka.node.rest.CallerAccess;
 import io.jofka.node.rest.PartitionNames;
@@ -29,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -66,6 +69,9 @@ record MemberCalls(GroupCalls groups, MetadataImages images, StartPositions star
                         client));
         MemberSession session = new MemberSession(memberId, beat.epoch(), subscription.reset());
         session.assigned(beat.assignment().orElse(PartitionSet.NONE));
+        if (session.reset() == OffsetResetPolicy.LATEST) {
+            new SubscriptionStarts(this, session).noteSubscription(subscription.topics(), subscription.pattern());
+        }
         return session;
     }
 
@@ -193,6 +199,10 @@ record MemberCalls(GroupCalls groups, MetadataImages images, StartPositions star
             return List.of();
         }
         awaitTopics(missing);
+        ClusterImage image = images.current();
+        missing = PartitionSet.of(missing.toList().stream()
+                .filter(one -> image.topic(one.topicId()).isPresent())
+                .toList());
         MemberId memberId = session.memberId();
         FetchOffsets request = new FetchOffsets(
                 memberId.group(),
@@ -206,11 +216,10 @@ record MemberCalls(GroupCalls groups, MetadataImages images, StartPositions star
             LockSupport.parkNanos(PENDING_PAUSE_NANOS);
             found = ask(memberId, request);
         }
-        PartitionSet stable = missing.minus(found.unstable());
-        if (session.reset() == OffsetResetPolicy.LATEST && found.positions().size() < stable.size()) {
-            found = ask(memberId, new FetchOffsets(memberId.group(), Optional.empty(), -1, Optional.empty()));
-        }
-        return starts.find(session, stable, found.positions());
+        Set<TopicPartition> createdLater = session.reset() == OffsetResetPolicy.LATEST
+                ? new SubscriptionStarts(this, session).createdLater(missing)
+                : Set.of();
+        return starts.find(session, missing.minus(found.unstable()), found.positions(), createdLater);
     }
 
     private void awaitTopics(PartitionSet partitions) {

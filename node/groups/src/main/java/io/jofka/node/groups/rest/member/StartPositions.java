@@ -17,8 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
-import org.jspecify.annotations.Nullable;
+import java.util.Set;
 
 /**
  * Finds the start position of partitions in which a member has none: the committed offset, or else the member's reset
@@ -27,13 +26,13 @@ import org.jspecify.annotations.Nullable;
 record StartPositions(MetadataImages images, OffsetService offsets) {
     /** Returns the partitions that currently have no start position. The member's next request tries again. */
     List<Unavailable> find(
-            MemberSession session, Iterable<TopicPartition> partitions, List<CommittedOffset> committed) {
+            MemberSession session,
+            Iterable<TopicPartition> partitions,
+            List<CommittedOffset> committed,
+            Set<TopicPartition> createdLater) {
         Map<TopicPartition, Long> offsetsByPartition = new HashMap<>();
         committed.forEach(entry -> offsetsByPartition.put(
                 entry.offset().partition(), entry.offset().offset()));
-        Map<UUID, Long> oldestCommitMs = new HashMap<>();
-        committed.forEach(
-                entry -> oldestCommitMs.merge(entry.offset().partition().topicId(), entry.committedAtMs(), Math::min));
         List<Unavailable> unavailable = new ArrayList<>(0);
         for (TopicPartition partition : partitions) {
             Optional<String> topic = images.current().topic(partition.topicId()).map(TopicImage::name);
@@ -46,7 +45,7 @@ record StartPositions(MetadataImages images, OffsetService offsets) {
                 continue;
             }
             try {
-                byResetPolicy(session, topic.get(), partition, oldestCommitMs.get(partition.topicId()));
+                byResetPolicy(session, topic.get(), partition, createdLater.contains(partition));
             } catch (ProblemException refusal) {
                 unavailable.add(new Unavailable(new Position(topic.get(), partition, 0), refusal.problem()));
             }
@@ -54,16 +53,13 @@ record StartPositions(MetadataImages images, OffsetService offsets) {
         return unavailable;
     }
 
-    /** @param readSinceMs since when the group reads the topic at least; it must not skip what an added partition has got since */
-    private void byResetPolicy(
-            MemberSession session, String topic, TopicPartition partition, @Nullable Long readSinceMs) {
-        switch (session.reset()) {
+    private void byResetPolicy(MemberSession session, String topic, TopicPartition partition, boolean wasCreatedLater) {
+        switch (wasCreatedLater ? OffsetResetPolicy.EARLIEST : session.reset()) {
             case EARLIEST -> session.put(topic, partition, CommitPosition.FRESH, 0);
             case LATEST -> {
                 // Committed with the next poll, so that no record is skipped if the member fails before it receives the
                 // first one.
-                OffsetSpec start = readSinceMs == null ? new OffsetSpec.FromEnd(0) : new OffsetSpec.AtTime(readSinceMs);
-                long end = start.resolve(offsets, partition, Isolation.READ_COMMITTED);
+                long end = new OffsetSpec.FromEnd(0).resolve(offsets, partition, Isolation.READ_COMMITTED);
                 session.put(topic, partition, CommitPosition.AHEAD, end);
             }
             case NONE ->
