@@ -2849,7 +2849,7 @@ components:
       description: Set exactly one of preferred, node and acceptLoss. acceptLoss can be combined with node.
       properties:
         preferred: {type: boolean, description: Elect the preferred leader if it is in sync}
-        acceptLoss: {type: boolean, description: "If no in-sync replica is running, elect another replica and lose the records that it does not have. New records start recovery.offset.gap offsets later"}
+        acceptLoss: {type: boolean, description: "If no in-sync replica is running, elect another replica and lose the records that it does not have and the transactions that are open in it. New records start recovery.offset.gap offsets later"}
         node: {type: integer, format: int32, minimum: 0, description: "Elect the replica on this node. It must be in sync, or with acceptLoss, running"}
       example: {preferred: true}
     ElectionResult:

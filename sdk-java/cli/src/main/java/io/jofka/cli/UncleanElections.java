@@ -36,34 +36,39 @@ record UncleanElections(Main main) {
                 brokers.stream().filter(node -> !node.fenced()).map(Node::id).collect(Collectors.toSet());
         List<ElectionResult> results = new ArrayList<>();
         Set<Integer> silent = new TreeSet<>();
-        for (Partition partition : leaderless) {
-            List<Integer> missing = new ArrayList<>(
-                    partition.replicas().stream().map(Replica::node).toList());
-            if (partition.replicas().stream().noneMatch(Replica::inSync)) {
-                // after a recovery, any broker may have a log that the list of replicas lacks
-                brokers.stream().filter(Node::fenced).map(Node::id).forEach(missing::add);
-            }
-            if (online.containsAll(missing)) {
-                ElectionResult plan = topics.planElection(partition.topic(), partition.partition(), MOST_RECORDS);
-                plan.candidates().stream()
-                        .filter(candidate -> candidate.logEndOffset() != null)
-                        .map(ElectionCandidate::node)
-                        .forEach(missing::remove);
-                if (missing.isEmpty()) {
-                    ElectionSpec planned = new ElectionSpec(null, true, plan.leader());
-                    results.add(acceptsLoss ? topics.electLeader(plan.topic(), plan.partition(), planned) : plan);
+        try {
+            for (Partition partition : leaderless) {
+                List<Integer> missing = new ArrayList<>(
+                        partition.replicas().stream().map(Replica::node).toList());
+                if (partition.replicas().stream().noneMatch(Replica::inSync)) {
+                    // after a recovery, any broker may have a log that the list of replicas lacks
+                    brokers.stream().filter(Node::fenced).map(Node::id).forEach(missing::add);
                 }
-            } else {
-                missing.removeAll(online);
+                if (online.containsAll(missing)) {
+                    ElectionResult plan = topics.planElection(partition.topic(), partition.partition(), MOST_RECORDS);
+                    plan.candidates().stream()
+                            .filter(candidate -> candidate.logEndOffset() != null)
+                            .map(ElectionCandidate::node)
+                            .forEach(missing::remove);
+                    if (missing.isEmpty()) {
+                        ElectionSpec planned = new ElectionSpec(null, true, plan.leader());
+                        results.add(acceptsLoss ? topics.electLeader(plan.topic(), plan.partition(), planned) : plan);
+                    }
+                } else {
+                    missing.removeAll(online);
+                }
+                silent.addAll(missing);
             }
-            silent.addAll(missing);
+        } finally {
+            // also after a failure, since a repeated command no longer lists these losses
+            print(results, acceptsLoss);
         }
-        print(results, acceptsLoss);
         results.forEach(one -> reportDamage(one.topic(), one.partition()));
         if (!silent.isEmpty()) {
-            main.note("skipped " + NumberFormat.of(leaderless.size() - results.size(), "partition")
-                    + ", because the nodes " + silent
-                    + " may have more records. Start them, with an empty data directory if theirs is lost");
+            main.note(
+                    "skipped " + NumberFormat.of(leaderless.size() - results.size(), "partition")
+                            + ", because the nodes " + silent
+                            + " may have more records. Start them, with an empty data directory if theirs is lost. To do without them, post {\"acceptLoss\":true} to elect-leader of each partition");
         }
         return silent.isEmpty();
     }
@@ -79,6 +84,9 @@ record UncleanElections(Main main) {
                         number("PARTITION", ElectionResult::partition),
                         number("LEADER", ElectionResult::leader),
                         number("MAY BE LOST FROM OFFSET", ElectionResult::lostFromOffset));
+        if (!shown.isEmpty()) {
+            main.note("transactions that are still open at these offsets are lost too; the leaders log them");
+        }
         if (shown.size() < results.size()) {
             main.note("also " + NumberFormat.of(results.size() - shown.size(), "partition")
                     + " of internal topics: if they lack records, groups and queues repeat their newest work");

@@ -5,6 +5,7 @@ import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.is;
 
 import io.jofka.cli.EmbeddedCli;
+import io.jofka.sdk.JofkaClient;
 import io.jofka.tests.harness.Await;
 import io.jofka.tests.harness.Rest;
 import io.jofka.tests.harness.TestCluster;
@@ -12,11 +13,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The only replica of a partition loses its disk, after a group has read its records. */
+/** The only complete replica of a partition loses its disk. */
 @Tag("cluster")
 class LostReplicaIT {
     private static final Duration DEADLINE = Duration.ofSeconds(90);
@@ -54,6 +56,45 @@ class LostReplicaIT {
                             .asLong(),
                     is(3L));
             assertThat(cli.run(consume).ok(), is("c\nd\ne\n"));
+        }
+    }
+
+    @Test
+    void aTransactionWhoseEndIsLostNeitherBlocksReadersNorShowsInPart(@TempDir Path folder) {
+        try (TestCluster cluster = TestCluster.embedded("lost-marker", 3)) {
+            cluster.awaitOnline();
+            cluster.createTopicOn("ledger", List.of(3, 2), Map.of("min.insync.replicas", "1"));
+            cluster.awaitInSync("ledger", 2);
+            try (JofkaClient client = JofkaClient.connect(cluster.node(1).rest().toString());
+                    var transactions = client.transactions("writer")) {
+                var transaction = transactions.begin();
+                transaction.send("ledger", "k", "debit");
+                Await.until(
+                        DEADLINE,
+                        "both replicas have it",
+                        () -> Objects.equals(
+                                client.admin().topics().partition("ledger", 0).highWatermark(), 1L));
+                cluster.node(2).stop();
+                transaction.send("ledger", "k", "credit");
+                transaction.commit();
+            }
+            cluster.node(3).stop();
+            cluster.start(2);
+            Rest api = cluster.node(1).api();
+            String elect = "/topics/ledger/partitions/0/elect-leader";
+            Await.until(
+                    DEADLINE,
+                    "node 2 tells the end of its log",
+                    () -> api.post(elect + "?dryRun=true", "{\"acceptLoss\":true}")
+                                    .json()
+                                    .path("lostFromOffset")
+                                    .asLong()
+                            == 1);
+            api.post(elect, "{\"acceptLoss\":true}").orFail();
+            EmbeddedCli cli = new EmbeddedCli(cluster.node(1).rest(), folder);
+            cli.feed("later\n", "produce ledger").ok();
+
+            assertThat(cli.run("consume ledger --end --format value").ok(), is("later\n"));
         }
     }
 }

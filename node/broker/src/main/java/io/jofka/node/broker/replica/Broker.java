@@ -107,7 +107,7 @@ public final class Broker {
         this.repairs = new Repairs(new ReplicaCopies(nodeId, store, images, net), clock);
         this.scrubber = new Scrubber(clock);
         LeaderOpener opener =
-                new LeaderOpener(nodeId, context, repairs, new RecoveryGap(images, configs, this::reportGap));
+                new LeaderOpener(nodeId, context, repairs, new RecoveryGap(clock, images, configs, this::reportGap));
         this.followers = new FollowerReplicas(store, opener, openers, node.events(), bugs);
         this.fetchers =
                 new ReplicaFetchers(controller.incarnation(), followers, store, net, clock, config.replicaLagMs());

@@ -41,11 +41,11 @@ record LeaderOpener(int self, LeaderReplica.Context context, Repair repair, Prep
     /** May append to a log before its leader serves it. */
     @FunctionalInterface
     interface Preparation {
-        void run(TopicPartition partition, Log log, int leaderEpoch);
+        void run(TopicPartition partition, Log log, int leaderEpoch, ProducerState producers);
     }
 
     LeaderOpener(int self, LeaderReplica.Context context, Repair repair) {
-        this(self, context, repair, (_, _, _) -> {});
+        this(self, context, repair, (_, _, _, _) -> {});
     }
 
     long nowNanos() {
@@ -77,8 +77,7 @@ record LeaderOpener(int self, LeaderReplica.Context context, Repair repair, Prep
             log.writeBaseSnapshot(BaseSnapshots.unknown(settings.remoteEnd()));
             BaseSnapshots.restart(log, settings.remoteEnd());
         }
-        State state = repairedState(partition, log);
-        preparation.run(partition, log, image.leaderEpoch());
+        State state = preparedState(partition, log, image.leaderEpoch());
         long end = log.logEndOffset();
         List<EndedTransaction> ended = restarts
                 ? List.of()
@@ -113,6 +112,13 @@ record LeaderOpener(int self, LeaderReplica.Context context, Repair repair, Prep
                 .filter(remote -> remote.hasRecords() && (state.partial() || BaseSnapshots.isMissing(log, remote)))
                 .ifPresent(leader.tier()::loadProducers);
         return leader;
+    }
+
+    private State preparedState(TopicPartition partition, Log log, int leaderEpoch) {
+        State state = repairedState(partition, log);
+        long end = log.logEndOffset();
+        preparation.run(partition, log, leaderEpoch, state.producers());
+        return log.logEndOffset() == end ? state : state(log);
     }
 
     /** Returns the offset below which records are known to be committed; throws if some of them are missing. */

@@ -3,6 +3,8 @@ package io.jofka.node.broker.replica;
 import io.jofka.api.batch.BatchBuilder;
 import io.jofka.api.batch.BatchHeader;
 import io.jofka.api.batch.Compression;
+import io.jofka.api.batch.ControlRecord;
+import io.jofka.node.common.Clock;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.metadata.ClusterImage;
@@ -12,21 +14,26 @@ import io.jofka.node.metadata.RecoveryMargins;
 import io.jofka.node.metadata.TierTables;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.metadata.config.NodeConfigKeys;
+import io.jofka.node.partition.ProducerEntry;
+import io.jofka.node.partition.ProducerState;
 import io.jofka.node.storage.Log;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * After an unclean election or a recovery of the quorum, clients may have positions among records that are lost. The first leader fills those offsets
  * with empty batches, so that every reader continues with the first new record.
  */
-record RecoveryGap(MetadataImages images, EffectiveConfigs configs, Consumer<OffsetGaps.Gap> written)
+record RecoveryGap(Clock clock, MetadataImages images, EffectiveConfigs configs, Consumer<OffsetGaps.Gap> written)
         implements LeaderOpener.Preparation {
     private static final int BATCH_OFFSETS = 1 << 28;
+    private static final System.Logger LOG = System.getLogger(RecoveryGap.class.getName());
 
     @Override
-    public void run(TopicPartition partition, Log log, int leaderEpoch) {
+    public void run(TopicPartition partition, Log log, int leaderEpoch, ProducerState producers) {
         ClusterImage image = images.current();
         if (image.topic(partition.topicId()).filter(TopicImage::internal).isPresent()
                 || image.table(TierTables.RESTORING)
@@ -40,24 +47,50 @@ record RecoveryGap(MetadataImages images, EffectiveConfigs configs, Consumer<Off
         long size = isFirstLeader && configs.isRecovering(image)
                 ? Long.parseLong(configs.nodeValue(image, NodeConfigKeys.RECOVERY_GAP))
                 : 0;
-        if (size > 0) {
-            OffsetGaps.Gap gap = OffsetGaps.next(image, partition, log.logEndOffset(), size);
-            fill(log, gap.end(), leaderEpoch);
-            written.accept(gap);
+        long start = log.logEndOffset();
+        Optional<OffsetGaps.Gap> own =
+                size > 0 ? Optional.of(OffsetGaps.next(image, partition, start, size)) : Optional.empty();
+        long end = Stream.concat(own.stream(), OffsetGaps.of(image, partition).stream())
+                .filter(gap -> gap.start() <= start)
+                .mapToLong(OffsetGaps.Gap::end)
+                .reduce(start, Math::max);
+        if (end > start) {
+            String name =
+                    image.topic(partition.topicId()).map(TopicImage::name).orElse("") + "-" + partition.partition();
+            producers.entries().stream()
+                    .filter(producer -> producer.openTransactionStart() >= 0)
+                    .forEach(producer -> abort(name, log, producer, leaderEpoch));
+            fill(log, end, leaderEpoch);
+            own.ifPresent(written);
         }
-        for (OffsetGaps.Gap planned : OffsetGaps.of(image, partition)) {
-            if (planned.start() <= log.logEndOffset() && log.logEndOffset() < planned.end()) {
-                fill(log, planned.end(), leaderEpoch);
-            }
-        }
+    }
+
+    /** The rest of the transaction and its marker may be lost. It would then block readers, or get the outcome of a later one. */
+    private void abort(String name, Log log, ProducerEntry producer, int leaderEpoch) {
+        append(
+                log,
+                new ControlRecord(ControlRecord.Outcome.ABORT, Math.max(0, producer.coordinatorEpoch()))
+                        .toBatch(
+                                log.logEndOffset(),
+                                leaderEpoch,
+                                producer.producerId(),
+                                producer.epoch(),
+                                clock.wallMs()));
+        LOG.log(
+                System.Logger.Level.WARNING,
+                "The transaction at offset " + producer.openTransactionStart() + " of " + name
+                        + " is aborted there, because its end may be lost. Other partitions may have committed it.");
+    }
+
+    private static void append(Log log, ByteBuffer batch) {
+        log.append(new ByteBuffer[] {batch}, List.of(BatchHeader.read(batch, batch.position())));
     }
 
     private static void fill(Log log, long end, int leaderEpoch) {
         while (log.logEndOffset() < end) {
             BatchBuilder builder = new BatchBuilder(Compression.NONE, -1);
             builder.skip((int) Math.min(BATCH_OFFSETS, end - log.logEndOffset()));
-            ByteBuffer batch = builder.build(log.logEndOffset(), leaderEpoch);
-            log.append(new ByteBuffer[] {batch}, List.of(BatchHeader.read(batch, batch.position())));
+            append(log, builder.build(log.logEndOffset(), leaderEpoch));
         }
         log.force();
     }
