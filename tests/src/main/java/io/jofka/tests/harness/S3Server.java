@@ -43,6 +43,7 @@ public final class S3Server implements AutoCloseable {
     private final String address = "127.0.0.1:" + port;
     private final ServerProcess process;
     private final StoreProxy proxy;
+    private final StoreProxy readOnly;
 
     private S3Server(Path folder, String command, Map<String, String> environment) {
         this.folder = folder;
@@ -57,6 +58,8 @@ public final class S3Server implements AutoCloseable {
                 () -> Listeners.has(port) && send("PUT", "", "").statusCode() == 200);
         try {
             proxy = new StoreProxy(port);
+            readOnly = new StoreProxy(port);
+            readOnly.isReadOnly = true;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -114,11 +117,26 @@ public final class S3Server implements AutoCloseable {
     }
 
     public NodeOptions configure(NodeOptions options) {
+        return configure(options, "jofka.tier.");
+    }
+
+    /** Makes this store the source of restores, at an endpoint that only lists and reads. */
+    public NodeOptions asSource(NodeOptions options) {
+        return configure(options, "jofka.restore.")
+                .withProperty("jofka.restore.endpoint", "http://127.0.0.1:" + readOnly.port());
+    }
+
+    /** The number of changes that nodes have attempted at the endpoint of {@link #asSource}. */
+    public long deniedWrites() {
+        return readOnly.denied.get();
+    }
+
+    private NodeOptions configure(NodeOptions options, String prefix) {
         Map<String, String> environment = new HashMap<>(options.environment());
         environment.put("AWS_EC2_METADATA_DISABLED", "true");
         NodeOptions configured = options.withEnvironment(environment);
         for (Map.Entry<String, String> setting : settings().entrySet()) {
-            configured = configured.withProperty(setting.getKey(), setting.getValue());
+            configured = configured.withProperty(setting.getKey().replace("jofka.tier.", prefix), setting.getValue());
         }
         return configured;
     }
@@ -242,6 +260,7 @@ public final class S3Server implements AutoCloseable {
     @Override
     public void close() {
         proxy.close();
+        readOnly.close();
         http.shutdownNow();
         process.kill();
         Folders.delete(folder);

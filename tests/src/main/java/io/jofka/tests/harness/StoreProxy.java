@@ -30,6 +30,11 @@ final class StoreProxy implements AutoCloseable {
     volatile Duration delay = Duration.ZERO;
     volatile double failing;
 
+    /** Whether requests that could change something are denied, and counted in {@link #denied}. */
+    volatile boolean isReadOnly;
+
+    final AtomicLong denied = new AtomicLong();
+
     private final ServerSocket server = new ServerSocket(Ports.free(), 256, InetAddress.getLoopbackAddress());
     private final Set<Socket> callers = ConcurrentHashMap.newKeySet();
     private final int behind;
@@ -79,6 +84,11 @@ final class StoreProxy implements AutoCloseable {
                 }
                 Matcher length = LENGTH.matcher(head);
                 long left = length.find() ? Long.parseLong(length.group(1)) : 0;
+                if (isReadOnly && !head.startsWith("GET ") && !head.startsWith("HEAD ")) {
+                    denied.incrementAndGet();
+                    write(caller, "HTTP/1.1 403 Forbidden\r\nContent-Length: 0\r\nConnection: close\r\n\r\n");
+                    return;
+                }
                 double draw = ThreadLocalRandom.current().nextDouble();
                 if (draw < failing / 2) {
                     in.skipNBytes(left);

@@ -5,6 +5,7 @@ import java.util.Properties;
 import java.util.concurrent.CountDownLatch;
 import java.util.logging.Level;
 import java.util.logging.LogManager;
+import java.util.stream.Stream;
 import org.apache.kafka.common.serialization.Serdes;
 import org.apache.kafka.streams.KafkaStreams;
 import org.apache.kafka.streams.StreamsBuilder;
@@ -14,7 +15,7 @@ import org.apache.kafka.streams.kstream.KStream;
 import org.apache.kafka.streams.kstream.Produced;
 import org.apache.kafka.streams.state.BuiltInDslStoreSuppliers;
 
-/** Counts words with Kafka Streams in a streams group, exactly once: a bootstrap address and a folder for its state. */
+/** Counts words with Kafka Streams in a streams group, exactly once: a bootstrap address, a folder for its state, and further settings as key=value. */
 final class KafkaWordCount {
     static final String APPLICATION = "word-count";
 
@@ -42,6 +43,10 @@ final class KafkaWordCount {
                 BuiltInDslStoreSuppliers.InMemoryDslStoreSuppliers.class);
         // what a killed instance has open must not hold up the others for long
         settings.put(StreamsConfig.producerPrefix("transaction.timeout.ms"), 8_000);
+        Stream.of(args)
+                .skip(2)
+                .map(setting -> setting.split("=", 2))
+                .forEach(parts -> settings.put(parts[0], parts[1]));
         CountDownLatch ended = new CountDownLatch(1);
         try (KafkaStreams app = new KafkaStreams(builder.build(), settings)) {
             app.setUncaughtExceptionHandler(failure -> {
