@@ -115,12 +115,12 @@ class RecreatedTopicIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"grown", "replaced", "truncated", "matched"})
+    @ValueSource(strings = {"grown", "replaced", "truncated", "matched", "widened"})
     void aGroupStartsAtTheEndOnlyOnce(String change) {
         sdk.numbers("t", 1, 2);
         ConsumerConfig config = new ConsumerConfig("g").from(ConsumerConfig.From.LATEST);
         try (var consumer = sdk.client.consumer(config, Serde.text(), Serde.text())) {
-            subscribe(consumer, change);
+            subscribe(consumer, change, "t.*");
             Await.until(
                     SdkFixture.DEADLINE,
                     "the start is committed",
@@ -142,16 +142,16 @@ class RecreatedTopicIT {
             }
         }
         try (var consumer = sdk.client.consumer(config, Serde.text(), Serde.text())) {
-            subscribe(consumer, change);
+            subscribe(consumer, change, change.equals("widened") ? "t.*|u.*" : "t.*");
             pollUntil(consumer, "c");
         }
 
         assertThat(seen, contains("a", "b", "c"));
     }
 
-    private static void subscribe(Consumer<String, String> consumer, String change) {
-        if (change.equals("matched")) {
-            consumer.subscribeMatching("t.*", new RebalanceListener() {});
+    private static void subscribe(Consumer<String, String> consumer, String change, String pattern) {
+        if (change.matches("matched|widened")) {
+            consumer.subscribeMatching(pattern, new RebalanceListener() {});
         } else {
             consumer.subscribe("t");
         }

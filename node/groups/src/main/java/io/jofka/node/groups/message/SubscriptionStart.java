@@ -13,9 +13,11 @@ import java.util.UUID;
  *
  * @param name of a topic, or {@link #PATTERN}
  * @param metadataIndex topics with a higher one were created later
- * @param partitions that the topic had; for a pattern, its hash
+ * @param partitions that the topic had
+ * @param sinceMs the time, if a partition had no leader to tell its end; otherwise 0
+ * @param pattern empty for a topic
  */
-public record SubscriptionStart(String name, long metadataIndex, int partitions) {
+public record SubscriptionStart(String name, long metadataIndex, int partitions, long sinceMs, String pattern) {
     public static final String PATTERN = "*";
 
     /** No topic has so many partitions. */
@@ -30,15 +32,18 @@ public record SubscriptionStart(String name, long metadataIndex, int partitions)
         if (stored.partition().partition() != PARTITION) {
             return Optional.empty();
         }
-        String[] parts = stored.metadata().split(" ", 2);
-        return parts.length == 2
+        String[] parts = stored.metadata().split(" ", 4);
+        return parts.length == 4
+                        && parts[2].matches("[0-9]{1,18}")
                         && parts[0].matches("[0-9]{1,9}")
                         && stored.partition().equals(key(parts[1]))
-                ? Optional.of(new SubscriptionStart(parts[1], stored.offset(), Integer.parseInt(parts[0])))
+                ? Optional.of(new SubscriptionStart(
+                        parts[1], stored.offset(), Integer.parseInt(parts[0]), Long.parseLong(parts[2]), parts[3]))
                 : Optional.empty();
     }
 
     public NewOffset stored() {
-        return new NewOffset(key(name), metadataIndex, OptionalInt.empty(), partitions + " " + name);
+        return new NewOffset(
+                key(name), metadataIndex, OptionalInt.empty(), partitions + " " + name + " " + sinceMs + " " + pattern);
     }
 }

@@ -115,8 +115,8 @@ final class OffsetExpiryTest {
     @Test
     void theStartOfASubscriptionIsHiddenAndLastsAsLongAsIt() {
         member.join();
-        NewOffset subscribed = new SubscriptionStart("orders", 7, 2).stored();
-        NewOffset abandoned = new SubscriptionStart("gone", 7, 0).stored();
+        NewOffset subscribed = new SubscriptionStart("orders", 7, 2, 0, "").stored();
+        NewOffset abandoned = new SubscriptionStart("gone", 7, 0, 0, "").stored();
         FetchOffsets both = new FetchOffsets(
                 "g", Optional.empty(), -1, Optional.of(List.of(subscribed.partition(), abandoned.partition())));
         commit("m", member.epoch, subscribed, abandoned);

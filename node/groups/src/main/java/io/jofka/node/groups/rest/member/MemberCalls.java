@@ -22,6 +22,7 @@ import io.jofka.node.groups.message.GroupRequest.WhilePending;
 import io.jofka.node.groups.rest.GroupCalls;
 import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.records.read.MultiPartitionReader.Unavailable;
+import io.jofka.node.records.read.OffsetSpec;
 import io.jofka.node.rest.CallerAccess;
 import io.jofka.node.rest.PartitionNames;
 import io.jofka.node.rest.Problem;
@@ -31,7 +32,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -216,10 +216,10 @@ record MemberCalls(GroupCalls groups, MetadataImages images, StartPositions star
             LockSupport.parkNanos(PENDING_PAUSE_NANOS);
             found = ask(memberId, request);
         }
-        Set<TopicPartition> createdLater = session.reset() == OffsetResetPolicy.LATEST
-                ? new SubscriptionStarts(this, session).createdLater(missing)
-                : Set.of();
-        return starts.find(session, missing.minus(found.unstable()), found.positions(), createdLater);
+        Map<TopicPartition, OffsetSpec> earlierStarts = session.reset() == OffsetResetPolicy.LATEST
+                ? new SubscriptionStarts(this, session).earlierStarts(missing)
+                : Map.of();
+        return starts.find(session, missing.minus(found.unstable()), found.positions(), earlierStarts);
     }
 
     private void awaitTopics(PartitionSet partitions) {

@@ -17,7 +17,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * Finds the start position of partitions in which a member has none: the committed offset, or else the member's reset
@@ -29,7 +28,7 @@ record StartPositions(MetadataImages images, OffsetService offsets) {
             MemberSession session,
             Iterable<TopicPartition> partitions,
             List<CommittedOffset> committed,
-            Set<TopicPartition> createdLater) {
+            Map<TopicPartition, OffsetSpec> earlierStarts) {
         Map<TopicPartition, Long> offsetsByPartition = new HashMap<>();
         committed.forEach(entry -> offsetsByPartition.put(
                 entry.offset().partition(), entry.offset().offset()));
@@ -45,7 +44,11 @@ record StartPositions(MetadataImages images, OffsetService offsets) {
                 continue;
             }
             try {
-                byResetPolicy(session, topic.get(), partition, createdLater.contains(partition));
+                byResetPolicy(
+                        session,
+                        topic.get(),
+                        partition,
+                        earlierStarts.getOrDefault(partition, new OffsetSpec.FromEnd(0)));
             } catch (ProblemException refusal) {
                 unavailable.add(new Unavailable(new Position(topic.get(), partition, 0), refusal.problem()));
             }
@@ -53,14 +56,14 @@ record StartPositions(MetadataImages images, OffsetService offsets) {
         return unavailable;
     }
 
-    private void byResetPolicy(MemberSession session, String topic, TopicPartition partition, boolean wasCreatedLater) {
-        switch (wasCreatedLater ? OffsetResetPolicy.EARLIEST : session.reset()) {
+    private void byResetPolicy(MemberSession session, String topic, TopicPartition partition, OffsetSpec latest) {
+        switch (session.reset()) {
             case EARLIEST -> session.put(topic, partition, CommitPosition.FRESH, 0);
             case LATEST -> {
                 // Committed with the next poll, so that no record is skipped if the member fails before it receives the
                 // first one.
-                long end = new OffsetSpec.FromEnd(0).resolve(offsets, partition, Isolation.READ_COMMITTED);
-                session.put(topic, partition, CommitPosition.AHEAD, end);
+                long start = latest.resolve(offsets, partition, Isolation.READ_COMMITTED);
+                session.put(topic, partition, CommitPosition.AHEAD, start);
             }
             case NONE ->
                 throw new ProblemException(Problem.of(

@@ -1,19 +1,20 @@
 package io.jofka.node.groups.rest.member;
 
 import io.jofka.node.common.TopicPartition;
+import io.jofka.node.groups.machine.TopicPattern;
 import io.jofka.node.groups.message.GroupRequest.FetchOffsets;
 import io.jofka.node.groups.message.SubscriptionStart;
 import io.jofka.node.metadata.ClusterImage;
+import io.jofka.node.metadata.PartitionImage;
 import io.jofka.node.metadata.TopicImage;
+import io.jofka.node.records.read.OffsetSpec;
 import io.jofka.node.shard.PartitionSet;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /** Stores and reads the {@link SubscriptionStart}s of a member's group, so that {@code latest} applies only once to each name. Blocks. */
@@ -23,31 +24,48 @@ record SubscriptionStarts(MemberCalls calls, MemberSession session) {
     /** Also covers topics that do not exist yet. */
     void noteSubscription(Collection<String> topics, String pattern) {
         Map<String, SubscriptionStart> known = read(topics);
-        int hash = Math.floorMod(pattern.hashCode(), 1_000_000_000);
-        SubscriptionStart ofPattern = known.get(SubscriptionStart.PATTERN);
-        boolean isNewPattern = !pattern.isEmpty() && (ofPattern == null || ofPattern.partitions() != hash);
+        SubscriptionStart earlier = known.get(SubscriptionStart.PATTERN);
+        boolean isNewPattern = !pattern.equals(earlier == null ? "" : earlier.pattern());
         if (!isNewPattern && known.keySet().containsAll(topics)) {
             return;
         }
         ClusterImage image = recentImage();
-        List<SubscriptionStart> added = new ArrayList<>();
-        topics.stream()
-                .distinct()
-                .filter(name -> !known.containsKey(name))
-                .forEach(name -> added.add(new SubscriptionStart(
-                        name,
-                        image.index(),
-                        image.topic(name)
-                                .map(topic -> topic.partitions().size())
-                                .orElse(0))));
+        Map<String, SubscriptionStart> added = earlier == null ? new HashMap<>() : coveredBy(earlier, image);
+        topics.forEach(name -> added.putIfAbsent(name, now(image, name, image.index())));
+        added.keySet().removeAll(read(added.keySet()).keySet());
         if (isNewPattern) {
-            added.add(new SubscriptionStart(SubscriptionStart.PATTERN, image.index(), hash));
+            added.put(
+                    SubscriptionStart.PATTERN,
+                    new SubscriptionStart(SubscriptionStart.PATTERN, image.index(), 0, 0, pattern));
         }
-        write(added);
+        write(List.copyOf(added.values()));
     }
 
-    /** Those of the partitions that were created after the group had subscribed. Also notes the topics that a pattern has found. */
-    Set<TopicPartition> createdLater(PartitionSet partitions) {
+    /** The topics that were created under a pattern keep its start when the subscription changes. */
+    private Map<String, SubscriptionStart> coveredBy(SubscriptionStart start, ClusterImage image) {
+        var pattern = TopicPattern.compile(start.pattern());
+        Map<String, SubscriptionStart> covered = new HashMap<>();
+        image.topics().stream()
+                .filter(topic -> topic.createdIndex() > start.metadataIndex() && pattern.matches(topic.name()))
+                .forEach(topic -> covered.put(topic.name(), now(image, topic.name(), start.metadataIndex())));
+        return covered;
+    }
+
+    private SubscriptionStart now(ClusterImage image, String topic, long metadataIndex) {
+        List<PartitionImage> partitions = image.topic(topic)
+                .<List<PartitionImage>>map(TopicImage::partitions)
+                .orElse(List.of());
+        boolean lacksLeader = partitions.stream().anyMatch(partition -> partition.leader() < 0);
+        return new SubscriptionStart(
+                topic,
+                metadataIndex,
+                partitions.size(),
+                lacksLeader ? calls.clock().wallMs() : 0,
+                "");
+    }
+
+    /** Where partitions without a committed offset start, unless at their end. Also notes the topics that a pattern has found. */
+    Map<TopicPartition, OffsetSpec> earlierStarts(PartitionSet partitions) {
         ClusterImage image = calls.images().current();
         Map<TopicPartition, TopicImage> topics = new HashMap<>();
         partitions.forEach(one -> image.topic(one.topicId()).ifPresent(topic -> topics.put(one, topic)));
@@ -56,19 +74,20 @@ record SubscriptionStarts(MemberCalls calls, MemberSession session) {
         SubscriptionStart ofPattern = known.get(SubscriptionStart.PATTERN);
         long sinceIndex = ofPattern == null ? image.index() : ofPattern.metadataIndex();
         List<SubscriptionStart> added = new ArrayList<>();
-        Set<TopicPartition> later = new HashSet<>();
+        Map<TopicPartition, OffsetSpec> starts = new HashMap<>();
         topics.forEach((partition, topic) -> {
             SubscriptionStart start = known.computeIfAbsent(topic.name(), name -> {
-                added.add(new SubscriptionStart(
-                        name, sinceIndex, topic.partitions().size()));
+                added.add(now(image, name, sinceIndex));
                 return added.getLast();
             });
             if (topic.createdIndex() > start.metadataIndex() || partition.partition() >= start.partitions()) {
-                later.add(partition);
+                starts.put(partition, new OffsetSpec.Earliest());
+            } else if (start.sinceMs() > 0) {
+                starts.put(partition, new OffsetSpec.AtTime(start.sinceMs()));
             }
         });
         write(added);
-        return later;
+        return starts;
     }
 
     /** Without a controller, the newest topics count as later ones, which skips nothing. */
