@@ -78,9 +78,10 @@ final class GroupCommands {
             return;
         }
         main.out().details(found);
+        Integer count = lag.unavailablePartitions();
         main.out()
                 .line("\nTotal lag: " + NumberFormat.of(lag.lagRecords(), "record")
-                        + (lag.unavailablePartitions() instanceof Integer count
+                        + (count != null
                                 ? ", and an unknown number in " + NumberFormat.of(count, "unavailable partition")
                                 : ""));
         main.out()

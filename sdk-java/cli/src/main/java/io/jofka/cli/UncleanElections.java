@@ -11,6 +11,7 @@ import io.jofka.api.model.Partition;
 import io.jofka.api.model.Replica;
 import io.jofka.sdk.admin.TopicAdmin;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -26,6 +27,8 @@ record UncleanElections(Main main) {
         TopicAdmin topics = main.admin().topics();
         List<Partition> leaderless = topics.list().stream()
                 .filter(topic -> topic.offlinePartitions() > 0)
+                // the other elections need the coordinators of transactions
+                .sorted(Comparator.comparing(topic -> !topic.internal()))
                 .flatMap(topic -> topics.partitions(topic.name()).stream())
                 .filter(partition -> Objects.requireNonNullElse(partition.leader(), -1) < 0)
                 .toList();
@@ -85,7 +88,8 @@ record UncleanElections(Main main) {
                         number("LEADER", ElectionResult::leader),
                         number("MAY BE LOST FROM OFFSET", ElectionResult::lostFromOffset));
         if (!shown.isEmpty()) {
-            main.note("transactions that are still open at these offsets are lost too; the leaders log them");
+            main.note(
+                    "transactions that are still open at these offsets are lost in these partitions, even if others have committed them; the leaders log them");
         }
         if (shown.size() < results.size()) {
             main.note("also " + NumberFormat.of(results.size() - shown.size(), "partition")

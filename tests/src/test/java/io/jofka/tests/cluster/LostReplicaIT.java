@@ -3,9 +3,12 @@ package io.jofka.tests.cluster;
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.is;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.jofka.cli.EmbeddedCli;
 import io.jofka.sdk.JofkaClient;
+import io.jofka.sdk.ProducerRecord;
+import io.jofka.sdk.error.ProblemException;
 import io.jofka.tests.harness.Await;
 import io.jofka.tests.harness.Rest;
 import io.jofka.tests.harness.TestCluster;
@@ -14,9 +17,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The only complete replica of a partition loses its disk. */
 @Tag("cluster")
@@ -37,6 +43,15 @@ class LostReplicaIT {
             cluster.node(3).stop();
             assertThat(
                     cli.run("group describe g").ok(), containsString("an unknown number in 1 unavailable partition"));
+            Await.until(
+                    DEADLINE,
+                    "no leader",
+                    () -> !api.get("/topics/scratch/partitions/0").json().has("leader"));
+            Await.served(
+                    "a first subscription",
+                    () -> api.put(
+                            "/groups/late/members/m", "{\"topics\":[\"scratch\"],\"autoOffsetReset\":\"latest\"}"));
+            Await.served("its end", () -> api.delete("/groups/late/members/m"));
             cluster.wipe(3);
             cluster.start(3);
             cluster.awaitOnline();
@@ -56,11 +71,16 @@ class LostReplicaIT {
                             .asLong(),
                     is(3L));
             assertThat(cli.run(consume).ok(), is("c\nd\ne\n"));
+            assertThat(
+                    cli.run("consume scratch --group late --from latest --end --format value")
+                            .ok(),
+                    is("c\nd\ne\n"));
         }
     }
 
-    @Test
-    void aTransactionWhoseEndIsLostNeitherBlocksReadersNorShowsInPart(@TempDir Path folder) {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aTransactionWhoseEndIsLostNeitherBlocksReadersNorShowsInPart(boolean isDecided, @TempDir Path folder) {
         try (TestCluster cluster = TestCluster.embedded("lost-marker", 3)) {
             cluster.awaitOnline();
             cluster.createTopicOn("ledger", List.of(3, 2), Map.of("min.insync.replicas", "1"));
@@ -75,22 +95,35 @@ class LostReplicaIT {
                         () -> Objects.equals(
                                 client.admin().topics().partition("ledger", 0).highWatermark(), 1L));
                 cluster.node(2).stop();
-                transaction.send("ledger", "k", "credit");
-                transaction.commit();
+                CompletableFuture<Boolean> stored = new CompletableFuture<>();
+                transaction.send(
+                        new ProducerRecord<>("ledger", "k", "credit"),
+                        (_, failure) -> stored.complete(failure == null));
+                assertThat(stored.join(), is(true));
+                if (isDecided) {
+                    transaction.commit();
+                }
+                cluster.node(3).stop();
+                cluster.start(2);
+                Await.until(
+                        DEADLINE,
+                        "the coordinator is back",
+                        () -> client.admin().topics().get("__transaction_state").offlinePartitions() == 0);
+                Rest api = cluster.node(1).api();
+                String elect = "/topics/ledger/partitions/0/elect-leader";
+                Await.until(
+                        DEADLINE,
+                        "node 2 tells the end of its log",
+                        () -> api.post(elect + "?dryRun=true", "{\"acceptLoss\":true}")
+                                        .json()
+                                        .path("lostFromOffset")
+                                        .asLong()
+                                == 1);
+                api.post(elect, "{\"acceptLoss\":true}").orFail();
+                if (!isDecided) {
+                    assertThrows(ProblemException.class, transaction::commit);
+                }
             }
-            cluster.node(3).stop();
-            cluster.start(2);
-            Rest api = cluster.node(1).api();
-            String elect = "/topics/ledger/partitions/0/elect-leader";
-            Await.until(
-                    DEADLINE,
-                    "node 2 tells the end of its log",
-                    () -> api.post(elect + "?dryRun=true", "{\"acceptLoss\":true}")
-                                    .json()
-                                    .path("lostFromOffset")
-                                    .asLong()
-                            == 1);
-            api.post(elect, "{\"acceptLoss\":true}").orFail();
             EmbeddedCli cli = new EmbeddedCli(cluster.node(1).rest(), folder);
             cli.feed("later\n", "produce ledger").ok();
 

@@ -247,7 +247,8 @@ class ApplicationRestoreIT {
     }
 
     private static void assertJobs(Applications running, long finished) {
-        long saved = running.client.admin().topics().planDelete("jobs").records() instanceof Long count ? count : 0;
+        long saved = Objects.requireNonNull(
+                running.client.admin().topics().planDelete("jobs").records());
         assertThat(saved, greaterThanOrEqualTo(finished));
         awaitIdleQueue(running.client, saved);
         try (Producer<String, Long> producer = running.client.producer(Serde.text(), Serde.int64())) {

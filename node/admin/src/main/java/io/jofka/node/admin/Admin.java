@@ -49,7 +49,7 @@ public final class Admin implements NodeFeature {
                 new TopicsResource(platform),
                 new TopicConfigsResource(platform),
                 new PartitionsResource(platform),
-                new ElectionsResource(platform),
+                new ElectionsResource(platform, extensions.lossListeners()),
                 new ReassignmentsResource(platform),
                 new BalanceResource(platform, balancing),
                 new NodesResource(platform),

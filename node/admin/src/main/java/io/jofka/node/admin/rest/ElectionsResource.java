@@ -7,6 +7,7 @@ import io.jofka.node.broker.LeaderElections;
 import io.jofka.node.broker.LeaderElections.Candidate;
 import io.jofka.node.broker.LeaderElections.Elected;
 import io.jofka.node.broker.ReplicaDescriptions.LogEnd;
+import io.jofka.node.broker.TransactionMarkers;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.controller.ClusterAdmin.Ballot;
 import io.jofka.node.controller.ClusterAdmin.Election;
@@ -15,8 +16,10 @@ import io.jofka.node.metadata.PartitionImage;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.rest.MetadataIndexFilter;
 import io.jofka.node.rest.Parameters;
+import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.body.BodyFields;
 import io.jofka.node.rest.resource.MetadataChanges;
+import io.jofka.node.server.LossListener;
 import io.jofka.node.server.Platform;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.POST;
@@ -35,12 +38,16 @@ import org.jspecify.annotations.Nullable;
 @Path("/topics/{topic}/partitions/{partition}/elect-leader")
 @Produces(MediaType.APPLICATION_JSON)
 public final class ElectionsResource {
+    private static final System.Logger LOG = System.getLogger(ElectionsResource.class.getName());
+
     private final Platform platform;
+    private final LossListener affected;
     private final TopicViews views;
     private final MetadataChanges changes = new MetadataChanges();
     private final LeaderElections elections;
 
-    public ElectionsResource(Platform platform) {
+    public ElectionsResource(Platform platform, LossListener affected) {
+        this.affected = affected;
         this.platform = platform;
         this.views = new TopicViews(platform);
         this.elections = new LeaderElections(
@@ -66,7 +73,9 @@ public final class ElectionsResource {
             Elected plan = changes.await(
                             elections.elect(Election.UNCLEAN, List.of(ballot), true, timeoutMs), timeoutMs, "")
                     .value();
-            if (view(topic.name(), number, plan, null).lostFromOffset() instanceof Long logEnd) {
+            Long logEnd = view(topic.name(), number, plan, null).lostFromOffset();
+            if (logEnd != null) {
+                abortTransactions(topic, new TopicPartition(topic.id(), number));
                 new GapRecorder(platform).plan(new TopicPartition(topic.id(), number), logEnd);
                 ballot = new Ballot(new Place(topic.name(), number), plan.leader());
             }
@@ -86,6 +95,23 @@ public final class ElectionsResource {
                 ? answer.build()
                 : answer.header(MetadataIndexFilter.METADATA_INDEX.defaultCase(), done.index())
                         .build();
+    }
+
+    /** Coordinators that the same failure has hit must not keep the partition offline. */
+    private void abortTransactions(TopicImage topic, TopicPartition partition) {
+        String warning = "Open transactions may be committed without their records in " + topic.name() + "-"
+                + partition.partition() + ", because they could not be aborted: ";
+        if (platform.images().current().topic(TransactionMarkers.COORDINATOR_TOPIC).stream()
+                .flatMap(states -> states.partitions().stream())
+                .anyMatch(one -> one.leader() < 0)) {
+            LOG.log(System.Logger.Level.WARNING, warning + "Some have no coordinator.");
+            return;
+        }
+        try {
+            affected.beforeLoss(topic, partition);
+        } catch (ProblemException e) {
+            LOG.log(System.Logger.Level.WARNING, warning + e.problem().detail());
+        }
     }
 
     private static int node(ElectionSpec spec) {
