@@ -54,7 +54,9 @@ class ConsoleIT {
         try (TestCluster cluster = TestCluster.start(
                 "console",
                 3,
-                options -> options.withProperty("jofka.lab.enabled", "true")
+                // on busy cores, the controller would change in the middle of a flow
+                options -> (project.equals("screens") ? options.withLongSessions() : options)
+                        .withProperty("jofka.lab.enabled", "true")
                         .withProperty("jofka.lab.supervisor", supervisor.program()))) {
             supervisor.supervise(cluster);
             Checkout checkout = new Checkout(scratch);
