@@ -60,6 +60,10 @@ final class OpenTransaction<K, V> implements Transaction<K, V> {
         return isOver;
     }
 
+    boolean mayBeCommitted() {
+        return mayBeCommitted;
+    }
+
     boolean isCommitted() {
         return isCommitted;
     }

@@ -4,8 +4,10 @@ import io.jofka.api.fault.Fault;
 import io.jofka.sdk.error.JofkaException;
 import io.jofka.sdk.error.ProblemException;
 import io.jofka.sdk.error.UnknownOutcomeException;
+import io.jofka.sdk.error.UnreachableException;
 import io.jofka.sdk.http.Backoff;
 import io.jofka.sdk.produce.TransactionOwner;
+import io.jofka.sdk.runtime.RateLimitedLog;
 import java.util.EnumSet;
 import java.util.NavigableSet;
 import java.util.Set;
@@ -39,6 +41,7 @@ final class RecordTransactions<K, V> implements Transactions<K, V> {
     private final TransactionOwner owner;
     private final NavigableSet<Long> aborts = new TreeSet<>();
     private @Nullable OpenTransaction<K, V> latest;
+    private final RateLimitedLog warnings = new RateLimitedLog();
     private boolean isClosed;
 
     RecordTransactions(ClientContext context, String id, ProducerConfig config, Serde<K> keys, Serde<V> values) {
@@ -83,7 +86,7 @@ final class RecordTransactions<K, V> implements Transactions<K, V> {
 
     @Override
     public boolean run(io.jofka.sdk.Consumer<?, ?> consumer, Consumer<Transaction<K, V>> work) {
-        return runOpen(transaction -> {
+        return runOpen(true, transaction -> {
             transaction.readFrom(consumer);
             work.accept(transaction);
         });
@@ -91,10 +94,11 @@ final class RecordTransactions<K, V> implements Transactions<K, V> {
 
     @Override
     public boolean run(Consumer<Transaction<K, V>> work) {
-        return runOpen(work::accept);
+        return runOpen(false, work::accept);
     }
 
-    private boolean runOpen(Consumer<OpenTransaction<K, V>> work) {
+    /** @param pollsAgain whether the caller is a loop that gets the same records from its next poll */
+    private boolean runOpen(boolean pollsAgain, Consumer<OpenTransaction<K, V>> work) {
         long end = System.nanoTime() + config.settings().delivery().toNanos();
         Backoff backoff = new Backoff();
         while (true) {
@@ -109,7 +113,7 @@ final class RecordTransactions<K, V> implements Transactions<K, V> {
                 if (transaction.isOver()) {
                     throw why;
                 }
-                if (!abort(transaction, why)) {
+                if (!abort(transaction, why, pollsAgain)) {
                     return true;
                 }
                 if (transaction.hasStaleInput() || isOneOf(why, REBALANCED)) {
@@ -118,11 +122,18 @@ final class RecordTransactions<K, V> implements Transactions<K, V> {
                 }
                 if (!isWorthRepeating(why) || !pause(backoff, end)) {
                     transaction.rewind();
-                    throw why;
+                    if (pollsAgain && waitsAfter(why)) {
+                        return false;
+                    }
+                    throw why.isOutcomeUnknown()
+                            ? new UnreachableException(
+                                    "The transaction was aborted, so nothing of it is visible. " + why.getMessage(),
+                                    why)
+                            : why;
                 }
             } catch (Throwable why) {
                 // also checked exceptions, which other languages of the JVM can throw
-                if (!transaction.isOver() && abort(transaction, why)) {
+                if (!transaction.isOver() && abort(transaction, why, false)) {
                     transaction.rewind();
                 }
                 throw why;
@@ -134,7 +145,7 @@ final class RecordTransactions<K, V> implements Transactions<K, V> {
      * Aborts the transaction, and repeats that until it is known to have ended: only then is it clear which records the
      * consumers must return. Returns false if it was committed after all.
      */
-    private boolean abort(OpenTransaction<?, ?> transaction, Throwable why) {
+    private boolean abort(OpenTransaction<?, ?> transaction, Throwable why, boolean pollsAgain) {
         long end = System.nanoTime() + config.settings().delivery().toNanos();
         Backoff backoff = new Backoff();
         while (true) {
@@ -145,12 +156,29 @@ final class RecordTransactions<K, V> implements Transactions<K, V> {
                 if (transaction.isOver() || !failed.isTransient()) {
                     throw failed;
                 }
-                if (!pause(backoff, end)) {
+                if (pause(backoff, end)) {
+                    continue;
+                }
+                // the coordinator waits until the partitions of the transaction before have leaders
+                if (pollsAgain && !transaction.mayBeCommitted() && waitsAfter(failed)) {
+                    end = System.nanoTime() + config.settings().delivery().toNanos();
+                } else {
                     isClosed = true;
                     throw new UnknownOutcomeException(OpenTransaction.UNKNOWN, failed);
                 }
             }
         }
+    }
+
+    /** Whether a loop outlasts this failure; if so, it warns. */
+    private boolean waitsAfter(JofkaException why) {
+        boolean waits = why.isTransient()
+                && !Thread.currentThread().isInterrupted()
+                && !context.nodes().isClosed();
+        if (waits) {
+            warnings.warn("A transaction cannot be committed yet; its records will be read again. " + why.getMessage());
+        }
+        return waits;
     }
 
     /** Returns false if the time is over, or the thread was interrupted. */

@@ -35,7 +35,7 @@ public interface Transactions<K, V> extends AutoCloseable {
     /**
      * Like {@link #run(Consumer)}, and commits everything that the consumer has returned. Unless the transaction is
      * committed, the next {@code poll} returns these records again. The consumer needs {@link ConsumerConfig#autoCommit
-     * autoCommit(false)}.
+     * autoCommit(false)}. If a transient failure outlasts the delivery timeout, it warns and returns false.
      */
     default boolean run(io.jofka.sdk.Consumer<?, ?> consumer, Consumer<Transaction<K, V>> work) {
         return run(transaction -> {

@@ -9,8 +9,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import io.jofka.api.fault.Fault;
 import io.jofka.sdk.error.JofkaException;
 import io.jofka.sdk.error.ProblemException;
+import io.jofka.sdk.error.UnknownOutcomeException;
 import io.jofka.sdk.error.UnreachableException;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -145,5 +147,18 @@ class TransactionsTest {
     void aCheckedExceptionOfAnotherLanguageAbortsTheTransaction() {
         assertThrows(IOException.class, () -> transactions.run(transaction -> sneak(new IOException())));
         assertThat(run("1"), is(true));
+    }
+
+    @Test
+    void aConfirmedAbortIsNoUnknownOutcomeAndDoesNotEndALoop() {
+        java.util.function.Consumer<Transaction<String, String>> work = transaction -> {
+            throw new UnknownOutcomeException("A send got no response.", null);
+        };
+        try (var brief = client.transactions(
+                        "t", new ProducerConfig().deliveryTimeout(Duration.ofMillis(1)), Serde.text(), Serde.text());
+                var consumer = client.consumer(new ConsumerConfig("g").autoCommit(false), Serde.text(), Serde.text())) {
+            assertThat(assertThrows(JofkaException.class, () -> brief.run(work)).isOutcomeUnknown(), is(false));
+            assertThat(brief.run(consumer, work), is(false));
+        }
     }
 }

@@ -2,12 +2,16 @@ package io.jofka.tests.cluster;
 
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.containsString;
+import static org.hamcrest.Matchers.hasSize;
 import static org.hamcrest.Matchers.is;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.jofka.cli.EmbeddedCli;
+import io.jofka.sdk.ConsumerConfig;
 import io.jofka.sdk.JofkaClient;
+import io.jofka.sdk.ProducerConfig;
 import io.jofka.sdk.ProducerRecord;
+import io.jofka.sdk.Serde;
 import io.jofka.sdk.error.ProblemException;
 import io.jofka.tests.harness.Await;
 import io.jofka.tests.harness.Rest;
@@ -18,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -47,10 +52,11 @@ class LostReplicaIT {
                     DEADLINE,
                     "no leader",
                     () -> !api.get("/topics/scratch/partitions/0").json().has("leader"));
-            Await.served(
+            Rest.Answer joined = Await.served(
                     "a first subscription",
                     () -> api.put(
                             "/groups/late/members/m", "{\"topics\":[\"scratch\"],\"autoOffsetReset\":\"latest\"}"));
+            assertThat(joined.text(), containsString("Partition 0 of topic 'scratch' has no leader."));
             Await.served("its end", () -> api.delete("/groups/late/members/m"));
             cluster.wipe(3);
             cluster.start(3);
@@ -128,6 +134,41 @@ class LostReplicaIT {
             cli.feed("later\n", "produce ledger").ok();
 
             assertThat(cli.run("consume ledger --end --format value").ok(), is("later\n"));
+        }
+    }
+
+    @Test
+    void aCopyingLoopOutlastsAPartitionWithoutALeader(@TempDir Path folder) {
+        try (TestCluster cluster = TestCluster.embedded("long-outage", 3)) {
+            cluster.awaitOnline();
+            cluster.createTopicOn("in", List.of(1), Map.of());
+            cluster.createTopicOn("out", List.of(3), Map.of());
+            EmbeddedCli cli = new EmbeddedCli(cluster.node(1).rest(), folder);
+            cli.feed("a\n", "produce in").ok();
+            try (JofkaClient client = JofkaClient.connect(cluster.node(1).rest().toString());
+                    var transactions = client.transactions(
+                            "copier",
+                            new ProducerConfig().deliveryTimeout(Duration.ofSeconds(1)),
+                            Serde.text(),
+                            Serde.text());
+                    var consumer = client.consumer(
+                            new ConsumerConfig("copiers").autoCommit(false), Serde.text(), Serde.text())) {
+                consumer.subscribe("in");
+                BooleanSupplier copy = () -> {
+                    var records = consumer.poll(DEADLINE);
+                    assertThat(records, hasSize(1));
+                    return transactions.run(
+                            consumer,
+                            transaction ->
+                                    transaction.send("out", records.getFirst().value()));
+                };
+                cluster.node(3).stop();
+                assertThat(copy.getAsBoolean(), is(false));
+                cluster.start(3);
+                Await.until(DEADLINE, "the copy", copy);
+            }
+
+            assertThat(cli.run("consume out --max 1 --format value").ok(), is("a\n"));
         }
     }
 }

@@ -60,6 +60,15 @@ record StartPositions(MetadataImages images, OffsetService offsets) {
         switch (session.reset()) {
             case EARLIEST -> session.put(topic, partition, CommitPosition.FRESH, 0);
             case LATEST -> {
+                if (images.current()
+                        .partition(partition)
+                        .filter(known -> known.leader() < 0)
+                        .isPresent()) {
+                    // waiting for it would hold up the member's other partitions
+                    throw new ProblemException(
+                            Fault.LEADER_NOT_AVAILABLE,
+                            "Partition " + partition.partition() + " of topic '" + topic + "' has no leader.");
+                }
                 // Committed with the next poll, so that no record is skipped if the member fails before it receives the
                 // first one.
                 long start = latest.resolve(offsets, partition, Isolation.READ_COMMITTED);
