@@ -19,9 +19,9 @@ import java.util.concurrent.TimeoutException;
 public record BatchAppends(ProduceService log, DataMetrics metrics) {
     /**
      * Time to wait after the deadline, which the produce service enforces itself, before a missing outcome counts as
-     * unknown.
+     * unknown. The last attempt may wait two seconds for a schema, and then knows its outcome.
      */
-    private static final int GRACE_MS = 2_000;
+    private static final int GRACE_MS = 4_000;
 
     /** Returns the outcomes in the order of {@link BatchCollector#batches}. */
     List<ProduceOutcome> append(TopicTarget target, BatchCollector records, ProduceOptions options) {
