@@ -95,10 +95,16 @@ rest_address() {
 # Whether the node with this REST address reports that it is ready. Its certificate need not be valid for 127.0.0.1.
 answers_ready() { curl -skf --max-time 1 -o /dev/null "$1/health/ready" 2>/dev/null; }
 
-# Whether that node has started, and has since lost contact with the active controller.
-lacks_quorum() {
-  curl -skf --max-time 1 -o /dev/null "$1/health/started" 2>/dev/null &&
-    curl -sk --max-time 3 "$1/health/ready" 2>/dev/null | grep -q '"name":"quorum","status":"DOWN"'
+# Prints the state of the running node with this REST address. A busy node may take seconds to answer.
+reported_state() {
+  case $(curl -sk --max-time 20 -w ' %{http_code}' "$1/health/ready" 2>/dev/null || printf ' exit-%s' "$?") in
+    *' 20'?) printf 'ready\n' ;;
+    *' exit-28') printf 'no-answer\n' ;;
+    *'"name":"quorum","status":"DOWN"'*)
+      if curl -skf --max-time 20 -o /dev/null "$1/health/started" 2>/dev/null; then printf 'no-quorum\n'
+      else printf 'starting\n'; fi ;;
+    *) printf 'starting\n' ;;
+  esac
 }
 
 # Prints the state of node $1, whose process $pid and $process describe.
@@ -106,9 +112,7 @@ node_state() {
   case $process in
     '') printf 'down\n' ;;
     T*) printf 'paused\n' ;;
-    *) if answers_ready "$(rest_address "$1")"; then printf 'ready\n'
-      elif lacks_quorum "$(rest_address "$1")"; then printf 'no-quorum\n'
-      else printf 'starting\n'; fi ;;
+    *) reported_state "$(rest_address "$1")" ;;
   esac
 }
 

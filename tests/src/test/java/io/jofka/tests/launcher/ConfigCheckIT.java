@@ -152,4 +152,20 @@ class ConfigCheckIT {
             sh("./jofka down --dir c");
         }
     }
+
+    @ParameterizedTest
+    @CsvSource({
+        "'{} 200', 0, ready",
+        "' 000', 7, starting",
+        "'{} 503', 0, starting",
+        "' 000', 28, no-answer",
+        "'\"name\":\"quorum\",\"status\":\"DOWN\" 503', 0, no-quorum"
+    })
+    void theStateOfANodeIsWhatItAnswers(String answer, int exit, String state) {
+        String script = """
+    . deploy/lib/cluster.sh
+    curl() { [ "$1" = -skf ] || printf %%s '%s'; return %d; }; reported_state node
+    """.formatted(answer, exit);
+        assertThat(sh(script).orFail(), is(state + "\n"));
+    }
 }
