@@ -127,17 +127,21 @@ check_config() {
 }
 
 recover_quorum() {
-  accept=
+  accept='' attempt=''
   for argument in "$@"; do
     shift
+    [ "$attempt" != --attempt ] || argument=--attempt=$argument
     case $argument in
       --accept-loss) accept=$argument ;;
+      --attempt|--attempt=*) attempt=$argument ;;
       --help|-h) cat <<TXT
-usage: $me raft recover [--accept-loss] [key=value ...]
+usage: $me raft recover [--accept-loss --attempt N] [key=value ...]
 
 The last resort when half or more of the voters have lost their disks: makes this node the only voter.
 Stop all nodes first, and give it the settings of this node, as to "up". Without --accept-loss, it only
 prints how much metadata the node has. docs/operate/controllers.md has the steps.
+
+N is 1, unless you have recovered from a copy of these files before: then it is 2, the next time 3, and so on.
 TXT
         exit ;;
       *) set -- "$@" "$argument" ;;
@@ -147,7 +151,7 @@ TXT
   find_java
   [ -f "$home/VERSION" ] || prepare one
   settings_options "$@"
-  run_tool boot.RecoverCommand "--sun-misc-unsafe-memory-access=allow$newline$options" ${accept:+"$accept"}
+  run_tool boot.RecoverCommand "--sun-misc-unsafe-memory-access=allow$newline$options" ${accept:+"$accept"} ${attempt:+"$attempt"}
 }
 
 certificates() { run_tool boot.CertificateCommand '' "$@"; }

@@ -4,6 +4,7 @@ import io.jofka.node.common.SecureRandomSource;
 import io.jofka.node.common.SystemClock;
 import io.jofka.node.consensus.QuorumReset;
 import io.jofka.node.consensus.RaftConfig;
+import io.jofka.node.metadata.EffectiveConfigs;
 import io.jofka.node.metadata.ImageReplay;
 import io.jofka.node.metadata.MetadataImage;
 import io.jofka.node.metadata.RecoveryMargins;
@@ -33,16 +34,14 @@ public final class RecoverCommand {
     public static void main(String[] args) {
         Logger.getLogger("").setLevel(Level.OFF);
         try {
-            recover(
-                    SettingsSources.read(ConfigProvider.getConfig()),
-                    List.of(args).equals(List.of("--accept-loss")));
+            recover(SettingsSources.read(ConfigProvider.getConfig()), List.of(args));
         } catch (RuntimeException | ExceptionInInitializerError failure) {
             System.err.println("jofka: the quorum was not reset. " + StartFailure.reason(failure));
             System.exit(1);
         }
     }
 
-    private static void recover(Settings settings, boolean acceptsLoss) {
+    private static void recover(Settings settings, List<String> options) {
         RaftConfig config = NodeConfigFactory.raft(settings);
         Optional<MetadataCopy.Saved> copy = MetadataCopy.read(settings);
         Optional<MetadataCopy.Saved> ofLog = Optional.empty();
@@ -65,14 +64,16 @@ public final class RecoverCommand {
                         .map(TopicImage::name)
                         .sorted()
                         .toList() + ".");
-        if (!acceptsLoss) {
+        if (!options.contains("--accept-loss")) {
             throw new StartFailure(
                     "Later changes of the metadata would be lost, and so would the records and committed offsets that only lost disks had."
                             + " Compare all nodes that have a folder 'metadata' or 'log'."
-                            + " Add --accept-loss on the one with the highest term and, within it, index.",
+                            + " Add --accept-loss and --attempt on the one with the highest term and, within it, index.",
                     null);
         }
         requireStopped(ClusterSettings.of(settings), image);
+        int factor = marginFactor(options);
+        EffectiveConfigs configs = new EffectiveConfigs(config.nodeId(), settings.brokerConfigs());
         if (ofLog.isEmpty()) {
             QuorumReset.replaceFolder(config, image.clusterId(), new SecureRandomSource());
         }
@@ -80,7 +81,9 @@ public final class RecoverCommand {
             reset.reset(
                     saved.term(),
                     saved.index(),
-                    Stream.concat(RecoveryMargins.raised(image), RecoveredIds.skipped(image).stream())
+                    Stream.concat(
+                                    RecoveryMargins.raised(image, configs, factor),
+                                    RecoveredIds.skipped(image, factor).stream())
                             .map(RecordCodec::bytes)
                             .iterator());
         }
@@ -89,9 +92,21 @@ public final class RecoverCommand {
         System.out.println(
                 "Start it. On all other nodes, move the folder 'metadata' away, keep 'log', and start them.");
         System.out.println("Then run 'jofka node elect': until then, no partition has a leader.");
-        System.out.println(
-                "If you have recovered from a copy of these files before, first double recovery.offset.gap for all nodes, or new records get the offsets of that recovery again.");
+
         System.out.println("No record expires until you end the recovery mode, as 'jofka node resilience' describes.");
+    }
+
+    /** Files cannot know what became of their copies. The square leaves room for an unclean election after each earlier attempt. */
+    private static int marginFactor(List<String> options) {
+        return options.stream()
+                .filter(option -> option.matches("--attempt=[1-9][0-9]?"))
+                .map(option -> Integer.parseInt(option.substring(option.indexOf('=') + 1)))
+                .map(attempt -> attempt * attempt)
+                .findFirst()
+                .orElseThrow(() -> new StartFailure(
+                        "Add --attempt 1. If you have recovered from a copy of these files before, add --attempt 2, the next time 3, and so on up to 99,"
+                                + " so that no offset or id of those recoveries is used again.",
+                        null));
     }
 
     private static MetadataCopy.Saved replay(RaftConfig config) {

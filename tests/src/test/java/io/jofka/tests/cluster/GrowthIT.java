@@ -31,6 +31,8 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A single node becomes a cluster, by the steps of the manual. */
 @Tag("cluster")
@@ -62,7 +64,9 @@ class GrowthIT {
             cluster.node(1).stop();
             Folders.delete(cluster.options(2).data());
             assertThat(recover(cluster.options(1)).err(), containsString("Add --accept-loss"));
-            assertThat(recover(cluster.options(1), "--accept-loss").orFail(), containsString("the only voter"));
+            assertThat(
+                    recover(cluster.options(1), "--accept-loss", "--attempt=1").orFail(),
+                    containsString("the only voter"));
             cluster.start(List.of(1, 2));
             assertThat(
                     NodeProcess.startRefused(cluster.options(3), GrowingCluster.DEADLINE),
@@ -97,7 +101,7 @@ class GrowthIT {
             List.of(2, 3)
                     .forEach(node -> Folders.delete(cluster.options(node).data().resolve("metadata")));
 
-            recover(cluster.options(1), "--accept-loss").orFail();
+            recover(cluster.options(1), "--accept-loss", "--attempt=1").orFail();
             cluster.start(THREE);
             cluster.awaitVoters(THREE);
             assertThat(
@@ -130,8 +134,9 @@ class GrowthIT {
         }
     }
 
-    @Test
-    void aLogFolderIsEnoughAndNoOffsetOrSchemaIdGetsASecondMeaning() {
+    @ParameterizedTest
+    @CsvSource({"1, 1000000000, 10002", "2, 4000000000, 40002"})
+    void aLogFolderIsEnoughAndNoOffsetOrSchemaIdGetsASecondMeaning(int attempt, long offset, int schemaId) {
         try (GrowingCluster cluster = new GrowingCluster("copy", TestNode::start)) {
             cluster.startSingleNode();
             String id = cluster.read(1, "/topics/jobs").path("id").asText();
@@ -143,8 +148,10 @@ class GrowthIT {
             List.of("metadata", "log/checkpoint", "log/" + id + "-0")
                     .forEach(lost -> Folders.delete(data.resolve(lost)));
 
+            assertThat(recover(cluster.options(1), "--accept-loss").err(), containsString("Add --attempt 1."));
             assertThat(
-                    recover(cluster.options(1), "--accept-loss").orFail(),
+                    recover(cluster.options(1), "--accept-loss", "--attempt=" + attempt)
+                            .orFail(),
                     containsString("in the copy beside its records"));
             cluster.start(List.of(1));
 
@@ -155,7 +162,7 @@ class GrowthIT {
                         cluster.read(1, "/topics/jobs/" + position)
                                 .path("records")
                                 .findValuesAsText("offset"),
-                        is(List.of("1000000000", "1000000001")));
+                        is(List.of(Long.toString(offset), Long.toString(offset + 1))));
             }
             Await.until(
                     Duration.ofSeconds(90),
@@ -171,7 +178,7 @@ class GrowthIT {
                             .json()
                             .path("id")
                             .asInt(),
-                    is(10_002));
+                    is(schemaId));
         }
     }
 

@@ -1,10 +1,13 @@
 package io.jofka.node.coordinator;
 
+import io.jofka.node.common.TopicPartition;
 import io.jofka.node.metadata.ClusterImage;
+import io.jofka.node.metadata.RecordLosses;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.shard.Topics;
 import io.jofka.node.shard.Topics.Topic;
 import java.util.Collection;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -17,10 +20,12 @@ public class ClusterTopics implements Topics {
         this.image = image;
     }
 
-    /** Whether this view holds for a newer image too: topics, partition counts, settings and ACLs are the same. */
+    /** Whether this view holds for a newer image too: topics, partition counts, settings, ACLs and losses are the same. */
     protected boolean holdsFor(ClusterImage before, ClusterImage after) {
         return after.allNodeConfigs().equals(image.allNodeConfigs())
                 && after.access().acls() == image.access().acls()
+                && after.table(RecordLosses.TABLE).revision()
+                        == image.table(RecordLosses.TABLE).revision()
                 && after.changedTopics(before)
                         .filter(changed -> same(before, after, changed))
                         .isPresent();
@@ -51,5 +56,10 @@ public class ClusterTopics implements Topics {
     @Override
     public Collection<Topic> all() {
         return image.topics().stream().map(ClusterTopics::topic).toList();
+    }
+
+    @Override
+    public Map<TopicPartition, Long> losses() {
+        return RecordLosses.in(image);
     }
 }

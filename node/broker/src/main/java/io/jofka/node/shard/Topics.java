@@ -1,6 +1,8 @@
 package io.jofka.node.shard;
 
+import io.jofka.node.common.TopicPartition;
 import java.util.Collection;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -13,4 +15,9 @@ public interface Topics {
     Optional<Topic> withId(UUID id);
 
     Collection<Topic> all();
+
+    /** The wall-clock times at which partitions gave up records that open transactions may have written. */
+    default Map<TopicPartition, Long> losses() {
+        return Map.of();
+    }
 }

@@ -1,6 +1,7 @@
 package io.jofka.node.metadata;
 
 import io.jofka.node.metadata.config.NodeConfigKeys;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,34 +15,39 @@ public final class RecoveryMargins {
 
     private RecoveryMargins() {}
 
-    /** The records of a snapshot of the image in recovery mode, with raised epochs and producer ids, and all nodes offline. */
-    public static Stream<MetadataRecord> raised(MetadataImage image) {
+    /** The records of a snapshot of the image in recovery mode, with raised epochs and producer ids, and all nodes offline. The factor multiplies all margins. */
+    public static Stream<MetadataRecord> raised(MetadataImage image, EffectiveConfigs configs, int factor) {
+        Map<String, Optional<String>> mode = new HashMap<>(Map.of(NodeConfigKeys.RECOVERY_MODE, Optional.of("true")));
+        if (factor > 1) {
+            long gap = Long.parseLong(configs.nodeValue(image, NodeConfigKeys.RECOVERY_GAP));
+            mode.put(NodeConfigKeys.RECOVERY_GAP.name(), Optional.of(Long.toString(factor * gap)));
+        }
         return Stream.concat(
                 ImageRecords.of(image).stream()
                         .filter(record -> !(record instanceof MetadataRecord.ProducerIdBlock))
                         .map(record -> switch (record) {
                             case MetadataRecord.Partition(UUID topic, PartitionImage partition) ->
-                                new MetadataRecord.Partition(topic, raised(partition));
+                                new MetadataRecord.Partition(topic, raised(partition, factor * EPOCHS));
                             case MetadataRecord.NodeRegistered(NodeImage node) ->
                                 new MetadataRecord.NodeRegistered(
                                         node.with(true, node.draining(), node.decommissioning()));
                             default -> record;
                         }),
                 Stream.of(
-                        new MetadataRecord.ProducerIdBlock(-1, 0, image.nextProducerId() + PRODUCER_IDS),
-                        new MetadataRecord.NodeConfig("", Map.of(NodeConfigKeys.RECOVERY_MODE, Optional.of("true")))));
+                        new MetadataRecord.ProducerIdBlock(-1, 0, image.nextProducerId() + factor * PRODUCER_IDS),
+                        new MetadataRecord.NodeConfig("", mode)));
     }
 
     /** Any replica may have fallen behind or moved since, so only an election that compares the logs can choose a leader. */
-    private static PartitionImage raised(PartitionImage old) {
+    private static PartitionImage raised(PartitionImage old, int epochs) {
         return new PartitionImage(
                 old.partition(),
                 old.replicas(),
                 List.of(),
                 List.of(),
                 -1,
-                old.leaderEpoch() + EPOCHS,
-                old.partitionEpoch() + EPOCHS,
+                old.leaderEpoch() + epochs,
+                old.partitionEpoch() + epochs,
                 old.adding(),
                 old.removing());
     }

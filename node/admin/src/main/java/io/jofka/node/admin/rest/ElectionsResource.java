@@ -97,21 +97,23 @@ public final class ElectionsResource {
                         .build();
     }
 
-    /** Coordinators that the same failure has hit must not keep the partition offline. */
+    /** Coordinators that the same failure has hit must not keep the partition offline: they find the loss in the metadata. */
     private void abortTransactions(TopicImage topic, TopicPartition partition) {
-        String warning = "Open transactions may be committed without their records in " + topic.name() + "-"
-                + partition.partition() + ", because they could not be aborted: ";
-        if (platform.images().current().topic(TransactionMarkers.COORDINATOR_TOPIC).stream()
-                .flatMap(states -> states.partitions().stream())
-                .anyMatch(one -> one.leader() < 0)) {
-            LOG.log(System.Logger.Level.WARNING, warning + "Some have no coordinator.");
-            return;
-        }
         try {
-            affected.beforeLoss(topic, partition);
+            if (platform.images().current().topic(TransactionMarkers.COORDINATOR_TOPIC).stream()
+                    .flatMap(states -> states.partitions().stream())
+                    .allMatch(one -> one.leader() >= 0)) {
+                affected.beforeLoss(topic, partition);
+                return;
+            }
         } catch (ProblemException e) {
-            LOG.log(System.Logger.Level.WARNING, warning + e.problem().detail());
+            LOG.log(
+                    System.Logger.Level.INFO,
+                    "Open transactions in " + topic.name() + "-" + partition.partition()
+                            + " are aborted when their coordinators are available: "
+                            + e.problem().detail());
         }
+        new GapRecorder(platform).recordLoss(partition);
     }
 
     private static int node(ElectionSpec spec) {

@@ -1,18 +1,23 @@
 package io.jofka.node.admin.rest;
 
+import com.google.protobuf.ByteString;
 import io.jofka.api.fault.Fault;
+import io.jofka.node.broker.TransactionMarkers;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.EffectiveConfigs;
 import io.jofka.node.metadata.OffsetGaps;
+import io.jofka.node.metadata.RecordLosses;
 import io.jofka.node.metadata.RemoteLog;
 import io.jofka.node.metadata.TierTables;
 import io.jofka.node.metadata.config.NodeConfigKeys;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.server.Platform;
+import java.util.Map;
+import java.util.Optional;
 
-/** Stores gaps of offsets in the metadata, where leaders and all nodes that count records find them. Thread-safe; blocks. */
+/** Stores gaps of offsets and losses of records in the metadata, where leaders and all nodes that count records find them. Thread-safe; blocks. */
 public final class GapRecorder {
     private static final System.Logger LOG = System.getLogger(GapRecorder.class.getName());
     private static final int TIMEOUT_MS = 5_000;
@@ -25,7 +30,7 @@ public final class GapRecorder {
 
     /** For a gap that a leader has already written. */
     public void record(OffsetGaps.Gap gap) {
-        if (store(gap) instanceof Outcome.Refused<Long> refused) {
+        if (store(OffsetGaps.TABLE, gap.row()) instanceof Outcome.Refused<Long> refused) {
             LOG.log(
                     System.Logger.Level.WARNING,
                     "Lag and counts may include the skipped offsets " + gap.start() + " to " + gap.end() + " of "
@@ -44,18 +49,34 @@ public final class GapRecorder {
         // with nodes of the first versions, there are no tables
         if (size > 0
                 && !configs.isRecovering(image)
-                && store(OffsetGaps.next(image, partition, start, size)) instanceof Outcome.Refused<Long> refused
+                && store(
+                                OffsetGaps.TABLE,
+                                OffsetGaps.next(image, partition, start, size).row())
+                        instanceof Outcome.Refused<Long> refused
                 && refused.fault() != Fault.FEATURE_OFF) {
             throw new ProblemException(refused.fault(), refused.detail());
         }
     }
 
+    /** Has coordinators abort the transactions that are open in the partition. Throws a problem if that fails. */
+    void recordLoss(TopicPartition partition) {
+        if (store(
+                        RecordLosses.TABLE,
+                        RecordLosses.row(partition, platform.clock().wallMs()))
+                instanceof Outcome.Refused<Long> refused) {
+            throw new ProblemException(
+                    refused.fault(),
+                    "Open transactions cannot be aborted. First give all partitions of "
+                            + TransactionMarkers.COORDINATOR_TOPIC + " a leader. " + refused.detail());
+        }
+    }
+
     /** One at a time, since concurrent changes of a table reject each other. */
-    private synchronized Outcome<Long> store(OffsetGaps.Gap gap) {
+    private synchronized Outcome<Long> store(String table, Map<String, Optional<ByteString>> row) {
         try {
             Outcome<Long> outcome;
             do {
-                outcome = attempt(gap);
+                outcome = attempt(table, row);
             } while (outcome instanceof Outcome.Refused<Long> refused
                     && refused.fault() == Fault.PRECONDITION_FAILED
                     && platform.images().catchUp(TIMEOUT_MS));
@@ -66,11 +87,11 @@ public final class GapRecorder {
         }
     }
 
-    private Outcome<Long> attempt(OffsetGaps.Gap gap) {
-        long revision = platform.images().current().table(OffsetGaps.TABLE).revision();
+    private Outcome<Long> attempt(String table, Map<String, Optional<ByteString>> row) {
+        long revision = platform.images().current().table(table).revision();
         return platform.metadata()
                 .tables()
-                .change(OffsetGaps.TABLE, revision, gap.row(), TIMEOUT_MS)
+                .change(table, revision, row, TIMEOUT_MS)
                 .join()
                 .outcomes()
                 .getFirst();

@@ -12,10 +12,10 @@ public final class RecoveredIds {
     private RecoveredIds() {}
 
     /** The record that keeps those ids from being issued again; empty if the cluster never had a registry. */
-    public static Optional<MetadataRecord> skipped(ClusterImage image) {
+    public static Optional<MetadataRecord> skipped(ClusterImage image, int factor) {
         FeatureTable table = image.table(FeatureTable.SCHEMAS);
         RowDraft draft = new RowDraft(new RegistryState(table));
-        draft.raiseMaxId(draft.state().maxId() + MARGIN);
+        draft.raiseMaxId(draft.state().maxId() + factor * MARGIN);
         return table.revision() == 0
                 ? Optional.empty()
                 : Optional.of(new MetadataRecord.TableChange(FeatureTable.SCHEMAS, table.revision() + 1, draft.rows()));

@@ -2,6 +2,7 @@ package io.jofka.node.transactions.machine;
 
 import io.jofka.api.fault.Fault;
 import io.jofka.node.common.Outcome;
+import io.jofka.node.common.TopicPartition;
 import io.jofka.node.shard.ClockReading;
 import io.jofka.node.shard.Effects;
 import io.jofka.node.shard.Effects.Reply;
@@ -111,11 +112,7 @@ public final class TransactionMachine<T> implements ShardMachine<T, TransactionR
                 one.head().ifPresent(head -> {
                     if (head.state().isPreparing()) {
                         step.writeMarkers(one, head, Cause.EARLIER_DECISION);
-                    } else if (head.state() == TransactionState.ONGOING && one.mayBeIncomplete) {
-                        // its commit would reach only the partitions that are still known
-                        one.timeoutAtMs = step.nowMs;
-                        timeOut(step, one);
-                        wake(one, one.timeoutAtMs);
+
                     } else if (head.state() == TransactionState.ONGOING) {
                         long left = head.startedMs() + head.timeoutMs() - step.wallMs;
                         one.timeoutAtMs = step.nowMs
@@ -127,8 +124,27 @@ public final class TransactionMachine<T> implements ShardMachine<T, TransactionR
                     }
                 });
             }
+            abortIncomplete(step, topics);
             orderProducerIds(step);
         });
+    }
+
+    /** A commit would reach only the partitions that are still known, or only the records that still exist. */
+    private void abortIncomplete(TransactionStep step, Topics topics) {
+        Map<TopicPartition, Long> losses = topics.losses();
+        for (TransactionalId one : ids.values()) {
+            if (one.head()
+                    .filter(head -> head.state() == TransactionState.ONGOING)
+                    .filter(head -> one.mayBeIncomplete
+                            || one.partitions().toList().stream()
+                                    .anyMatch(partition ->
+                                            losses.getOrDefault(partition, Long.MIN_VALUE) >= head.startedMs()))
+                    .isPresent()) {
+                one.timeoutAtMs = step.nowMs;
+                timeOut(step, one);
+                wake(one, one.timeoutAtMs);
+            }
+        }
     }
 
     private void orderProducerIds(TransactionStep step) {
@@ -288,7 +304,11 @@ public final class TransactionMachine<T> implements ShardMachine<T, TransactionR
 
     @Override
     public Effects<T, TransactionRecord> topicsChanged(ClockReading now, Topics topics) {
-        return new Effects<>(List.of(), List.of());
+        return step(now, (step, _) -> {
+            if (!topics.losses().isEmpty()) {
+                abortIncomplete(step, topics);
+            }
+        });
     }
 
     private void wake(TransactionalId one, long atMs) {

@@ -25,6 +25,8 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class TransactionMachineTest {
     private final Transactions coordinator = new Transactions();
@@ -344,5 +346,19 @@ class TransactionMachineTest {
         byte[] value = TransactionRecordCodec.value(stored);
         assertThat(TransactionRecordCodec.record(key, value), equalTo(stored));
         return HexFormat.of().formatHex(key) + ":" + HexFormat.of().formatHex(java.util.Objects.requireNonNull(value));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aTransactionIsAbortedOnceItsCoordinatorLearnsThatItMayHaveLostRecords(boolean moves) {
+        coordinator.ask(Transactions.add(first, 0, 1));
+        coordinator.loseRecords(2, moves);
+        assertThat(coordinator.head().state(), is(TransactionState.ONGOING));
+
+        coordinator.loseRecords(1, moves);
+        coordinator.writeMarkers();
+
+        assertThat(coordinator.head().state(), is(TransactionState.COMPLETE_ABORT));
+        assertThat(coordinator.refusal(Transactions.end(first, true, false)), is(Fault.FENCED_TRANSACTIONAL_ID));
     }
 }

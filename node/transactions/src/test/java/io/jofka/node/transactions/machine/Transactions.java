@@ -3,6 +3,11 @@ package io.jofka.node.transactions.machine;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
+import io.jofka.node.coordinator.ClusterTopics;
+import io.jofka.node.metadata.ImageReplay;
+import io.jofka.node.metadata.MetadataImage;
+import io.jofka.node.metadata.MetadataRecord;
+import io.jofka.node.metadata.RecordLosses;
 import io.jofka.node.shard.ClockReading;
 import io.jofka.node.shard.Effects;
 import io.jofka.node.shard.Effects.Reply;
@@ -164,6 +169,19 @@ final class Transactions {
         machine.replayLoss();
         markers.clear();
         take(machine.start(now(), NO_TOPICS));
+    }
+
+    /** A partition gives up records now. This coordinator learns of it, or a new one. */
+    void loseRecords(int partition, boolean moves) {
+        ImageReplay metadata = new ImageReplay(MetadataImage.empty());
+        metadata.replay(
+                new MetadataRecord.TableChange(
+                        RecordLosses.TABLE, 1, RecordLosses.row(new TopicPartition(TOPIC, partition), nowMs)),
+                1,
+                1);
+        Topics topics = new ClusterTopics(metadata.image());
+        machine = moves ? replayed() : machine;
+        take(moves ? machine.start(now(), topics) : machine.topicsChanged(now(), topics));
     }
 
     private TransactionMachine<Integer> replayed() {
