@@ -15,8 +15,8 @@ import java.util.stream.Stream;
 
 /** Runs openapi-generator and the compilers of its clients. */
 final class ClientTools {
-    /** On a fresh machine, Go compiles its standard library first, beside the other tests. */
-    static final Duration LONG = Duration.ofMinutes(10);
+    /** Just below the runner's limit for a class. Beside clusters, a compiler gets only a quarter of a core. */
+    static final Duration LONG = Duration.ofMinutes(18);
 
     static final Path SETTINGS = Folders.root().resolve("openapi/generators");
     static final Path EXAMPLES = SETTINGS.resolve("examples");

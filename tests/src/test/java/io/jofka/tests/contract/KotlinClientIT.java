@@ -30,6 +30,8 @@ class KotlinClientIT {
         Path classes = scratch.resolve("classes");
         List<String> compiler =
                 ClientTools.java("-Xmx1g", "-cp", libraries, "org.jetbrains.kotlin.cli.jvm.K2JVMCompiler");
+        // optimizing the bytecode takes a third of the time
+        compiler.add("-Xno-optimize");
         compiler.addAll(List.of("-no-stdlib", "-no-reflect", "-nowarn", "-cp", libraries, "-d", classes.toString()));
         compiler.addAll(List.of(
                 client.toString(), ClientTools.EXAMPLES.resolve("Example.kt").toString()));
