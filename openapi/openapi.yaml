@@ -3747,7 +3747,7 @@ components:
         newName: {type: string, description: "For a single topic, which then gets no groups and queues"}
         configs: {$ref: '#/components/schemas/StringValues'}
         withoutGroups: {type: boolean, description: "Leave out queues and the offsets of groups"}
-        offsetGap: {type: integer, format: int64, description: "Offsets to leave unused after the restored records"}
+        offsetGap: {type: integer, format: int64, description: "Offsets to leave unused after the restored records. Default: recovery.offset.gap, or none with newName"}
         acceptLoss: {type: boolean, description: "Restore although objects are missing or damaged"}
       example: {topics: [orders], newName: orders-old}
     BackupPin:

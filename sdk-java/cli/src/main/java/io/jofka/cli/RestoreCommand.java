@@ -64,8 +64,8 @@ final class RestoreCommand implements Callable<Integer> {
             names = "--offset-gap",
             paramLabel = "N",
             description =
-                    "Leave N offsets unused after the records from a store, for programs that keep offsets themselves.")
-    private long offsetGap;
+                    "Leave N offsets unused after the records from a store. Default: a billion, or none with --as.")
+    private @Nullable Long offsetGap;
 
     @Option(names = "--accept-loss", description = "Restore from a store although objects are missing or damaged.")
     private boolean acceptsLoss;

@@ -238,9 +238,13 @@ class LostClusterIT {
         try (var producer = begin(node, "late")) {
             producer.commitTransaction();
         }
-        Await.until(DEADLINE, "new uploads", () -> remoteEnd(node, 0) == 6 && remoteEnd(node, 1) == 8);
-        assertThat(read(node, "ahead", PLAIN, "read_committed"), contains("5=new"));
-        assertThat(read(node, "", IN_TRANSACTIONS, "read_committed"), contains("1=committed", "2=late", "6=late"));
+        // the gaps of the drill and of both restores
+        long gaps = 3_000_000_000L;
+        Await.until(DEADLINE, "new uploads", () -> remoteEnd(node, 0) == gaps + 6 && remoteEnd(node, 1) == gaps + 8);
+        assertThat(read(node, "ahead", PLAIN, "read_committed"), contains((gaps + 5) + "=new"));
+        assertThat(
+                read(node, "", IN_TRANSACTIONS, "read_committed"),
+                contains("1=committed", "2=late", (gaps + 6) + "=late"));
         assertThat(get(node, "/topics/orders/partitions/1").get("leaderEpoch").asInt(), greaterThanOrEqualTo(20_000));
         assertThat(
                 get(node, "/topics/orders/partitions/1/producers")

@@ -4,12 +4,14 @@ import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.greaterThanOrEqualTo;
+import static org.hamcrest.Matchers.hasItems;
 import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.matchesPattern;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.jofka.cli.EmbeddedCli;
 import io.jofka.tests.harness.Await;
+import io.jofka.tests.harness.Commands;
 import io.jofka.tests.harness.Folders;
 import io.jofka.tests.harness.NodeOptions;
 import io.jofka.tests.harness.TestNode;
@@ -310,6 +312,69 @@ class StoreBackupIT {
                     "jobs expire",
                     () -> node.api().get("/queues/jobs").json().path("expired").asLong() >= 5_000);
             assertThat(node.api().get("/queues/jobs").json().path("expired").asLong(), is(5_000L));
+        }
+    }
+
+    @Test
+    void aRequestThatIsRepeatedAfterARestoreIsStoredOnce() {
+        try (TestNode node = TestNode.start(options());
+                TestNode restored =
+                        TestNode.start(NodeOptions.fresh("keys").withProperty("jofka.restore.url", "file:" + store))) {
+            cli(node, "topic create orders -p 1");
+            sendWithKeys(node, "saved");
+            cli(node, "backup");
+            sendWithKeys(node, "lost");
+
+            cli(restored, "restore file:DIR/store");
+            List.of("saved", "lost", "lost").forEach(value -> sendWithKeys(restored, value));
+
+            JsonNode records = restored.api()
+                    .get("/topics/orders/records?from=earliest")
+                    .json()
+                    .path("records");
+            assertThat(records.findValuesAsText("value"), hasItems("saved", "lost"));
+            assertThat(records.findValuesAsText("offset"), contains("0", "2", "1000000003", "1000000005"));
+        }
+    }
+
+    /** Sends a record in a transaction, and then one without. */
+    private void sendWithKeys(TestNode node, String value) {
+        for (String path : List.of("transactions", "topics/orders/records")) {
+            String record =
+                    (path.equals("transactions") ? "\"topic\":\"orders\"," : "") + "\"value\":\"" + value + "\"";
+            Commands.run(
+                            DEADLINE,
+                            List.of(
+                                    "curl",
+                                    "-sSf",
+                                    "-H",
+                                    "Idempotency-Key: " + value + path,
+                                    "-H",
+                                    "Content-Type: application/json",
+                                    "-d",
+                                    "{\"records\":[{" + record + "}]}",
+                                    node.rest().resolve("/api/v1/" + path).toString()))
+                    .orFail();
+            Await.until(DEADLINE, "the marker", () -> {
+                JsonNode partition =
+                        node.api().get("/topics/orders/partitions/0").json();
+                return partition.path("lastStableOffset").equals(partition.path("highWatermark"));
+            });
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"backup, file:DIR/store --topic late", "backup DIR/saved, DIR/saved"})
+    void aGroupThatStartsAtTheLatestRecordStillGetsAPartitionThatItHadNotReadYet(String backup, String source) {
+        try (TestNode node = TestNode.start(options())) {
+            String consume = "consume late --group g --from latest --end --format value";
+            List.of("topic create late -p 1", consume).forEach(line -> cli(node, line));
+            node.api().patch("/topics/late", "{\"partitions\":2}").orFail();
+            post(node, "/topics/late/records", "{'records':[{'partition':1,'value':'unread'}]}");
+            List.of(backup, "group delete g", "topic delete late", "restore " + source)
+                    .forEach(line -> cli(node, line));
+
+            assertThat(cli(node, consume), is("unread\n"));
         }
     }
 }

@@ -17,6 +17,9 @@ public final class TierTables {
     /** The table with the progress of a restore from the store. */
     public static final String RESTORE = "tier.restore";
 
+    /** Prefix of its rows, by the id of a topic that came back with its whole cluster: the id that the topic had first. */
+    public static final String FIRST_ID = "first-id/";
+
     /** By the id of a topic whose restore is unfinished: the id of the only producer that may write to it. */
     public static final String RESTORING = "tier.restoring";
     /** Row with the name of the cluster's folder in the store. It exists once a node has started with a store. */
@@ -59,6 +62,12 @@ public final class TierTables {
     /** For a partition of a tiered topic. */
     public static String pointerKey(ClusterImage image, TopicPartition partition) {
         return activation(image, partition.topicId()).orElseThrow() + "/" + partition.partition();
+    }
+
+    /** The id that a topic had before any restore of its whole cluster. */
+    public static String firstId(ClusterImage image, UUID topic) {
+        ByteString first = image.table(RESTORE).rows().get(FIRST_ID + topic);
+        return first == null ? topic.toString() : first.toStringUtf8();
     }
 
     /** The keys of {@link #STATE} that have this prefix, without it. */

@@ -7,10 +7,22 @@ import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
 /** Metadata services of which a test has only some. The others fail when they are used. */
 public final class TestMetadata {
     private TestMetadata() {}
+
+    /** A service of which a test needs only the methods with these names. Each gets its arguments. */
+    public static <T> T partial(Class<T> service, Map<String, Function<Object[], Object>> methods) {
+        return service.cast(Proxy.newProxyInstance(
+                service.getClassLoader(),
+                new Class<?>[] {service},
+                (_, method, arguments) -> methods.getOrDefault(method.getName(), _ -> {
+                            throw new AssertionError("the test has no " + method);
+                        })
+                        .apply(arguments)));
+    }
 
     public static MetadataServices of(int node, MetadataImages images, TopicAdmin topics) {
         return of(
@@ -39,9 +51,6 @@ public final class TestMetadata {
     }
 
     public static <T> T unused(Class<T> service) {
-        return service.cast(
-                Proxy.newProxyInstance(service.getClassLoader(), new Class<?>[] {service}, (_, method, _) -> {
-                    throw new AssertionError("the test has no " + method);
-                }));
+        return partial(service, Map.of());
     }
 }

@@ -7,6 +7,7 @@ import io.jofka.node.groups.Groups;
 import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.TierTables;
 import io.jofka.node.queues.Queues;
+import io.jofka.node.records.Records;
 import io.jofka.node.server.Extensions;
 import io.jofka.node.server.FeatureContext;
 import io.jofka.node.server.FeatureType;
@@ -56,6 +57,7 @@ public final class Tier implements NodeFeature {
     private static final System.Logger LOGGER = System.getLogger(Tier.class.getName());
     private static final Duration CALL_LIMIT = Duration.ofMinutes(1);
     private static final int TICK_MS = 500;
+    private static final int BACKUP_THREADS = 16;
     private static final long MIN_LEASE_PERIOD_MS = 1_000;
     private static final long MAX_LEASE_PERIOD_MS = 10_000;
 
@@ -104,7 +106,9 @@ public final class Tier implements NodeFeature {
         OwnCluster cluster = new OwnCluster(
                 platform,
                 context.feature(Groups.class).coordinators(),
-                context.feature(Queues.class).backups());
+                context.feature(Queues.class).backups(),
+                context.feature(Records.class).idempotency()::restore,
+                BACKUP_THREADS);
         Sources sources = sources(context.settings(), unchecked);
         copies = new SourceCopies(leased, cluster, sources);
         Executor readers = work -> Thread.ofVirtual().name("jofka-tier-read").start(work);

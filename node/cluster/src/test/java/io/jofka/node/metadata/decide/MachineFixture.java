@@ -101,7 +101,7 @@ public final class MachineFixture {
     }
 
     /** A record that another program has written. */
-    void replay(MetadataRecord record) {
+    public void replay(MetadataRecord record) {
         ImageReplay replay = new ImageReplay(image);
         replay.replay(record, log.size(), 1);
         log.add(record);

@@ -42,6 +42,11 @@ public record SubscriptionStart(String name, long metadataIndex, int partitions,
                 : Optional.empty();
     }
 
+    /** Whether the partition of a topic with this index was created later. */
+    public boolean isBefore(long createdIndex, int partition) {
+        return createdIndex > metadataIndex || (!name.equals(PATTERN) && partition >= partitions);
+    }
+
     public NewOffset stored() {
         return new NewOffset(
                 key(name), metadataIndex, OptionalInt.empty(), partitions + " " + name + " " + sinceMs + " " + pattern);

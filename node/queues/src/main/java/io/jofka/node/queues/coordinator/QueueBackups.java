@@ -17,13 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Saves and restores the whole state of queues. Thread-safe; blocks, and throws problems. */
-public record QueueBackups(QueueAdmin admin) {
-    /**
-     * @param position the first offset that was never taken
-     * @param open pages with the earlier records that are not done
-     */
-    public record Progress(TopicPartition partition, long position, List<ByteString> open) {}
-
+public record QueueBackups(QueueAdmin admin) implements QueueStates {
     /** The queues of any cluster. */
     public static List<QueueRef> in(ClusterImage image) {
         return image.table(QueueCatalog.TABLE).rows().entrySet().stream()
@@ -33,7 +27,7 @@ public record QueueBackups(QueueAdmin admin) {
                 .toList();
     }
 
-    /** Each record has a state that it had during the call. */
+    @Override
     public Progress save(QueueRef queue, TopicPartition partition) {
         SaveOpen.Builder request =
                 SaveOpen.newBuilder().setFrom(Ids.offset(partition, 0)).setBefore(Long.MAX_VALUE);
@@ -54,7 +48,7 @@ public record QueueBackups(QueueAdmin admin) {
         }
     }
 
-    /** Creates a paused queue as it was saved, or adds the topics to the existing one, and sets their progress. */
+    @Override
     public void restore(QueueRef saved, List<String> topics, List<Progress> progress) {
         boolean isNew = !admin.has(saved.name());
         if (isNew) {

@@ -1,5 +1,6 @@
 package io.jofka.node.records.idempotency;
 
+import io.jofka.api.batch.LogRecord;
 import io.jofka.api.batch.Murmur2;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.broker.FetchService;
@@ -11,6 +12,7 @@ import io.jofka.node.common.TopicPartition;
 import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.controller.TopicAdmin;
 import io.jofka.node.metadata.MetadataLevel;
+import io.jofka.node.metadata.TierTables;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.records.idempotency.IdempotencyMachine.Decision;
 import io.jofka.node.records.idempotency.KeyEntry.PartitionResult;
@@ -19,12 +21,15 @@ import io.jofka.node.records.idempotency.KeyedRequest.Ticket;
 import io.jofka.node.records.idempotency.ProducerPool.Lease;
 import io.jofka.node.rest.ProblemException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * Makes a produce request with a key take effect once within the expiry time: on any node, and across crashes and
@@ -34,6 +39,9 @@ import java.util.function.Function;
  * recognizes. Thread-safe; every method blocks, call on virtual threads.
  */
 public final class IdempotencyService {
+    /** A look-up reads the whole batch of its key. */
+    private static final int RESTORED_BATCH_BYTES = 32 << 10;
+
     private final MetadataImages images;
     private final KeyTopic topic;
     private final RecordReplay log;
@@ -150,6 +158,52 @@ public final class IdempotencyService {
         }
     }
 
+    /** What stands for a topic in the digest of a request. */
+    public String identity(TopicImage target) {
+        return TierTables.firstId(images.current(), target.id());
+    }
+
+    /**
+     * Adds records of another cluster's keys. Can be repeated; throws a problem if it fails.
+     *
+     * @param settledOffset the backup may lack records of the requests that ended at or after it, so those stay unfinished
+     */
+    public void restore(List<LogRecord> saved, long settledOffset) {
+        try {
+            TopicImage found = topic.topic().orElseThrow(IdempotencyService::notRestored);
+            Map<TopicPartition, List<KeyShard.Stored>> byShard = saved.stream()
+                    .flatMap(record -> KeyShard.Stored.of(record).stream())
+                    .filter(one -> one.offset() < settledOffset || !one.entry().done())
+                    .filter(one -> clock.wallMs() - one.entry().timeMs() <= config.expiryMs())
+                    .collect(Collectors.groupingBy(one -> shardOf(one.key(), found)));
+            for (var shard : byShard.entrySet()) {
+                for (Iterator<KeyShard.Stored> rest = shard.getValue().iterator(); rest.hasNext(); ) {
+                    if (topic.append(shard.getKey(), nextRestoredBatch(rest), clock.wallMs())
+                            .isEmpty()) {
+                        throw notRestored();
+                    }
+                }
+            }
+        } catch (InterruptedException stopping) {
+            Thread.currentThread().interrupt();
+            throw notRestored();
+        }
+    }
+
+    private static List<Map.Entry<String, KeyEntry>> nextRestoredBatch(Iterator<KeyShard.Stored> rest) {
+        List<Map.Entry<String, KeyEntry>> batch = new ArrayList<>();
+        for (int bytes = 0; bytes < RESTORED_BATCH_BYTES && rest.hasNext(); ) {
+            KeyShard.Stored one = rest.next();
+            batch.add(Map.entry(one.key().text(), one.entry().restored()));
+            bytes += one.key().text().length() + one.entry().encode().remaining();
+        }
+        return batch;
+    }
+
+    private static ProblemException notRestored() {
+        return new ProblemException(Fault.COORDINATOR_NOT_AVAILABLE, "The idempotency keys could not be stored.");
+    }
+
     /** Whether no node runs a version without principals and epochs for keys. */
     public boolean areAllNodesUpgraded() {
         return MetadataLevel.obstacle(images.current(), MetadataLevel.KEY_EPOCHS)
@@ -173,6 +227,11 @@ public final class IdempotencyService {
     private KeyedRequest act(Decision decision, IdempotencyKey key, TopicPartition shard) {
         return switch (decision) {
             case Decision.Start() -> throw new IllegalStateException("the start must be recorded first");
+            case Decision.Resume(KeyEntry entry)
+            when entry.isRestored() ->
+                new KeyedRequest.Refused(
+                        Fault.DUPLICATE_SEQUENCE,
+                        "The first request with this idempotency key was not complete at the backup from which this cluster was restored. Some of its records may be stored.");
             case Decision.Resume(KeyEntry entry)
             when clock.wallMs() - entry.timeMs() > config.resumeMs() ->
                 new KeyedRequest.Refused(

@@ -14,7 +14,7 @@ import java.util.Optional;
  *
  * @param digest SHA-256 of the request, 32 bytes
  * @param producerId producer id of every batch of the request, with sequence 0; for a transaction, the number in its
- *     transactional id
+ *     transactional id. Its complement after a restore
  * @param epoch producer epoch of the batches; for a transaction, the least one
  * @param principal of the caller; see {@link IdempotencyKey}
  * @param partitions partition count of the topic when the request began: it determines the partition of each record
@@ -74,6 +74,24 @@ public record KeyEntry(
 
     KeyEntry finished(List<PartitionResult> all) {
         return new KeyEntry(digest, producerId, epoch, principal, partitions, timeMs, schemas, true, all);
+    }
+
+    /** As another cluster stores it, whose logs do not know the producer. */
+    KeyEntry restored() {
+        return new KeyEntry(
+                digest,
+                isRestored() ? producerId : ~producerId,
+                epoch,
+                principal,
+                partitions,
+                timeMs,
+                schemas,
+                done,
+                results);
+    }
+
+    boolean isRestored() {
+        return producerId < 0;
     }
 
     boolean isOf(byte[] other) {

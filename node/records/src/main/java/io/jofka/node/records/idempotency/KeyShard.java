@@ -38,7 +38,7 @@ final class KeyShard {
     /** The last record that was indexed. */
     private @Nullable Stored newest;
 
-    private record Stored(long offset, IdempotencyKey key, KeyEntry entry) {
+    record Stored(long offset, IdempotencyKey key, KeyEntry entry) {
         static Optional<Stored> of(LogRecord record) {
             ByteBuffer key = record.key();
             ByteBuffer value = record.value();

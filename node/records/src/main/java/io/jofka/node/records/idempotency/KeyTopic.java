@@ -101,9 +101,17 @@ final class KeyTopic {
      * harm.
      */
     OptionalLong append(TopicPartition shard, String key, KeyEntry entry, long nowMs) throws InterruptedException {
+        return append(shard, List.of(Map.entry(key, entry)), nowMs);
+    }
+
+    OptionalLong append(TopicPartition shard, List<Map.Entry<String, KeyEntry>> entries, long nowMs)
+            throws InterruptedException {
         BatchBuilder batch = new BatchBuilder(Compression.NONE, -1);
-        ByteBuffer keyBytes = ByteBuffer.wrap(key.getBytes(StandardCharsets.UTF_8));
-        batch.append(nowMs, keyBytes, entry.encode(), List.of());
+        entries.forEach(one -> batch.append(
+                nowMs,
+                ByteBuffer.wrap(one.getKey().getBytes(StandardCharsets.UTF_8)),
+                one.getValue().encode(),
+                List.of()));
         ByteBuffer bytes = batch.build(0, -1);
         long deadlineNanos = clock.nanos() + TimeUnit.MILLISECONDS.toNanos(config.timeoutMs());
         while (true) {

@@ -200,10 +200,10 @@ public record IdempotentProduce(
         answer.send(call, records, outcomes);
     }
 
-    private static byte[] digest(ProduceCall call, String parameters, RequestBody body) {
+    private byte[] digest(ProduceCall call, String parameters, RequestBody body) {
         try {
             MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            String head = call.target().topic().id() + "\n" + call.partition() + "\n"
+            String head = idempotency.identity(call.target().topic()) + "\n" + call.partition() + "\n"
                     + MediaTypes.bare(call.request().headers()) + "\n"
                     + parameters + "\n";
             digest.update(head.getBytes(StandardCharsets.UTF_8));

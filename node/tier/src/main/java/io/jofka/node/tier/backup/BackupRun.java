@@ -8,6 +8,7 @@ import io.jofka.node.metadata.RemoteLog;
 import io.jofka.node.metadata.TierTables;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.metadata.TopicSettings;
+import io.jofka.node.records.idempotency.IdempotencyConfig;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.tier.format.ObjectKey;
 import io.jofka.node.tier.proto.Backup;
@@ -53,7 +54,7 @@ final class BackupRun {
         this.chunkSizes = new VerifiedReads(target.store()).sizes(target.chunkFolder());
         earlier.stream().limit(1).flatMap(last -> target.read(last).stream()).forEach(last -> {
             MetadataImage image = SavedImages.unpack(last.getMetadata().getRecords());
-            last.getLogsList()
+            BackupStore.allLogs(last)
                     .forEach(log -> ofEarlierBackup.put(
                             new TopicPartition(
                                     image.topic(log.getTopic()).orElseThrow().id(), log.getPartition()),
@@ -69,7 +70,7 @@ final class BackupRun {
                 throw OwnCluster.refusal("The restore of this cluster is unfinished.");
             }
             overtaken.clear();
-            List<SavedLog> logs = OwnCluster.inParallel(
+            List<SavedLog> logs = cluster.inParallel(
                     THREADS,
                     cut.parts(),
                     part -> copy(part, exclusion.apply(part.topic()).isEmpty()));
@@ -115,7 +116,8 @@ final class BackupRun {
     private Backup manifest(Cuts.Cut cut, List<SavedLog> logs, Function<TopicImage, Optional<String>> exclusion) {
         Backup.Builder backup = Backup.newBuilder()
                 .setMetadata(SavedImages.of(cluster, cut.image()))
-                .addAllLogs(logs)
+                .addAllLogs(logs.stream().filter(log -> !hasKeys(log)).toList())
+                .addAllKeys(logs.stream().filter(BackupRun::hasKeys).toList())
                 .addAllGroups(cut.groups())
                 .addAllQueues(cut.queues())
                 .setAddedBytes(logs.stream()
@@ -138,6 +140,10 @@ final class BackupRun {
                             backup.addNotes("Topic " + topic.name() + " is saved without its records, " + why + "."));
         }
         return backup.build();
+    }
+
+    private static boolean hasKeys(SavedLog log) {
+        return log.getTopic().equals(IdempotencyConfig.TOPIC);
     }
 
     private SavedLog copy(Cuts.Part part, boolean withRecords) {
@@ -213,7 +219,7 @@ final class BackupRun {
                 // its chunks are unknown until it has expired
                 return;
             }
-            backup.get().getLogsList().stream()
+            BackupStore.allLogs(backup.get())
                     .flatMap(log -> log.getChunksList().stream())
                     .map(target::key)
                     .forEach(chunkSizes::remove);

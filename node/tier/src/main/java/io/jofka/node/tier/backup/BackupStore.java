@@ -101,10 +101,15 @@ public record BackupStore(ObjectStore store, String generation) {
                 listed.isScheduled(),
                 all.isEmpty() ? listed.state() : "damaged",
                 backup.getMetadata().getTopics(),
-                backup.getLogsList().stream().mapToLong(BackupStore::bytes).sum(),
+                allLogs(backup).mapToLong(BackupStore::bytes).sum(),
                 backup.getAddedBytes(),
                 all,
                 List.copyOf(backup.getNotesList()));
+    }
+
+    /** Those of topics and of idempotency keys. */
+    public static Stream<SavedLog> allLogs(Backup backup) {
+        return Stream.concat(backup.getLogsList().stream(), backup.getKeysList().stream());
     }
 
     public static long bytes(SavedLog log) {

@@ -16,6 +16,8 @@ import io.jofka.node.metadata.TierTables;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.queues.coordinator.QueueBackups;
 import io.jofka.node.queues.coordinator.QueueRef;
+import io.jofka.node.queues.coordinator.QueueStates;
+import io.jofka.node.records.idempotency.IdempotencyConfig;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.tier.proto.SavedProgress;
 import io.jofka.node.transactions.coordinator.MarkerHolds;
@@ -34,6 +36,7 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import java.util.stream.Gatherers;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Finds a state of topics, groups and queues that fits together (docs/internals/backups.md). Thread-safe; blocks, and throws problems. */
@@ -54,6 +57,22 @@ public record Cuts(OwnCluster cluster, MarkerHolds holds) {
         String name() {
             return topic.name() + "-" + id.partition();
         }
+
+        private Part stableAtEndOf(Part earlier) {
+            long stable = Math.max(offsets.logStartOffset(), earlier.offsets.highWatermark());
+            return new Part(
+                    topic,
+                    id,
+                    new PartitionOffsets(
+                            offsets.logStartOffset(),
+                            stable,
+                            offsets.highWatermark(),
+                            offsets.logEndOffset(),
+                            offsets.leaderEpoch()),
+                    localBytes,
+                    localStart,
+                    remote);
+        }
     }
 
     /** @param image from after the offsets were read, so it has the schema of every record */
@@ -72,17 +91,16 @@ public record Cuts(OwnCluster cluster, MarkerHolds holds) {
     private Cut attempt(Predicate<TopicImage> selection, AtomicInteger holdMs) {
         long timeMs = cluster.wallMs();
         MetadataImage before = cluster.image();
-        Map<TopicPartition, TopicImage> topics = new LinkedHashMap<>();
         // programs without transactions keep their positions in compacted topics, which must not be ahead of the others
-        OwnCluster.topics(before).stream()
+        Map<TopicPartition, TopicImage> topics = readablePartitions(OwnCluster.topics(before).stream()
                 .filter(selection)
-                .sorted(Comparator.comparing(topic -> !cluster.settings(topic).compact()))
-                .forEach(topic -> topic.partitions()
-                        .forEach(one -> topics.put(new TopicPartition(topic.id(), one.partition()), topic)));
-        var _ = OwnCluster.inParallel(THREADS, topics.entrySet(), one -> requireKnownEnd(one.getValue(), one.getKey()));
+                .sorted(Comparator.comparing(topic -> !cluster.settings(topic).compact())));
+        Map<TopicPartition, TopicImage> keys =
+                readablePartitions(before.topic(IdempotencyConfig.TOPIC).filter(selection).stream());
         List<SavedProgress> queues = queues(before, topics.keySet());
         Map<String, List<SavedProgress>> groups = new TreeMap<>();
         GroupCalls calls = new GroupCalls(cluster.groups());
+        List<Part> settledKeys = ends(before, keys);
         List<Part> parts = holds.during(
                 before,
                 holdMs.getAndUpdate(ms -> Math.min(LONGEST_HOLD_MS, 2 * ms)),
@@ -96,6 +114,10 @@ public record Cuts(OwnCluster cluster, MarkerHolds holds) {
                     readOffsets(changed, topics, groups);
                     return ends(before, topics);
                 });
+        List<Part> begunKeys = ends(before, keys);
+        GroupStarts starts = new GroupStarts(cluster, parts);
+        List<List<SavedProgress>> positions =
+                cluster.inParallel(THREADS, groups.entrySet(), group -> starts.addTo(group.getKey(), group.getValue()));
         MetadataImage after = cluster.image();
         if (!layout(before, selection).equals(layout(after, selection))) {
             throw new ProblemException(
@@ -104,15 +126,27 @@ public record Cuts(OwnCluster cluster, MarkerHolds holds) {
         return new Cut(
                 timeMs,
                 after,
-                parts,
-                groups.values().stream().flatMap(List::stream).toList(),
+                Stream.concat(
+                                parts.stream(),
+                                IntStream.range(0, keys.size())
+                                        .mapToObj(i -> begunKeys.get(i).stableAtEndOf(settledKeys.get(i))))
+                        .toList(),
+                positions.stream().flatMap(List::stream).toList(),
                 queues);
+    }
+
+    private Map<TopicPartition, TopicImage> readablePartitions(Stream<TopicImage> topics) {
+        Map<TopicPartition, TopicImage> all = new LinkedHashMap<>();
+        topics.forEach(topic ->
+                topic.partitions().forEach(one -> all.put(new TopicPartition(topic.id(), one.partition()), topic)));
+        var _ = cluster.inParallel(THREADS, all.entrySet(), one -> requireKnownEnd(one.getValue(), one.getKey()));
+        return all;
     }
 
     private static List<Object> layout(ClusterImage image, Predicate<TopicImage> selection) {
         List<Object> layout = new ArrayList<>(QueueBackups.in(image));
         image.topics().stream()
-                .filter(topic -> topic.internal()
+                .filter(topic -> topic.internal() && !topic.name().equals(IdempotencyConfig.TOPIC)
                         ? topic.name().equals(TransactionMarkers.COORDINATOR_TOPIC)
                         : selection.test(topic))
                 .forEach(topic -> layout.add(List.of(
@@ -174,7 +208,7 @@ public record Cuts(OwnCluster cluster, MarkerHolds holds) {
     private void readOffsets(
             Collection<String> groups, Map<TopicPartition, TopicImage> topics, Map<String, List<SavedProgress>> into) {
         GroupCalls calls = new GroupCalls(cluster.groups());
-        OwnCluster.inParallel(
+        cluster.inParallel(
                         THREADS,
                         groups,
                         group -> Map.entry(
@@ -201,9 +235,9 @@ public record Cuts(OwnCluster cluster, MarkerHolds holds) {
                         .filter(selected::contains)
                         .map(id -> Map.entry(queue, id)))
                 .toList();
-        return OwnCluster.inParallel(THREADS, all, one -> {
+        return cluster.inParallel(THREADS, all, one -> {
             try {
-                QueueBackups.Progress saved = cluster.queues().save(one.getKey(), one.getValue());
+                QueueStates.Progress saved = cluster.queues().save(one.getKey(), one.getValue());
                 return progress(
                                 one.getKey().name(),
                                 image.topic(one.getValue().topicId()).orElseThrow(),

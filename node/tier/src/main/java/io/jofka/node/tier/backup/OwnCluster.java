@@ -1,6 +1,7 @@
 package io.jofka.node.tier.backup;
 
 import com.google.protobuf.ByteString;
+import io.jofka.api.batch.LogRecord;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.groups.coordinator.ConsumerGroups;
@@ -12,7 +13,7 @@ import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.metadata.TopicSettings;
 import io.jofka.node.metadata.config.ConfigKey;
 import io.jofka.node.metadata.config.TopicConfigKeys;
-import io.jofka.node.queues.coordinator.QueueBackups;
+import io.jofka.node.queues.coordinator.QueueStates;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.security.AccessPolicy;
 import io.jofka.node.server.Platform;
@@ -28,8 +29,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
-/** This cluster, as backups and restores use it. Blocks, and throws problems. */
-public record OwnCluster(Platform platform, ConsumerGroups groups, QueueBackups queues) {
+/**
+ * This cluster, as backups and restores use it. Blocks, and throws problems.
+ *
+ * @param maxThreads of one step; with 1, all work runs on the calling thread
+ */
+public record OwnCluster(
+        Platform platform, ConsumerGroups groups, QueueStates queues, IdempotencyKeys keys, int maxThreads) {
     public static final int TIMEOUT_MS = 30_000;
     /** By the folder of a restored partition, until its objects are copied: the URL and the folders of their source. */
     public static final String SOURCES = "tier.sources";
@@ -49,6 +55,12 @@ public record OwnCluster(Platform platform, ConsumerGroups groups, QueueBackups 
             .toList();
 
     private static final int PAUSE_MS = 200;
+
+    /** See {@link io.jofka.node.records.idempotency.IdempotencyService#restore}. */
+    @FunctionalInterface
+    public interface IdempotencyKeys {
+        void restore(List<LogRecord> saved, long settledOffset);
+    }
 
     /** With everything that was committed before the call. */
     public MetadataImage image() {
@@ -135,8 +147,14 @@ public record OwnCluster(Platform platform, ConsumerGroups groups, QueueBackups 
         }
     }
 
+    public <T, R> List<R> inParallel(int threads, Collection<T> items, Function<T, R> work) {
+        return maxThreads == 1
+                ? items.stream().map(work).toList()
+                : mapConcurrently(Math.min(threads, maxThreads), items, work);
+    }
+
     /** Maps on several threads. After a failure it starts nothing more, and interrupts none, which would close the files of logs. */
-    public static <T, R> List<R> inParallel(int threads, Collection<T> items, Function<T, R> work) {
+    public static <T, R> List<R> mapConcurrently(int threads, Collection<T> items, Function<T, R> work) {
         AtomicReference<RuntimeException> failure = new AtomicReference<>();
         List<R> results = items.stream()
                 .gather(Gatherers.<T, Optional<R>>mapConcurrent(threads, item -> {

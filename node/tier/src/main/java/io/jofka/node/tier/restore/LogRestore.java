@@ -43,16 +43,12 @@ record LogRestore(OwnCluster cluster, RestorePlan plan, TopicPlan topic, SavedLo
                     "Restored records of " + name() + " were deleted. Delete the topic, so that it is restored anew.");
         }
         for (SourceBackup.Piece piece : plan.source.pieces(log)) {
-            if (piece.endOffset() > appender.next() && !plan.source.read(piece, batch -> add(appender, batch))) {
-                if (!Boolean.TRUE.equals(plan.spec.acceptLoss())) {
-                    throw OwnCluster.refusal(
-                            piece.damage() + " Repair the store, or restore the rest with --accept-loss.");
-                }
-                plan.damage.add(piece.damage());
+            if (piece.endOffset() > appender.next()) {
+                plan.read(piece, batch -> add(appender, batch));
             }
             progress.accept(piece.bytes());
         }
-        skipTo(appender, log.getEndOffset() + plan.gap);
+        skipTo(appender, plan.nextOffset(topic, log));
         return log;
     }
 

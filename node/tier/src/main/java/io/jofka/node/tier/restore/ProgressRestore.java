@@ -1,5 +1,6 @@
 package io.jofka.node.tier.restore;
 
+import io.jofka.api.batch.LogRecord;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
@@ -13,9 +14,11 @@ import io.jofka.node.metadata.config.QueueConfigs;
 import io.jofka.node.metadata.config.StartKeys;
 import io.jofka.node.queues.coordinator.QueueBackups;
 import io.jofka.node.queues.coordinator.QueueRef;
+import io.jofka.node.queues.coordinator.QueueStates;
 import io.jofka.node.tier.backup.OwnCluster;
 import io.jofka.node.tier.proto.SavedLog;
 import io.jofka.node.tier.proto.SavedProgress;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,9 +30,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
-/** Restores the offsets of groups and the state of queues in the unfinished topics of a plan. Blocks, and throws problems. */
+/** Restores idempotency keys, and the offsets of groups and the state of queues in the unfinished topics of a plan. Blocks, and throws problems. */
 final class ProgressRestore {
     private static final int OFFSETS_AT_ONCE = 200;
+    private static final int THREADS = 2;
 
     private final OwnCluster cluster;
     private final RestorePlan plan;
@@ -74,7 +78,7 @@ final class ProgressRestore {
     private long offset(SavedProgress saved) {
         SavedLog log = topic(saved).logs().get(saved.getPartition());
         return saved.getOffset() >= log.getEndOffset()
-                ? log.getEndOffset() + plan.gap
+                ? plan.nextOffset(topic(saved), log)
                 : Math.max(saved.getOffset(), log.getStartOffset());
     }
 
@@ -114,11 +118,13 @@ final class ProgressRestore {
 
     /** To be committed before the topics exist. A queue that is new also gets its configuration. */
     List<List<MetadataRecord>> pauses() {
+        Set<String> existing =
+                QueueBackups.in(plan.own).stream().map(QueueRef::name).collect(Collectors.toSet());
         return Stream.concat(queues.stream(), affected.stream())
                 .map(queue -> {
                     String key = NamedConfigs.GROUP.key(queue.name());
                     Map<String, Optional<String>> configs = new HashMap<>();
-                    if (!cluster.queues().admin().has(queue.name())) {
+                    if (!existing.contains(queue.name())) {
                         plan.lost.nodeConfigs(key).forEach((name, value) -> configs.put(name, Optional.of(value)));
                     }
                     configs.put(QueueConfigs.PAUSED.name(), Optional.of("true"));
@@ -141,6 +147,7 @@ final class ProgressRestore {
     }
 
     void run() {
+        restoreKeys();
         groups.forEach(this::commit);
         Map<String, List<SavedProgress>> progress = byName(plan.source.backup().getQueuesList());
         for (QueueRef queue : queues) {
@@ -152,9 +159,20 @@ final class ProgressRestore {
                                     .toList(),
                             progress.getOrDefault(queue.name(), List.of()).stream()
                                     .map(one ->
-                                            new QueueBackups.Progress(partition(one), offset(one), one.getOpenList()))
+                                            new QueueStates.Progress(partition(one), offset(one), one.getOpenList()))
                                     .toList());
         }
+    }
+
+    private void restoreKeys() {
+        var _ = cluster.inParallel(THREADS, topics.isEmpty() ? List.<SavedLog>of() : plan.keys(), log -> {
+            for (SourceBackup.Piece piece : plan.source.pieces(log)) {
+                List<LogRecord> records = new ArrayList<>();
+                plan.read(piece, batch -> batch.forEach(records::add));
+                cluster.keys().restore(records, log.getStableOffset());
+            }
+            return log;
+        });
     }
 
     /** Replaces what the group has committed here: a consumer that came too early may have skipped records. */

@@ -1,9 +1,11 @@
 package io.jofka.node.tier.restore;
 
+import io.jofka.api.batch.BatchReader;
 import io.jofka.api.fault.Fault;
 import io.jofka.api.model.BackupRestoreSpec;
 import io.jofka.node.access.AclRule;
 import io.jofka.node.access.Permission;
+import io.jofka.node.common.TopicPartition;
 import io.jofka.node.controller.TopicAdmin;
 import io.jofka.node.groups.rest.GroupCalls;
 import io.jofka.node.metadata.BalanceState;
@@ -13,6 +15,7 @@ import io.jofka.node.metadata.MetadataImage;
 import io.jofka.node.metadata.MetadataRecord;
 import io.jofka.node.metadata.NamedConfigs;
 import io.jofka.node.metadata.NodeImage;
+import io.jofka.node.metadata.OffsetGaps;
 import io.jofka.node.metadata.RecoveryMargins;
 import io.jofka.node.metadata.TierTables;
 import io.jofka.node.metadata.TopicImage;
@@ -30,6 +33,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -37,7 +41,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** What a restore would do with a backup. Changes nothing; blocks, and throws problems. */
 final class RestorePlan {
@@ -53,7 +59,7 @@ final class RestorePlan {
     final MetadataImage own;
     final BackupRestoreSpec spec;
     final List<String> patterns;
-    final long gap;
+    private final long gap;
     /** By their names in the backup. */
     final Map<String, TopicPlan> topics = new TreeMap<>();
 
@@ -63,13 +69,13 @@ final class RestorePlan {
     private final OwnCluster cluster;
     private final Map<String, String> oldDefaults = new TreeMap<>();
 
-    RestorePlan(OwnCluster cluster, MetadataImage own, SourceBackup source, BackupRestoreSpec spec) {
+    RestorePlan(OwnCluster cluster, MetadataImage own, SourceBackup source, BackupRestoreSpec spec, long gap) {
         this.cluster = cluster;
         this.own = own;
         this.source = source;
         this.spec = spec;
         this.patterns = Objects.requireNonNullElse(spec.topics(), List.of());
-        this.gap = Objects.requireNonNullElse(spec.offsetGap(), 0L);
+        this.gap = gap;
         this.lost = SavedImages.unpack(source.backup().getMetadata().getRecords());
         if (gap < 0 || gap > MAX_GAP) {
             throw BodyFields.invalid("/offsetGap", "The gap must be between 0 and " + MAX_GAP + " offsets.");
@@ -86,6 +92,32 @@ final class RestorePlan {
         return spec.newName() == null && !Boolean.TRUE.equals(spec.withoutGroups());
     }
 
+    /** The saved idempotency keys that are restored. */
+    List<SavedLog> keys() {
+        return isWhole() ? source.backup().getKeysList() : List.of();
+    }
+
+    /** The offset of the first new record. A repeated restore keeps the gap of its first attempt. */
+    long nextOffset(TopicPlan topic, SavedLog log) {
+        return own.topic(topic.id()).isEmpty()
+                ? log.getEndOffset() + gap
+                : OffsetGaps.of(own, new TopicPartition(topic.id(), log.getPartition())).stream()
+                        .filter(one -> one.start() == log.getEndOffset())
+                        .mapToLong(OffsetGaps.Gap::end)
+                        .findFirst()
+                        .orElse(log.getEndOffset());
+    }
+
+    /** Throws a problem for damage that the operator has not accepted. */
+    void read(SourceBackup.Piece piece, Consumer<BatchReader> sink) {
+        if (!source.read(piece, sink)) {
+            if (!Boolean.TRUE.equals(spec.acceptLoss())) {
+                throw OwnCluster.refusal(piece.damage() + " Repair the store, or restore the rest with --accept-loss.");
+            }
+            damage.add(piece.damage());
+        }
+    }
+
     void findTopics(List<PeerSettings> nodes) {
         nodes.forEach(this::findOldDefaults);
         List<SavedLog> logs = source.backup().getLogsList().stream()
@@ -98,10 +130,20 @@ final class RestorePlan {
         }
         byTopic.forEach(
                 (name, ofTopic) -> topics.put(name, plan(lost.topic(name).orElseThrow(), ofTopic)));
-        for (SourceBackup.Piece piece : source.missing(logs, Boolean.TRUE.equals(spec.acceptLoss()))) {
+        for (SourceBackup.Piece piece : source.missing(
+                Stream.concat(logs.stream(), keys().stream()).toList(), Boolean.TRUE.equals(spec.acceptLoss()))) {
             missingKeys.add(piece.key());
             damage.add(piece.damage());
         }
+        unfinished().stream()
+                .mapToLong(topic -> nextOffset(topic, topic.logs().getFirst())
+                        - topic.logs().getFirst().getEndOffset())
+                .filter(size -> size > 0)
+                .distinct()
+                .forEach(size -> notes.add(String.format(
+                        Locale.ROOT,
+                        "New records start %,d offsets after these ends, so that none gets the offset of a lost record.",
+                        size)));
     }
 
     private TopicPlan plan(TopicImage saved, List<SavedLog> logs) {
@@ -171,13 +213,14 @@ final class RestorePlan {
                 .toList();
     }
 
-    /** The topics that no earlier attempt has finished. */
+    /** The topics that no earlier attempt has finished, in the order of their creation, by which stream processing detects a replaced input. */
     List<TopicPlan> unfinished() {
         return topics.values().stream()
                 .filter(topic -> own.topic(topic.id()).isEmpty()
                         || own.table(TierTables.RESTORING)
                                 .rows()
                                 .containsKey(topic.id().toString()))
+                .sorted(Comparator.comparingLong(topic -> topic.saved().createdIndex()))
                 .toList();
     }
 

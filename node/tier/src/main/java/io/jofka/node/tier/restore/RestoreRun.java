@@ -138,7 +138,7 @@ final class RestoreRun {
                     .toList();
             long totalBytes =
                     logs.stream().mapToLong(one -> BackupStore.bytes(one.log())).sum();
-            var _ = OwnCluster.inParallel(THREADS, logs, one -> one.run(producer, bytes -> advance(bytes, totalBytes)));
+            var _ = cluster.inParallel(THREADS, logs, one -> one.run(producer, bytes -> advance(bytes, totalBytes)));
             progress.run();
             commit(plan.unfinished().stream().map(TopicPlan::completion).toList());
             commit(progress.resumptions());

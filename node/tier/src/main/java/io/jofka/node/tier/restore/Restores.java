@@ -14,6 +14,7 @@ import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.MetadataImage;
 import io.jofka.node.metadata.TierTables;
 import io.jofka.node.metadata.TopicImage;
+import io.jofka.node.metadata.config.NodeConfigKeys;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.body.BodyFields;
 import io.jofka.node.tier.backup.BackupStore;
@@ -22,6 +23,7 @@ import io.jofka.node.tier.backup.OwnCluster;
 import io.jofka.node.tier.backup.SavedImages;
 import io.jofka.node.tier.proto.Backup;
 import io.jofka.node.tier.proto.Lineage;
+import io.jofka.node.tier.proto.SavedLog;
 import io.jofka.node.tier.proto.SavedMetadata;
 import io.jofka.node.tier.store.LeasedStore;
 import io.jofka.node.tier.store.ObjectStore;
@@ -31,11 +33,14 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -102,13 +107,16 @@ public final class Restores {
 
     public List<BackupInfo> list(@Nullable String url) {
         return sources.generations(sources.url(url)).stream()
-                .flatMap(folder -> OwnCluster.inParallel(
-                        THREADS,
-                        Sources.backups(folder),
-                        listed -> Sources.read(folder, listed)
-                                .map(backup -> folder.info(listed, backup, List.of()))
-                                .orElseGet(() -> folder.info(
-                                        listed, Backup.getDefaultInstance(), List.of(Sources.damagedManifest(listed)))))
+                .flatMap(folder -> cluster
+                        .inParallel(
+                                THREADS,
+                                Sources.backups(folder),
+                                listed -> Sources.read(folder, listed)
+                                        .map(backup -> folder.info(listed, backup, List.of()))
+                                        .orElseGet(() -> folder.info(
+                                                listed,
+                                                Backup.getDefaultInstance(),
+                                                List.of(Sources.damagedManifest(listed)))))
                         .stream())
                 .sorted(Comparator.comparing(BackupInfo::createdAt).reversed())
                 .toList();
@@ -144,11 +152,11 @@ public final class Restores {
     /** For the cluster's own backups, it stores the result. The next backup then saves damaged records anew. */
     public BackupInfo verify(BackupChoice choice) {
         SourceBackup source = sources.choose(choice, ownGeneration(), true, _ -> true);
-        List<SourceBackup.Piece> pieces = source.backup().getLogsList().stream()
+        List<SourceBackup.Piece> pieces = BackupStore.allLogs(source.backup())
                 .flatMap(log -> source.pieces(log).stream())
                 .toList();
-        List<SourceBackup.Piece> damaged = OwnCluster.inParallel(
-                        THREADS, pieces, piece -> Optional.of(piece).filter(_ -> !source.read(piece, _ -> {})))
+        List<SourceBackup.Piece> damaged = cluster
+                .inParallel(THREADS, pieces, piece -> Optional.of(piece).filter(_ -> !source.read(piece, _ -> {})))
                 .stream()
                 .flatMap(Optional::stream)
                 .toList();
@@ -192,7 +200,13 @@ public final class Restores {
                 own,
                 Objects.requireNonNullElse(spec.backup(), new BackupChoice(null, null, null)),
                 BodyFields.list("topics", spec.topics(), MAX_PATTERNS));
-        RestorePlan plan = new RestorePlan(cluster, own, source, spec);
+        RestorePlan plan = new RestorePlan(
+                cluster,
+                own,
+                source,
+                spec,
+                Objects.requireNonNullElseGet(
+                        spec.offsetGap(), () -> spec.newName() == null ? defaultGap(source, spec) : 0L));
         generations().stream()
                 .filter(other -> other.role().equals("other")
                         && other.ancestors().contains(source.folder().generation()))
@@ -200,6 +214,31 @@ public final class Restores {
                         plan.notes.add("Generation " + other.id() + " was restored from this one, and last saved at "
                                 + other.savedAt() + ". Its records and changes are not included."));
         return new RestoreRun(cluster, store, plan).run(isDryRun);
+    }
+
+    /** Also passes the gaps of other restores and recoveries that later backups in the source show. */
+    private long defaultGap(SourceBackup source, BackupRestoreSpec spec) {
+        long size = Long.parseLong(
+                cluster.platform().metadata().configs().nodeValue(cluster.current(), NodeConfigKeys.RECOVERY_GAP));
+        List<String> patterns = Objects.requireNonNullElse(spec.topics(), List.of());
+        Function<SavedLog, String> name = log -> log.getTopic() + "-" + log.getPartition();
+        Map<String, Long> ends = source.backup().getLogsList().stream()
+                .filter(log -> patterns.isEmpty() || OwnCluster.matches(patterns, log.getTopic()))
+                .collect(Collectors.toMap(name, SavedLog::getEndOffset));
+        String generation = source.folder().generation();
+        long ahead = sources.generations(source.url()).stream()
+                .flatMap(folder -> Sources.newest(
+                        source.url(),
+                        folder,
+                        listed -> listed.timeMs() > source.listed().timeMs(),
+                        backup -> backup.getLogsList().stream().map(name).anyMatch(ends::containsKey))
+                        .stream())
+                .filter(later -> later.folder().generation().equals(generation)
+                        || later.backup().getMetadata().getAncestorsList().contains(generation))
+                .flatMap(later -> later.backup().getLogsList().stream())
+                .mapToLong(log -> log.getEndOffset() - ends.getOrDefault(name.apply(log), log.getEndOffset()))
+                .reduce(0, Math::max);
+        return size == 0 ? 0 : size * (1 + (ahead + size / 2) / size);
     }
 
     /** A repeated restore continues with the backup of its first attempt. */

@@ -47,7 +47,7 @@ final class SnapshotReader {
         Set<String> known = new HashSet<>(TierTables.keys(image, TierTables.RETIRED));
         for (TopicImage topic : OwnCluster.topics(image)) {
             TierTables.folder(image, topic.id()).ifPresent(known::add);
-            backup.addAllLogs(OwnCluster.inParallel(
+            backup.addAllLogs(OwnCluster.mapConcurrently(
                     THREADS,
                     IntStream.range(0, partitionCount(image, topic)).boxed().toList(),
                     number -> log(image, topic, number)));

@@ -88,7 +88,7 @@ public final class SourceCopies extends ForwardingStore {
                     ? Manifest.getDefaultInstance()
                     : Manifests.startingAt(manifests.apply(log).join(), log.logStart());
             Map<String, Long> sizes = new VerifiedReads(store).sizes(folder);
-            List<Boolean> copied = OwnCluster.inParallel(THREADS, manifest.getObjectsList(), object -> {
+            List<Boolean> copied = cluster.inParallel(THREADS, manifest.getObjectsList(), object -> {
                 String key = ObjectKey.of(manifest, object);
                 return sizes.getOrDefault(key, -1L) == SourceBackup.size(object) || copy(key, object);
             });

@@ -58,6 +58,12 @@ record TopicPlan(
                 new MetadataRecord.Topic(name, id, false, -1, -1),
                 new MetadataRecord.TopicConfig(id, interim),
                 row(TierTables.RESTORE, RestorePlan.ORIGIN + id, OwnCluster.value(origin))));
+        if (plan.isWhole()) {
+            records.add(row(
+                    TierTables.RESTORE,
+                    TierTables.FIRST_ID + id,
+                    OwnCluster.value(TierTables.firstId(plan.lost, saved.id()))));
+        }
         if (isTiered) {
             records.add(row(TierTables.STATE, TierTables.TOPIC + id, OwnCluster.value(activation())));
         }
@@ -95,7 +101,7 @@ record TopicPlan(
                         OffsetGaps.of(plan.lost, new TopicPartition(saved.id(), log.getPartition())).stream()
                                 .map(old -> new OffsetGaps.Gap(
                                         partition, old.start(), Math.min(old.end(), log.getEndOffset()))),
-                        Stream.of(new OffsetGaps.Gap(partition, log.getEndOffset(), log.getEndOffset() + plan.gap)))
+                        Stream.of(new OffsetGaps.Gap(partition, log.getEndOffset(), plan.nextOffset(this, log))))
                 .filter(gap -> gap.start() < gap.end());
     }
 

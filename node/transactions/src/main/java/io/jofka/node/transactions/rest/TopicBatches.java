@@ -2,6 +2,7 @@ package io.jofka.node.transactions.rest;
 
 import io.jofka.api.model.TransactionOffsets;
 import io.jofka.node.broker.ProduceOutcome.Appended;
+import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.records.produce.BatchCollector;
 import io.jofka.node.records.produce.PartitionBatchBuilder;
 import io.jofka.node.records.produce.ProduceResults;
@@ -74,10 +75,10 @@ final class TopicBatches {
     }
 
     /** The topics with their partition counts, as part of what identifies a request. */
-    String identity() {
+    String identity(Function<TopicImage, String> ofTopic) {
         StringBuilder text = new StringBuilder("transaction\n");
         topics.values()
-                .forEach(topic -> text.append(topic.target().topic().id())
+                .forEach(topic -> text.append(ofTopic.apply(topic.target().topic()))
                         .append(' ')
                         .append(topic.target().partitions())
                         .append('\n'));

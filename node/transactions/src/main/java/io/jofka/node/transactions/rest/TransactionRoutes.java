@@ -165,10 +165,10 @@ public final class TransactionRoutes {
     }
 
     /** A topic with more partitions than before makes another request: the records could go to others. */
-    private static byte[] digest(TopicBatches records, RequestBody body) {
+    private byte[] digest(TopicBatches records, RequestBody body) {
         try {
             MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            digest.update(records.identity().getBytes(StandardCharsets.UTF_8));
+            digest.update(records.identity(idempotency::identity).getBytes(StandardCharsets.UTF_8));
             digest.update(body.array(), 0, body.length());
             return digest.digest();
         } catch (NoSuchAlgorithmException e) {

@@ -80,7 +80,7 @@ record SubscriptionStarts(MemberCalls calls, MemberSession session) {
                 added.add(now(image, name, sinceIndex));
                 return added.getLast();
             });
-            if (topic.createdIndex() > start.metadataIndex() || partition.partition() >= start.partitions()) {
+            if (start.isBefore(topic.createdIndex(), partition.partition())) {
                 starts.put(partition, new OffsetSpec.Earliest());
             } else if (start.sinceMs() > 0) {
                 starts.put(partition, new OffsetSpec.AtTime(start.sinceMs()));

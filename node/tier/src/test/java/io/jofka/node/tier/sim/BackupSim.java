@@ -1,0 +1,196 @@
+package io.jofka.node.tier.sim;
+
+import static org.hamcrest.MatcherAssert.assertThat;
+import static org.hamcrest.Matchers.greaterThan;
+
+import io.jofka.api.model.BackupInfo;
+import io.jofka.api.sim.PinnedSeeds;
+import io.jofka.api.sim.Seeds;
+import io.jofka.node.records.idempotency.IdempotencyConfig;
+import io.jofka.node.rest.OpenAccess;
+import io.jofka.node.rest.ProblemException;
+import io.jofka.node.tier.backup.Backups;
+import io.jofka.node.tier.backup.Cuts;
+import io.jofka.node.tier.store.LeasedStore;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletionException;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/**
+ * Backups and restores among transactions, queue workers, compaction, retention, tiering and leader changes, with a failing store, a
+ * clone, and an old cluster that goes on after it was restored elsewhere. docs/internals/backups.md lists the invariants.
+ */
+class BackupSim {
+    private static final long KEEP_MS = 150_000;
+
+    private static final class Run {
+        private final BackupWorld world;
+        private final BackupSite site;
+        private final BackupWorkload workload;
+        private final ModelTiering tiering;
+        private final Backups backups;
+        /** By the time of each backup, also of one whose caller got an error: its check. */
+        private final Map<Long, Consumer<RestoreDrill>> checks = new HashMap<>();
+
+        private final List<Long> confirmed = new ArrayList<>();
+        private final List<Runnable> finalChecks = new ArrayList<>();
+
+        Run(long seed, BackupBug bug) {
+            world = new BackupWorld(seed, bug);
+            site = new BackupSite(world, world.store);
+            site.metadata.nodes(2);
+            site.connectToStore();
+            workload = new BackupWorkload(world, site);
+            tiering = new ModelTiering(world, site);
+            world.actors.add(tiering::step);
+            backups = new Backups(
+                    new Cuts(site.cluster, workload.gate.holds),
+                    site.store,
+                    site::manifest,
+                    new Backups.Schedule(1, true, KEEP_MS, List.of()));
+        }
+
+        void run() {
+            world.faultsPerMille = world.any(List.of(0, 3, 15));
+            for (int round = 0; round < 4; round++) {
+                world.act(world.random.nextInt(120));
+                world.pause(world.any(List.of(1, 1, 60_000, 210_000)));
+                world.act(world.random.nextInt(60));
+                if (round == 1 && world.oneIn(3)) {
+                    startClone();
+                }
+                backUp();
+                if (round == 1 && !kept().isEmpty()) {
+                    drill(world.any(kept()));
+                }
+            }
+            world.act(100);
+            world.actors.clear();
+            for (int i = 0; i < confirmed.size(); i++) {
+                if (!kept().contains(confirmed.get(i))) {
+                    world.reached.add("an expired backup");
+                    assertThat(
+                            "invariant 4: deleted early",
+                            world.clock.wallMs() - confirmed.get(i),
+                            greaterThan(KEEP_MS));
+                    assertThat("invariant 4: backups that are left", kept().size(), greaterThan(1));
+                }
+            }
+            kept().forEach(this::drill);
+            world.faultsPerMille = 0;
+            finalChecks.forEach(Runnable::run);
+        }
+
+        private void startClone() {
+            BackupSite clone = new BackupSite(world, world.store);
+            site.metadata.log.forEach(clone.metadata::replay);
+            clone.connectToStore();
+            Runnable cleanup = tiering.cleanup(world.bug == BackupBug.CLONE_IGNORES_LEASE ? world.store : clone.store);
+            world.actors.add(() -> {
+                if (world.oneIn(10)) {
+                    cleanup.run();
+                }
+                clone.store.problem().ifPresent(_ -> world.reached.add("a detected clone"));
+            });
+        }
+
+        private void backUp() {
+            var before = new RestoreDrill.Acknowledged(
+                    ofLogs(log -> log.end),
+                    Map.copyOf(site.progress.offsets),
+                    Set.copyOf(workload.worked.keySet()),
+                    site.log(IdempotencyConfig.TOPIC).end);
+            if (world.bug == BackupBug.ENDS_ARE_READ_FIRST) {
+                site.staleEnds.put(
+                        site.id(BackupWorkload.COPIES),
+                        site.log(BackupWorkload.COPIES).offsets());
+            }
+            try {
+                BackupInfo backup = backups.create(false);
+                confirmed.add(backup.createdAt().toEpochMilli());
+            } catch (ProblemException | CompletionException e) {
+                if (world.faultsPerMille == 0) {
+                    throw new AssertionError("a backup fails without a fault", e);
+                }
+                world.reached.add(
+                        String.valueOf(e.getMessage()).contains("paused for so long")
+                                ? "an expired pin"
+                                : "a failed backup");
+            }
+            Map<String, Long> starts = ofLogs(log -> log.start);
+            kept().forEach(time -> checks.putIfAbsent(time, drill -> drill.check(before, starts)));
+        }
+
+        private Map<String, Long> ofLogs(Function<ModelLog, Long> offset) {
+            return BackupWorkload.TOPICS.stream()
+                    .collect(Collectors.toMap(topic -> topic, topic -> offset.apply(site.log(topic))));
+        }
+
+        private List<Long> kept() {
+            String folder = site.cluster.generation() + "/backups/";
+            return world.store.objects().subMap(folder, folder + Character.MAX_VALUE).keySet().stream()
+                    .filter(key -> key.endsWith(".metadata"))
+                    .map(key -> Long.valueOf(key.substring(folder.length(), key.lastIndexOf('-'))))
+                    .toList();
+        }
+
+        /** The new cluster is checked at the end, when the old one may have deleted this backup. */
+        private void drill(long timeMs) {
+            RestoreDrill drill = new RestoreDrill(world, site, workload);
+            drill.restore(Instant.ofEpochMilli(timeMs));
+            finalChecks.add(() -> Objects.requireNonNull(checks.get(timeMs)).accept(drill));
+        }
+    }
+
+    private static Set<String> run(long seed, BackupBug bug) {
+        Logger log = Logger.getLogger(LeasedStore.class.getPackageName());
+        Level level = log.getLevel();
+        log.setLevel(Level.OFF);
+        try {
+            Run run = new Run(seed, bug);
+            OpenAccess.run(run::run);
+            return run.world.reached;
+        } finally {
+            log.setLevel(level);
+        }
+    }
+
+    @Test
+    void everyKeptBackupRestoresAStateThatFitsTogether() {
+        Seeds.of(500).forEach(seed -> run(seed, BackupBug.NONE));
+    }
+
+    @Test
+    void rarePathsAreReached() {
+        PinnedSeeds.assertReach(
+                List.of(
+                        "an expired backup",
+                        "an expired pin",
+                        "a failed backup",
+                        "a detected clone",
+                        "an interrupted restore",
+                        "a copied object"),
+                seed -> run(seed, BackupBug.NONE),
+                1,
+                7);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = "NONE", mode = EnumSource.Mode.EXCLUDE)
+    void aPlantedBugIsFound(BackupBug bug) {
+        PinnedSeeds.assertFinds(bug, bug.finding, seed -> run(seed, bug), bug.seed);
+    }
+}

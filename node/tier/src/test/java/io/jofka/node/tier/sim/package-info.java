@@ -1,0 +1,4 @@
+@NullMarked
+package io.jofka.node.tier.sim;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package io.jofka.node.transactions.coordinator;
+
+import org.jspecify.annotations.NullMarked;
