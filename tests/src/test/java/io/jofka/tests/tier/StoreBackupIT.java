@@ -377,4 +377,29 @@ class StoreBackupIT {
             assertThat(cli(node, consume), is("unread\n"));
         }
     }
+
+    @Test
+    void newRecordsAreBackedUpWhileTheOldOnesAreStillBeingCopied() throws IOException {
+        try (TestNode node = TestNode.start(options())) {
+            writeHistory(node);
+            cli(node, "backup");
+            // keeps the copy from ending
+            Path first = files(store, ".*\\.data").getFirst();
+            byte[] intact = Files.readAllBytes(first);
+            byte[] damaged = intact.clone();
+            damaged[30]++;
+            Files.write(first, damaged);
+            cli(node, "restore file:DIR/store --topic history --as copy");
+            produce(node, "copy", "new");
+
+            assertThat(cli(node, "backup"), containsString("topic copy were still being copied"));
+
+            cli(node, "topic delete copy");
+            cli(node, "restore file:DIR/store --topic copy --as rest --accept-loss");
+            assertThat(cli(node, "consume rest --end"), is("v2\nnew\n"));
+            Files.write(first, intact);
+            cli(node, "restore file:DIR/store --topic copy");
+            assertThat(cli(node, "consume copy --end"), is("v1\nv2\nnew\n"));
+        }
+    }
 }

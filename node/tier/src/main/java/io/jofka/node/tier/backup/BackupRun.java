@@ -2,7 +2,6 @@ package io.jofka.node.tier.backup;
 
 import io.jofka.api.model.BackupInfo;
 import io.jofka.node.common.TopicPartition;
-import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.MetadataImage;
 import io.jofka.node.metadata.RemoteLog;
 import io.jofka.node.metadata.TierTables;
@@ -103,14 +102,21 @@ final class BackupRun {
     }
 
     private boolean isBeingRestored(TopicImage topic) {
-        ClusterImage image = cluster.current();
-        return image.table(TierTables.RESTORING).rows().containsKey(topic.id().toString())
-                || TierTables.folder(image, topic.id())
-                        .filter(folder -> !image.table(OwnCluster.SOURCES)
-                                .rows()
-                                .subMap(folder, folder + Character.MAX_VALUE)
-                                .isEmpty())
-                        .isPresent();
+        return cluster.current()
+                .table(TierTables.RESTORING)
+                .rows()
+                .containsKey(topic.id().toString());
+    }
+
+    /** The folders in the source of a restore that have objects of this partition which are not copied yet. */
+    private List<String> sourceFolders(Cuts.Part part) {
+        return part
+                .remote()
+                .flatMap(log -> OwnCluster.text(cluster.current(), OwnCluster.SOURCES, log.folder()))
+                .stream()
+                .flatMap(String::lines)
+                .skip(1)
+                .toList();
     }
 
     private Backup manifest(Cuts.Cut cut, List<SavedLog> logs, Function<TopicImage, Optional<String>> exclusion) {
@@ -129,6 +135,13 @@ final class BackupRun {
                 .filter(this::isDamaged)
                 .forEach(object -> backup.addDamage("The tiered object " + ObjectKey.of(log.getTiered(), object)
                         + " of topic " + log.getTopic() + " was found damaged. Put it back, and verify again.")));
+        cut.parts().stream()
+                .filter(part -> !sourceFolders(part).isEmpty())
+                .map(part -> part.topic().name())
+                .distinct()
+                .forEach(topic ->
+                        backup.addNotes("This backup may need the source from which the tiered records of topic "
+                                + topic + " were still being copied."));
         Set<String> saved = logs.stream().map(SavedLog::getTopic).collect(Collectors.toSet());
         for (TopicImage topic : OwnCluster.topics(cut.image())) {
             if (!saved.contains(topic.name())) {
@@ -170,6 +183,7 @@ final class BackupRun {
                 .map(log -> manifests.apply(log).join())
                 .orElse(Manifest.getDefaultInstance());
         return all.toBuilder()
+                .addAllFolders(sourceFolders(part))
                 .clearObjects()
                 .addAllObjects(all.getObjectsList().stream()
                         .takeWhile(object -> !isDamaged(object)

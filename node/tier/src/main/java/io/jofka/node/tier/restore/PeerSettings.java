@@ -1,7 +1,9 @@
 package io.jofka.node.tier.restore;
 
+import io.jofka.api.fault.Fault;
 import io.jofka.node.common.Network;
 import io.jofka.node.common.PeerRequests;
+import io.jofka.node.rest.ProblemException;
 import io.jofka.node.security.AccessPolicy;
 import io.jofka.node.tier.backup.OwnCluster;
 import io.jofka.node.tier.proto.SettingsReport;
@@ -43,7 +45,19 @@ record PeerSettings(int node, AccessPolicy policy, Map<String, String> topicDefa
                 cluster.topicDefaults(cluster.platform().images().current()));
     }
 
+    /** A node that has just come online may not serve the call yet. */
     private static PeerSettings ask(OwnCluster cluster, int node) {
+        boolean isOnline =
+                cluster.current().node(node).filter(found -> !found.fenced()).isPresent();
+        try {
+            return cluster.retrying(isOnline ? 2 * WAIT_MS : 0, () -> call(cluster, node));
+        } catch (ProblemException e) {
+            throw OwnCluster.refusal("Node " + node
+                    + " does not answer, so its settings cannot be checked. Start it, and repeat the restore.");
+        }
+    }
+
+    private static PeerSettings call(OwnCluster cluster, int node) {
         try {
             return cluster.platform()
                     .net()
@@ -51,8 +65,7 @@ record PeerSettings(int node, AccessPolicy policy, Map<String, String> topicDefa
                     .thenApply(bytes -> decode(node, bytes))
                     .join();
         } catch (CompletionException e) {
-            throw OwnCluster.refusal("Node " + node
-                    + " does not answer, so its settings cannot be checked. Start it, and repeat the restore.");
+            throw new ProblemException(Fault.OUTCOME_UNKNOWN, String.valueOf(e.getMessage()));
         }
     }
 

@@ -48,7 +48,7 @@ import org.jspecify.annotations.Nullable;
 public final class Restores {
     private static final int THREADS = 4;
     private static final int MAX_PATTERNS = 1_000;
-    private static final int ADOPT_MS = 20_000;
+    private static final int ADOPT_MS = 25_000;
 
     private final OwnCluster cluster;
     private final LeasedStore store;
@@ -320,6 +320,16 @@ public final class Restores {
             throw OwnCluster.refusal(
                     "An earlier version has restored this cluster, which needs the folders of its source until their records have expired.");
         }
+        try {
+            return awaitCopies();
+        } catch (ProblemException e) {
+            // clients would repeat a transient problem until their timeout hides it
+            throw OwnCluster.refusal(
+                    e.problem().detail() + " If that number does not fall, 'jofka tier status' says why.");
+        }
+    }
+
+    private boolean awaitCopies() {
         return cluster.retrying(ADOPT_MS, () -> {
             int left = cluster.current().table(OwnCluster.SOURCES).rows().size();
             if (left > 0) {

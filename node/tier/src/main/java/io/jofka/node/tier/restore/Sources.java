@@ -4,19 +4,26 @@ import io.jofka.api.model.BackupChoice;
 import io.jofka.node.rest.body.BodyFields;
 import io.jofka.node.tier.backup.BackupStore;
 import io.jofka.node.tier.backup.OwnCluster;
+import io.jofka.node.tier.format.ObjectKey;
 import io.jofka.node.tier.proto.Backup;
+import io.jofka.node.tier.proto.Manifest;
+import io.jofka.node.tier.proto.SavedLog;
 import io.jofka.node.tier.store.ObjectStore;
+import io.jofka.node.tier.store.VerifiedReads;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -84,10 +91,32 @@ public record Sources(SequencedMap<String, ObjectStore> stores) {
                         url,
                         folder,
                         listed,
-                        backup.get().toBuilder().addAllDamage(damage).build()));
+                        located(folder, backup.get()).addAllDamage(damage).build()));
             }
         }
         return Optional.empty();
+    }
+
+    /** An object that a restored cluster had not copied yet is in another folder of its manifest. */
+    private static Backup.Builder located(BackupStore store, Backup backup) {
+        Backup.Builder located = backup.toBuilder();
+        for (SavedLog.Builder log : located.getLogsBuilderList()) {
+            Manifest tiered = log.getTiered();
+            if (tiered.getFoldersCount() > 1) {
+                Set<String> keys = new HashSet<>();
+                tiered.getFoldersList()
+                        .forEach(folder -> keys.addAll(
+                                new VerifiedReads(store.store()).sizes(folder).keySet()));
+                log.getTieredBuilder()
+                        .getObjectsBuilderList()
+                        .forEach(object -> IntStream.range(0, tiered.getFoldersCount())
+                                .filter(i -> keys.contains(ObjectKey.of(
+                                        tiered, object.clone().setFolder(i).build())))
+                                .findFirst()
+                                .ifPresent(object::setFolder));
+            }
+        }
+        return located;
     }
 
     /** Never guesses among other clusters: the newest may be that of a drill. */
@@ -112,7 +141,11 @@ public record Sources(SequencedMap<String, ObjectStore> stores) {
                                         + found.stream()
                                                 .map(one -> one.folder().generation() + " (saved at "
                                                         + Instant.ofEpochMilli(
-                                                                one.listed().timeMs()) + ")")
+                                                                one.listed().timeMs())
+                                                        + one.backup().getMetadata().getAncestorsList().stream()
+                                                                .map(earlier -> ", restored from " + earlier)
+                                                                .collect(Collectors.joining())
+                                                        + ")")
                                                 .collect(Collectors.joining(", ")))
                         + ". 'jofka backup list' shows all backups."));
     }
