@@ -96,7 +96,7 @@ public final class RecoverCommand {
         System.out.println("No record expires until you end the recovery mode, as 'jofka node resilience' describes.");
     }
 
-    /** Files cannot know what became of their copies. The square leaves room for an unclean election after each earlier attempt. */
+    /** Files cannot know what became of their copies. The square leaves room for unclean elections after each earlier attempt. */
     private static int marginFactor(List<String> options) {
         return options.stream()
                 .filter(option -> option.matches("--attempt=[1-9][0-9]?"))

@@ -135,7 +135,7 @@ class GrowthIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"1, 1000000000, 10002", "2, 4000000000, 40002"})
+    @CsvSource({"1, 10000000000, 10002", "2, 40000000000, 40002"})
     void aLogFolderIsEnoughAndNoOffsetOrSchemaIdGetsASecondMeaning(int attempt, long offset, int schemaId) {
         try (GrowingCluster cluster = new GrowingCluster("copy", TestNode::start)) {
             cluster.startSingleNode();

@@ -32,7 +32,7 @@ public interface ShardMachine<T, Q, R, W extends Topics> {
     /** Replays a stored record, in log order; only before {@link #start}. */
     void replay(R stored);
 
-    /** Called instead of {@link #replay} where records were damaged and have been given up. */
+    /** Called instead of {@link #replay} where records have been given up, after damage or by an unclean election. */
     default void replayLoss() {}
 
     /** Starts to coordinate after the log has been replayed to its end. */

@@ -16,7 +16,7 @@ public interface Topics {
 
     Collection<Topic> all();
 
-    /** The wall-clock times at which partitions gave up records that open transactions may have written. */
+    /** The wall-clock times at which partitions gave up records that open transactions may have written. Internal ones have the offsets of groups. */
     default Map<TopicPartition, Long> losses() {
         return Map.of();
     }

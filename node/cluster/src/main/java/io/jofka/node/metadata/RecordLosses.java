@@ -5,12 +5,16 @@ import io.jofka.node.common.TopicPartition;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 
 /** When partitions gave up records while the coordinators of transactions could not be told. */
 public final class RecordLosses {
     /** By topic id and partition: the time of the last loss. */
     public static final String TABLE = "record.losses";
+
+    /** The internal topics whose coordinators must learn of a loss from their logs. */
+    public static final Set<String> MARKED_TOPICS = Set.of("__consumer_offsets", "__transaction_state");
 
     private RecordLosses() {}
 

@@ -11,6 +11,10 @@ import java.util.stream.Stream;
 /** What a cluster skips when it continues from older metadata: logs and clients may have epochs and ids that it has never seen. */
 public final class RecoveryMargins {
     public static final int EPOCHS = 10_000;
+
+    /** The lost metadata may have had the gaps of unclean elections. */
+    public static final int OFFSET_GAPS = 10;
+
     public static final long PRODUCER_IDS = 1_000_000_000;
 
     private RecoveryMargins() {}

@@ -13,6 +13,7 @@ import io.jofka.node.controller.ClusterAdmin.Ballot;
 import io.jofka.node.controller.ClusterAdmin.Election;
 import io.jofka.node.controller.ClusterAdmin.Place;
 import io.jofka.node.metadata.PartitionImage;
+import io.jofka.node.metadata.RecordLosses;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.rest.MetadataIndexFilter;
 import io.jofka.node.rest.Parameters;
@@ -69,14 +70,15 @@ public final class ElectionsResource {
         TopicImage topic = views.find(name);
         int number = views.find(topic, partition).partition();
         Ballot ballot = new Ballot(new Place(topic.name(), number), node(spec));
-        if (!dryRun && kind(spec) == Election.UNCLEAN && !topic.internal()) {
+        if (!dryRun
+                && kind(spec) == Election.UNCLEAN
+                && (!topic.internal() || RecordLosses.MARKED_TOPICS.contains(topic.name()))) {
             Elected plan = changes.await(
                             elections.elect(Election.UNCLEAN, List.of(ballot), true, timeoutMs), timeoutMs, "")
                     .value();
             Long logEnd = view(topic.name(), number, plan, null).lostFromOffset();
             if (logEnd != null) {
-                abortTransactions(topic, new TopicPartition(topic.id(), number));
-                new GapRecorder(platform).plan(new TopicPartition(topic.id(), number), logEnd);
+                prepareLoss(topic, new TopicPartition(topic.id(), number), logEnd);
                 ballot = new Ballot(new Place(topic.name(), number), plan.leader());
             }
         }
@@ -95,6 +97,17 @@ public final class ElectionsResource {
                 ? answer.build()
                 : answer.header(MetadataIndexFilter.METADATA_INDEX.defaultCase(), done.index())
                         .build();
+    }
+
+    private void prepareLoss(TopicImage topic, TopicPartition partition, long logEnd) {
+        if (!topic.name().equals(TransactionMarkers.COORDINATOR_TOPIC)) {
+            abortTransactions(topic, partition);
+        }
+        if (topic.internal()) {
+            new GapRecorder(platform).planPlaceholder(partition, logEnd);
+        } else {
+            new GapRecorder(platform).plan(partition, logEnd);
+        }
     }
 
     /** Coordinators that the same failure has hit must not keep the partition offline: they find the loss in the metadata. */

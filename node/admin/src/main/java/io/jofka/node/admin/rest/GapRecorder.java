@@ -58,6 +58,17 @@ public final class GapRecorder {
         }
     }
 
+    /** Has the next leader of a coordinator's log mark a loss at this end of it. Throws a problem if that fails. */
+    void planPlaceholder(TopicPartition partition, long logEnd) {
+        if (logEnd > 0
+                && !platform.metadata().configs().isRecovering(platform.images().current())
+                && store(OffsetGaps.TABLE, new OffsetGaps.Gap(partition, logEnd, logEnd + 1).row())
+                        instanceof Outcome.Refused<Long> refused
+                && refused.fault() != Fault.FEATURE_OFF) {
+            throw new ProblemException(refused.fault(), refused.detail());
+        }
+    }
+
     /** Has coordinators abort the transactions that are open in the partition. Throws a problem if that fails. */
     void recordLoss(TopicPartition partition) {
         if (store(

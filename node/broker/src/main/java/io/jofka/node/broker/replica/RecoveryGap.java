@@ -10,6 +10,7 @@ import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.EffectiveConfigs;
 import io.jofka.node.metadata.OffsetGaps;
+import io.jofka.node.metadata.RecordLosses;
 import io.jofka.node.metadata.RecoveryMargins;
 import io.jofka.node.metadata.TierTables;
 import io.jofka.node.metadata.TopicImage;
@@ -17,6 +18,7 @@ import io.jofka.node.metadata.config.NodeConfigKeys;
 import io.jofka.node.partition.ProducerEntry;
 import io.jofka.node.partition.ProducerState;
 import io.jofka.node.storage.Log;
+import io.jofka.node.storage.LostRecords;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
@@ -25,7 +27,7 @@ import java.util.stream.Stream;
 
 /**
  * After an unclean election or a recovery of the quorum, clients may have positions among records that are lost. The first leader fills those offsets
- * with empty batches, so that every reader continues with the first new record.
+ * with empty batches, so that every reader continues with the first new record. A coordinator's log only gets a placeholder for the loss.
  */
 record RecoveryGap(Clock clock, MetadataImages images, EffectiveConfigs configs, Consumer<OffsetGaps.Gap> written)
         implements LeaderOpener.Preparation {
@@ -35,17 +37,27 @@ record RecoveryGap(Clock clock, MetadataImages images, EffectiveConfigs configs,
     @Override
     public void run(TopicPartition partition, Log log, int leaderEpoch, ProducerState producers) {
         ClusterImage image = images.current();
-        if (image.topic(partition.topicId()).filter(TopicImage::internal).isPresent()
+        Optional<TopicImage> internal = image.topic(partition.topicId()).filter(TopicImage::internal);
+        boolean isRecovered = leaderEpoch - log.latestEpoch() >= RecoveryMargins.EPOCHS / 2;
+        if (internal.filter(topic -> RecordLosses.MARKED_TOPICS.contains(topic.name()))
+                        .isPresent()
+                && log.logEndOffset() > 0
+                && (isRecovered
+                        || OffsetGaps.of(image, partition).stream()
+                                .anyMatch(gap -> gap.start() == log.logEndOffset()))) {
+            append(log, LostRecords.placeholder(log.logEndOffset(), leaderEpoch));
+            log.force();
+        }
+        if (internal.isPresent()
                 || image.table(TierTables.RESTORING)
                         .rows()
                         .containsKey(partition.topicId().toString())) {
             return;
         }
         // a new partition may replace one that the recovered metadata lacks
-        boolean isFirstLeader =
-                log.logEndOffset() == 0 || leaderEpoch - log.latestEpoch() >= RecoveryMargins.EPOCHS / 2;
+        boolean isFirstLeader = log.logEndOffset() == 0 || isRecovered;
         long size = isFirstLeader && configs.isRecovering(image)
-                ? Long.parseLong(configs.nodeValue(image, NodeConfigKeys.RECOVERY_GAP))
+                ? RecoveryMargins.OFFSET_GAPS * Long.parseLong(configs.nodeValue(image, NodeConfigKeys.RECOVERY_GAP))
                 : 0;
         long start = log.logEndOffset();
         Optional<OffsetGaps.Gap> own =

@@ -37,7 +37,7 @@ public final class NodeConfigKeys {
     public static final ConfigKey RECOVERY_GAP = row(
                     "recovery.offset.gap", ValueType.LONG, "1000000000", new Whole(0, 1_000_000_000_000L))
             .honoured(
-                    "Offsets that a partition skips after an unclean election or a restore from a store, and in recovery mode, so that new records do not get those of lost ones.");
+                    "Offsets that a partition skips after an unclean election or a restore from a store, and ten times in recovery mode, so that new records do not get those of lost ones.");
 
     private static final ConfigTable TABLE = new ConfigTable(rows());
 

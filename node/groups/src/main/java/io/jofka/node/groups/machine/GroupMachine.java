@@ -48,6 +48,7 @@ public final class GroupMachine<T> implements ShardMachine<T, GroupRequest<?>, G
     private final ClassicProtocol classic;
     private final SessionExpiry sessions;
     private final OffsetExpiry expiry;
+    private final OrphanedOffsets orphans = new OrphanedOffsets();
     /** Callers without an answer yet. Inside the machine, tickets are numbers. */
     private final Map<Long, T> tickets = new HashMap<>();
 
@@ -72,10 +73,16 @@ public final class GroupMachine<T> implements ShardMachine<T, GroupRequest<?>, G
         shard.replay(stored);
     }
 
+    @Override
+    public void replayLoss() {
+        orphans.replayLoss(shard);
+    }
+
     /** All sessions start again with their full timeout. */
     @Override
     public Effects<T, GroupRecord> start(ClockReading now, GroupTopics topics) {
         expiry.start(now.ms());
+        orphans.start(now.ms());
         return step(now, topics, step -> {
             for (Group group : shard.groups()) {
                 sessions.greet(step, group);
@@ -125,13 +132,14 @@ public final class GroupMachine<T> implements ShardMachine<T, GroupRequest<?>, G
 
     @Override
     public long deadlineMs() {
-        return Math.min(shard.deadlineMs(), expiry.nextMs());
+        return Math.min(orphans.deadlineMs(), Math.min(shard.deadlineMs(), expiry.nextMs()));
     }
 
     /** Ends sessions and waits whose time is over, and expires offsets. */
     @Override
     public Effects<T, GroupRecord> elapsed(ClockReading now, GroupTopics topics) {
         return step(now, topics, step -> {
+            orphans.removeIfDue(step);
             for (Group group : shard.due(now.ms())) {
                 sessions.elapsed(step, group);
                 shard.wake(group, SessionExpiry.nextMs(group));

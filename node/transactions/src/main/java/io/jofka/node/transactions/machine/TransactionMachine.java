@@ -132,10 +132,18 @@ public final class TransactionMachine<T> implements ShardMachine<T, TransactionR
     /** A commit would reach only the partitions that are still known, or only the records that still exist. */
     private void abortIncomplete(TransactionStep step, Topics topics) {
         Map<TopicPartition, Long> losses = topics.losses();
+        long offsetsLostMs = losses.entrySet().stream()
+                .filter(loss -> topics.withId(loss.getKey().topicId())
+                        .filter(Topics.Topic::internal)
+                        .isPresent())
+                .mapToLong(Map.Entry::getValue)
+                .reduce(Long.MIN_VALUE, Math::max);
         for (TransactionalId one : ids.values()) {
             if (one.head()
                     .filter(head -> head.state() == TransactionState.ONGOING)
                     .filter(head -> one.mayBeIncomplete
+                            || (offsetsLostMs >= head.startedMs()
+                                    && !one.groups().isEmpty())
                             || one.partitions().toList().stream()
                                     .anyMatch(partition ->
                                             losses.getOrDefault(partition, Long.MIN_VALUE) >= head.startedMs()))
