@@ -53,6 +53,9 @@ record UncleanElections(Main main) {
                             .filter(candidate -> candidate.logEndOffset() != null)
                             .map(ElectionCandidate::node)
                             .forEach(missing::remove);
+                    if (plan.candidates().size() == 1 && !missing.isEmpty()) {
+                        missing.removeAll(damagedReplicas(plan.topic(), plan.partition()));
+                    }
                     if (missing.isEmpty()) {
                         ElectionSpec planned = new ElectionSpec(null, true, plan.leader());
                         results.add(acceptsLoss ? topics.electLeader(plan.topic(), plan.partition(), planned) : plan);
@@ -71,7 +74,7 @@ record UncleanElections(Main main) {
             main.note(
                     "skipped " + NumberFormat.of(leaderless.size() - results.size(), "partition")
                             + ", because the nodes " + silent
-                            + " may have more records. Start them, with an empty data directory if theirs is lost. To do without them, post {\"acceptLoss\":true} to elect-leader of each partition");
+                            + " may have more records. Start those that are down, with an empty data directory if theirs is lost; those that run have damaged logs. To do without them, post {\"acceptLoss\":true} to elect-leader of each partition");
         }
         return silent.isEmpty();
     }
@@ -101,9 +104,16 @@ record UncleanElections(Main main) {
         }
     }
 
+    /** Such a replica cannot tell the end of its log, although its node runs. */
+    private List<Integer> damagedReplicas(String topic, int partition) {
+        return main.admin().topics().damage(topic, partition).replicas().stream()
+                .filter(replica -> !replica.damaged().isEmpty())
+                .map(replica -> replica.node())
+                .toList();
+    }
+
     private void reportDamage(String topic, int partition) {
-        if (main.admin().topics().damage(topic, partition).replicas().stream()
-                .anyMatch(replica -> !replica.damaged().isEmpty())) {
+        if (!damagedReplicas(topic, partition).isEmpty()) {
             main.note(topic + "-" + partition + " is damaged; 'jofka topic repair " + topic + " " + partition
                     + " --accept-loss' keeps what any replica has");
         }

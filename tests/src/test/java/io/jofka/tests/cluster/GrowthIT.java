@@ -305,4 +305,34 @@ class GrowthIT {
                 "more acknowledgements",
                 () -> target.history().acked() > before + 100);
     }
+
+    @Test
+    void aCopyWhoseLogIsOlderThanItsCheckpointIsRecoveredWithoutItsMembers(@TempDir Path older) {
+        try (GrowingCluster cluster = new GrowingCluster("torn", TestNode::start)) {
+            cluster.startSingleNode();
+            Path log = cluster.options(1)
+                    .data()
+                    .resolve("log/" + cluster.read(1, "/topics/jobs").path("id").asText() + "-0");
+            Folders.copy(log, older.resolve("log"));
+            cluster.run(1, "seq 2 | jofka produce jobs");
+            cluster.node(1)
+                    .api()
+                    .put("/groups/readers/members/old", "{\"topics\":[\"jobs\"]}")
+                    .orFail();
+            cluster.node(1).stop();
+            Folders.delete(log);
+            Folders.copy(older.resolve("log"), log);
+            recover(cluster.options(1), "--accept-loss", "--attempt=1").orFail();
+            cluster.start(List.of(1));
+
+            assertThat(
+                    cluster.run(1, "jofka node elect --accept-loss 2>&1"), containsString("jofka topic repair jobs 0"));
+            assertThat(cluster.read(1, "/groups/readers/members").toString(), not(containsString("old")));
+            cluster.run(1, "jofka topic repair jobs 0 --accept-loss && echo new | jofka produce jobs");
+            assertThat(
+                    cluster.read(1, "/topics/jobs/partitions/0/records?offset=100")
+                            .toString(),
+                    containsString("new"));
+        }
+    }
 }

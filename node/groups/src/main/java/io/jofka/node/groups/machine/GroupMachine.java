@@ -27,9 +27,11 @@ import io.jofka.node.shard.ShardMachine;
 import io.jofka.node.shard.ShardMachine.ShardStats;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -49,6 +51,10 @@ public final class GroupMachine<T> implements ShardMachine<T, GroupRequest<?>, G
     private final SessionExpiry sessions;
     private final OffsetExpiry expiry;
     private final OrphanedOffsets orphans = new OrphanedOffsets();
+
+    /** From before a loss of records: their positions may be past results that are lost, so they must join again. */
+    private final Set<GroupMember> outdatedMembers = new HashSet<>();
+
     /** Callers without an answer yet. Inside the machine, tickets are numbers. */
     private final Map<Long, T> tickets = new HashMap<>();
 
@@ -76,6 +82,7 @@ public final class GroupMachine<T> implements ShardMachine<T, GroupRequest<?>, G
     @Override
     public void replayLoss() {
         orphans.replayLoss(shard);
+        shard.groups().forEach(group -> outdatedMembers.addAll(group.members()));
     }
 
     /** All sessions start again with their full timeout. */
@@ -84,11 +91,13 @@ public final class GroupMachine<T> implements ShardMachine<T, GroupRequest<?>, G
         expiry.start(now.ms());
         orphans.start(now.ms());
         return step(now, topics, step -> {
-            for (Group group : shard.groups()) {
+            for (Group group : List.copyOf(shard.groups())) {
                 sessions.greet(step, group);
                 catchUp(step, group);
+                sessions.end(step, group, outdatedMembers);
                 shard.wake(group, SessionExpiry.nextMs(group));
             }
+            outdatedMembers.clear();
         });
     }
 

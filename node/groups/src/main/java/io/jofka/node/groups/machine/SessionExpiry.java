@@ -4,6 +4,7 @@ import io.jofka.api.fault.Fault;
 import io.jofka.node.groups.message.GroupRecord.ClassicGroup;
 import io.jofka.node.groups.message.GroupState;
 import java.util.List;
+import java.util.Set;
 
 /** Removes members whose session or rebalance timeout has expired, and ends waits. */
 record SessionExpiry(ClassicRebalance generations, MemberDepartures departures, ConsumerDecisions consumers) {
@@ -19,6 +20,16 @@ record SessionExpiry(ClassicRebalance generations, MemberDepartures departures, 
         }
         if (state == GroupState.PREPARING_REBALANCE) {
             generations.regather(step, group);
+        }
+    }
+
+    /** Ends the sessions of these members now. */
+    void end(Step step, Group group, Set<GroupMember> members) {
+        List<GroupMember> ended =
+                group.members().stream().filter(members::contains).toList();
+        if (!ended.isEmpty()) {
+            ended.forEach(member -> member.presence.sessionEndsMs = step.nowMs);
+            elapsed(step, group);
         }
     }
 

@@ -146,7 +146,7 @@ public record Cuts(OwnCluster cluster, MarkerHolds holds) {
     private static List<Object> layout(ClusterImage image, Predicate<TopicImage> selection) {
         List<Object> layout = new ArrayList<>(QueueBackups.in(image));
         image.topics().stream()
-                .filter(topic -> topic.internal() && !topic.name().equals(IdempotencyConfig.TOPIC)
+                .filter(topic -> (topic.internal() && !topic.name().equals(IdempotencyConfig.TOPIC))
                         ? topic.name().equals(TransactionMarkers.COORDINATOR_TOPIC)
                         : selection.test(topic))
                 .forEach(topic -> layout.add(List.of(

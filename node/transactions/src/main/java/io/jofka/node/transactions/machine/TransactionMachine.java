@@ -101,7 +101,10 @@ public final class TransactionMachine<T> implements ShardMachine<T, TransactionR
     @Override
     public void replayLoss() {
         hasLostRecords = true;
-        ids.values().forEach(one -> one.mayBeIncomplete = true);
+        ids.values().forEach(one -> {
+            one.mayBeIncomplete = true;
+            one.isOutdated = true;
+        });
     }
 
     @Override
@@ -226,6 +229,17 @@ public final class TransactionMachine<T> implements ShardMachine<T, TransactionR
 
     private void decideForId(TransactionStep step, Waiting<T> waiting, List<Reply<T>> replies) {
         TransactionRequest<?> request = waiting.request();
+        TransactionalId known = obtain(request.transactionalId());
+        if (known.isOutdated && (request instanceof Add || request instanceof End)) {
+            replies.add(
+                    refused(
+                            waiting,
+                            Fault.INVALID_PRODUCER_ID_MAPPING,
+                            "The cluster has lost records of its transactions. Initialize the transactional id again, and continue from the committed offsets."));
+            return;
+        } else if (request instanceof Init && known.isOutdatedAndIdle()) {
+            forget(step, known);
+        }
         TransactionalId to = obtain(request.transactionalId());
         if (to.head().isEmpty() && request instanceof Init && !hasRoom(step)) {
             dropIfGone(to);
@@ -405,7 +419,8 @@ public final class TransactionMachine<T> implements ShardMachine<T, TransactionR
             return;
         }
         List<TransactionalId> expired = ids.values().stream()
-                .filter(one -> idleMs(one, step) >= expiryMs(one.id) && !postponed.containsKey(one.id))
+                .filter(one -> (idleMs(one, step) >= expiryMs(one.id) || one.isOutdatedAndIdle())
+                        && !postponed.containsKey(one.id))
                 .limit(EXPIRED_AT_ONCE)
                 .toList();
         expired.forEach(one -> forget(step, one));

@@ -50,6 +50,9 @@ final class TransactionalId {
     /** Whether the log has lost records since the last transaction ended, so that the open one may lack partitions. */
     boolean mayBeIncomplete;
 
+    /** Whether lost records may have had later epochs and transactions, so that its producer id must not be used again. */
+    boolean isOutdated;
+
     /** When the open transaction times out, by the coordinator's clock. */
     long timeoutAtMs = NEVER;
     /** The next alarm; earlier ones are outdated. */
@@ -69,6 +72,7 @@ final class TransactionalId {
             case Head changed -> {
                 head = Optional.of(changed);
                 outcomes.replay(changed);
+                isOutdated &= changed.state() != TransactionState.ONGOING && changed.state() != TransactionState.EMPTY;
                 mayBeIncomplete &= changed.state() == TransactionState.ONGOING;
             }
             case Partitions block -> partitions.put(new Block(block.topicId(), block.block()), block);
@@ -180,5 +184,9 @@ final class TransactionalId {
         return Stream.of(head.stream(), partitions.values().stream(), groups.values().stream())
                 .<TransactionRecord>flatMap(records -> records)
                 .toList();
+    }
+
+    boolean isOutdatedAndIdle() {
+        return isOutdated && openProducer().isEmpty();
     }
 }

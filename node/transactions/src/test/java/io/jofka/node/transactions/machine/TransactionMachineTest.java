@@ -126,7 +126,26 @@ class TransactionMachineTest {
         coordinator.ask(Transactions.add(first, 0));
         coordinator.moveAfterLoss();
         assertThat(coordinator.markers.getFirst().commit(), is(false));
-        assertThat(coordinator.refusal(Transactions.end(first, true, true)), is(Fault.FENCED_TRANSACTIONAL_ID));
+        assertThat(coordinator.refusal(Transactions.end(first, true, true)), is(Fault.INVALID_PRODUCER_ID_MAPPING));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void noEpochFromBeforeALossCanContinueItsTransaction(boolean wasOpen) {
+        if (wasOpen) {
+            coordinator.ask(Transactions.add(first, 0));
+        }
+        coordinator.moveAfterLoss();
+        coordinator.writeMarkers();
+        Runnable allAreRejected = () -> List.of(first, first.fencing())
+                .forEach(lost -> assertThat(
+                        coordinator.refusal(Transactions.add(lost, 1)), is(Fault.INVALID_PRODUCER_ID_MAPPING)));
+        allAreRejected.run();
+
+        ProducerEpoch next = coordinator.owner(Transactions.init(Optional.empty()));
+
+        allAreRejected.run();
+        assertThat(coordinator.ask(Transactions.add(next, 1)), instanceOf(Outcome.Ok.class));
     }
 
     private List<Completed> completed(Participant member) {
