@@ -46,6 +46,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /** A cluster as the ports of backups and restores show it: the controller's real decisions, and models of logs and coordinators. */
+@SuppressWarnings("FutureReturnValueIgnored") // the proxies return the futures to their callers
 final class BackupSite implements MetadataImages, Network {
     static final int LEASE_PERIOD_MS = 20_000;
 

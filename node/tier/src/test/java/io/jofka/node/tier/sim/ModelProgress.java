@@ -49,6 +49,7 @@ final class ModelProgress implements QueueStates, OwnCluster.IdempotencyKeys {
         return job < nextJob && !openJobs.contains(job);
     }
 
+    @SuppressWarnings("FutureReturnValueIgnored") // the proxies return the futures to their callers
     ConsumerGroups groups() {
         return TestMetadata.partial(
                 ConsumerGroups.class,

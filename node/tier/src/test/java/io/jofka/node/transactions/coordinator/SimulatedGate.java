@@ -21,6 +21,7 @@ public final class SimulatedGate {
     private int epoch;
 
     /** @param writer writes the markers of a transactional id, and then runs its second argument */
+    @SuppressWarnings("FutureReturnValueIgnored") // the proxies return the futures to their callers
     public SimulatedGate(Platform platform, BiConsumer<String, Runnable> writer, BiConsumer<Integer, Runnable> timer) {
         gate = new MarkerGate(
                 (decided, log, done) -> {
