@@ -25,6 +25,7 @@ class KafkaHostileTest {
     /** Where Kafka's reader is laxer, by what we say; each is a row of docs/internals/format.md. */
     private static final List<Pattern> STRICTER = List.of(
             Pattern.compile("Bytes follow the end of the LZ4 frame\\."),
+            Pattern.compile("A block of the LZ4 frame declares 0 bytes\\."),
             Pattern.compile("The content checksum of the LZ4 frame is wrong\\."),
             Pattern.compile("The snappy stream ends within the size of a block\\."),
             Pattern.compile("Record \\d+ of the batch has the offset delta -?\\d+\\."),
@@ -38,7 +39,7 @@ class KafkaHostileTest {
 
     @Test
     void damagedBatchesAreJudgedAlike() {
-        Seeds.of(1_500).forEach(KafkaHostileTest::judge);
+        Seeds.of(1_500, 1_752_430_369).forEach(KafkaHostileTest::judge);
     }
 
     @Test
