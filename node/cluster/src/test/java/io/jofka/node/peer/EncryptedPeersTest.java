@@ -69,8 +69,11 @@ final class EncryptedPeersTest {
     }
 
     private static String call(PeerNetwork from, int to, Network.Call call, int bytes) throws Exception {
+        // without the optimizing compiler, encryption takes seconds for the largest calls
+        int timeoutMs = 10_000 + bytes / 100;
         return new String(
-                from.call(to, call, new byte[bytes], 10_000).get(20, TimeUnit.SECONDS), StandardCharsets.UTF_8);
+                from.call(to, call, new byte[bytes], timeoutMs).get(2L * timeoutMs, TimeUnit.MILLISECONDS),
+                StandardCharsets.UTF_8);
     }
 
     @Test
