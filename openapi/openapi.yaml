@@ -1279,6 +1279,28 @@ paths:
       responses:
         '200': {description: The cut, content: {application/json: {schema: {$ref: '#/components/schemas/BackupCut'}}}}
         default: {$ref: '#/components/responses/Problem'}
+  /api/v1/backups/details:
+    post:
+      operationId: restoreDetails
+      x-right: inside
+      tags: [Tiering]
+      summary: Restore the gaps, offset metadata and group settings of a cut
+      description: "Restore the records first. Needs the rights to write to the topics, commit the offsets and configure the groups."
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/BackupDetails'}}}}
+      responses:
+        '204': {description: Done}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/backups/keys:
+    post:
+      operationId: restoreKeys
+      x-right: alter cluster
+      tags: [Tiering]
+      summary: Restore the idempotency keys of a cut
+      description: "Send the topics first, and then the batches. A cluster with keys of its own rejects the topics."
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/BackupKeys'}}}}
+      responses:
+        '204': {description: Done}
+        default: {$ref: '#/components/responses/Problem'}
   /api/v1/raft:
     get:
       operationId: getRaft
@@ -2861,7 +2883,7 @@ components:
         leader: {type: integer, format: int32}
         leaderEpoch: {type: integer, format: int32, description: Absent on a dry run}
         unclean: {type: boolean, description: Whether the new leader may lack acknowledged records}
-        lostFromOffset: {type: integer, format: int64, description: "If unclean, records from this offset on are lost if only stopped replicas have them"}
+        lostFromOffset: {type: integer, format: int64, description: "If unclean, records from this offset on are lost if only stopped replicas have them or the end of their transaction. 0 if the leader cannot read its log"}
         candidates: {type: array, items: {$ref: '#/components/schemas/ElectionCandidate'}, description: "The running replicas, if acceptLoss is set"}
       example: {topic: orders, partition: 3, leader: 2, leaderEpoch: 8, unclean: true, lostFromOffset: 4711, candidates: [{node: 2, lastEpoch: 6, logStartOffset: 0, logEndOffset: 4711, highWatermark: 4700}]}
     ElectionCandidate:
@@ -3749,6 +3771,7 @@ components:
         withoutGroups: {type: boolean, description: "Leave out queues and the offsets of groups"}
         offsetGap: {type: integer, format: int64, description: "Offsets to leave unused after the restored records. Default: recovery.offset.gap, or none with newName"}
         acceptLoss: {type: boolean, description: "Restore although objects are missing or damaged"}
+        laterRecords: {type: boolean, description: "With newName: instead of the saved records, those that tiering has uploaded after the backup"}
       example: {topics: [orders], newName: orders-old}
     BackupPin:
       type: object
@@ -3768,12 +3791,47 @@ components:
     BackupCut:
       type: object
       description: A consistent state of topics, groups and queues
-      required: [createdAt, partitions, groups, queues]
+      required: [createdAt, partitions, groups, queues, details, topicIds]
       properties:
         createdAt: {type: string, format: date-time}
         partitions: {type: array, items: {$ref: '#/components/schemas/CutPartition'}}
         groups: {type: array, items: {$ref: '#/components/schemas/CutPosition'}}
         queues: {type: array, items: {$ref: '#/components/schemas/CutPosition'}}
+        details: {$ref: '#/components/schemas/BackupDetails'}
+        topicIds: {$ref: '#/components/schemas/StringValues'}
+    BackupDetails:
+      type: object
+      description: The parts of a cut that no other operation restores
+      required: [gaps, offsets, groups]
+      properties:
+        gaps: {type: array, items: {$ref: '#/components/schemas/CutGap'}}
+        offsets: {type: array, items: {$ref: '#/components/schemas/CutPosition'}, description: "Those of groups that have metadata"}
+        groups: {type: array, items: {$ref: '#/components/schemas/CutGroup'}}
+      example: {gaps: [], offsets: [], groups: [{name: billing, configs: {consumer.session.timeout.ms: "50000"}}]}
+    BackupKeys:
+      type: object
+      description: Idempotency keys of another cluster, with the `topicIds` of its cut
+      properties:
+        topicIds: {$ref: '#/components/schemas/StringValues'}
+        batches: {type: string, description: "Of one partition of `__idempotency`, in Base64"}
+        stableOffset: {type: integer, format: int64, description: "Of that partition in the cut"}
+      example: {topicIds: {orders: 5b1f3c1e-8a47-4c0d-9d52-7e6a0b9f4c21}}
+    CutGap:
+      type: object
+      description: Offsets that a restore or recovery has skipped
+      required: [topic, partition, startOffset, endOffset]
+      properties:
+        topic: {type: string}
+        partition: {type: integer, format: int32}
+        startOffset: {type: integer, format: int64}
+        endOffset: {type: integer, format: int64, description: "The first offset after the gap"}
+    CutGroup:
+      type: object
+      description: The settings of a group
+      required: [name, configs]
+      properties:
+        name: {type: string}
+        configs: {$ref: '#/components/schemas/StringValues'}
     CutPartition:
       type: object
       description: A partition at a cut
@@ -3794,6 +3852,7 @@ components:
         partition: {type: integer, format: int32}
         offset: {type: integer, format: int64, description: "The committed offset, or the first that a queue has not taken"}
         open: {type: array, items: {type: string}, description: "Opaque pages with the earlier records of a queue that are not done"}
+        metadata: {type: string, description: "What a client has stored with its offset"}
     OpenRecordsPage:
       type: object
       description: Records of a queue that are not done

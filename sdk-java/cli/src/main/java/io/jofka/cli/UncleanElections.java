@@ -92,7 +92,7 @@ record UncleanElections(Main main) {
                         number("MAY BE LOST FROM OFFSET", ElectionResult::lostFromOffset));
         if (!shown.isEmpty()) {
             main.note(
-                    "transactions that are still open at these offsets are lost in these partitions, even if others have committed them; the leaders log them");
+                    "these offsets include transactions that are still open in the logs. They are aborted there, even if other partitions have committed them; the leaders log them");
         }
         if (shown.size() < results.size()) {
             main.note("also " + NumberFormat.of(results.size() - shown.size(), "partition")

@@ -208,7 +208,7 @@ class GrowthIT {
         }
     }
 
-    private static Commands.Result recover(NodeOptions options, String... arguments) {
+    static Commands.Result recover(NodeOptions options, String... arguments) {
         List<String> command = new ArrayList<>(List.of("-Djofka.data-dir=" + options.data()));
         options.properties().forEach((key, value) -> command.add("-D" + key + "=" + value));
         command.addAll(List.of("-cp", NodeProcess.jar().toString(), "io.jofka.node.boot.RecoverCommand"));

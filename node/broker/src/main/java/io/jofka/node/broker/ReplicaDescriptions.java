@@ -54,7 +54,12 @@ public interface ReplicaDescriptions {
     record Follower(int node, long endOffset, long fetchedMsAgo) {}
 
     /** {@code lastEpoch} is the leader epoch of the last record, -1 for an empty log; {@code endOffset} is exclusive. */
-    record LogEnd(long startOffset, long endOffset, int lastEpoch, long highWatermark) {}
+    record LogEnd(long startOffset, long endOffset, int lastEpoch, long highWatermark, long stableOffset) {
+        /** Of a log without open transactions; otherwise, {@code stableOffset} is the start of the first one. */
+        public LogEnd(long startOffset, long endOffset, int lastEpoch, long highWatermark) {
+            this(startOffset, endOffset, lastEpoch, highWatermark, endOffset);
+        }
+    }
 
     /** {@code offlineReason} is empty while the replica is online. */
     record Replica(

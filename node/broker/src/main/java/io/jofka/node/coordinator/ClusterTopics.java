@@ -2,6 +2,7 @@ package io.jofka.node.coordinator;
 
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.metadata.ClusterImage;
+import io.jofka.node.metadata.OffsetGaps;
 import io.jofka.node.metadata.RecordLosses;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.shard.Topics;
@@ -26,6 +27,8 @@ public class ClusterTopics implements Topics {
                 && after.access().acls() == image.access().acls()
                 && after.table(RecordLosses.TABLE).revision()
                         == image.table(RecordLosses.TABLE).revision()
+                && after.table(OffsetGaps.TABLE).revision()
+                        == image.table(OffsetGaps.TABLE).revision()
                 && after.changedTopics(before)
                         .filter(changed -> same(before, after, changed))
                         .isPresent();

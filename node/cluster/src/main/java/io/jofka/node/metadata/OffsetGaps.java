@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 
 /** The offsets that an unclean election, a recovery or a restore has left unused. Lag and counts of records leave them out. */
 public final class OffsetGaps {
@@ -83,5 +84,13 @@ public final class OffsetGaps {
             }
         }
         return Math.max(0, to);
+    }
+
+    /** The number of gaps in all partitions of a topic. */
+    public static int count(ClusterImage image, UUID topic) {
+        return image.table(TABLE)
+                .rows()
+                .subMap(topic + "/", topic + "/" + Character.MAX_VALUE)
+                .size();
     }
 }

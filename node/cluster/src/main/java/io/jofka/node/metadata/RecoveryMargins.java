@@ -61,4 +61,9 @@ public final class RecoveryMargins {
                 .flatMap(topic -> topic.partitions().stream())
                 .anyMatch(partition -> partition.isr().isEmpty());
     }
+
+    /** The sum of the factors of all recoveries and restores that led to this image, as its producer ids show it. */
+    public static long appliedFactor(ClusterImage image) {
+        return image instanceof MetadataImage full ? full.nextProducerId() / PRODUCER_IDS : 0;
+    }
 }

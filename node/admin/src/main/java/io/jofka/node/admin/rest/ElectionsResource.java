@@ -76,8 +76,8 @@ public final class ElectionsResource {
             Elected plan = changes.await(
                             elections.elect(Election.UNCLEAN, List.of(ballot), true, timeoutMs), timeoutMs, "")
                     .value();
-            Long logEnd = view(topic.name(), number, plan, null).lostFromOffset();
-            if (logEnd != null) {
+            if (plan.unclean()) {
+                long logEnd = logOfLeader(plan).map(LogEnd::endOffset).orElse(0L);
                 prepareLoss(topic, new TopicPartition(topic.id(), number), logEnd);
                 ballot = new Ballot(new Place(topic.name(), number), plan.leader());
             }
@@ -163,13 +163,9 @@ public final class ElectionsResource {
     }
 
     private static ElectionResult view(String topic, int partition, Elected elected, @Nullable Integer leaderEpoch) {
+        // transactions that are open in the log are aborted there
         Long lostFrom = elected.unclean()
-                ? elected.candidates().stream()
-                        .filter(c -> c.node() == elected.leader())
-                        .findFirst()
-                        .flatMap(Candidate::end)
-                        .map(LogEnd::endOffset)
-                        .orElse(0L)
+                ? logOfLeader(elected).map(LogEnd::stableOffset).orElse(0L)
                 : null;
         return new ElectionResult(
                 topic,
@@ -189,5 +185,12 @@ public final class ElectionsResource {
                 end.map(LogEnd::startOffset).orElse(null),
                 end.map(LogEnd::endOffset).orElse(null),
                 end.map(LogEnd::highWatermark).orElse(null));
+    }
+
+    private static Optional<LogEnd> logOfLeader(Elected elected) {
+        return elected.candidates().stream()
+                .filter(one -> one.node() == elected.leader())
+                .findFirst()
+                .flatMap(Candidate::end);
     }
 }

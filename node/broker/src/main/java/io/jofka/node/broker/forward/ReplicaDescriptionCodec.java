@@ -72,11 +72,16 @@ final class ReplicaDescriptionCodec {
                 .setEnd(end.endOffset())
                 .setLastEpoch(end.lastEpoch())
                 .setHighWatermark(end.highWatermark())
+                .setUnstableOffsets(end.endOffset() - end.stableOffset())
                 .build();
     }
 
     static io.jofka.node.broker.ReplicaDescriptions.LogEnd of(LogEnd message) {
         return new io.jofka.node.broker.ReplicaDescriptions.LogEnd(
-                message.getStart(), message.getEnd(), message.getLastEpoch(), message.getHighWatermark());
+                message.getStart(),
+                message.getEnd(),
+                message.getLastEpoch(),
+                message.getHighWatermark(),
+                message.getEnd() - message.getUnstableOffsets());
     }
 }

@@ -178,7 +178,14 @@ record LocalReplicaDescriptions(
             return follower == null || log == null
                     ? Optional.empty()
                     : Optional.of(new LogEnd(
-                            logStart(follower, log), log.logEndOffset(), log.latestEpoch(), follower.highWatermark()));
+                            logStart(follower, log),
+                            log.logEndOffset(),
+                            log.latestEpoch(),
+                            follower.highWatermark(),
+                            follower.stored().producers().stream()
+                                    .mapToLong(producer -> producer.openTransactionStart())
+                                    .filter(start -> start >= 0)
+                                    .reduce(log.logEndOffset(), Math::min)));
         } catch (StorageFailure e) {
             return Optional.empty();
         }

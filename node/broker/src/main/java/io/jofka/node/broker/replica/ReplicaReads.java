@@ -6,6 +6,7 @@ import io.jofka.node.broker.PartitionOffsets;
 import io.jofka.node.common.Clock;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.controller.MetadataImages;
+import io.jofka.node.metadata.OffsetGaps;
 import io.jofka.node.metadata.PartitionImage;
 import io.jofka.node.storage.DamagedRecords;
 import io.jofka.node.storage.Log;
@@ -64,7 +65,7 @@ record ReplicaReads(
 
     @Override
     public List<FetchOutcome> fetch(FetchRequest request) {
-        return led.fetch(request);
+        return led.fetch(pastDeletedGaps(request));
     }
 
     @Override
@@ -78,9 +79,9 @@ record ReplicaReads(
     @Override
     public List<FetchOutcome> fetchNear(FetchRequest request, IntPredicate near) {
         if (!near.test(self)) {
-            return led.fetch(request, (position, _, _) -> toFollower(position, near));
+            return led.fetch(pastDeletedGaps(request), (position, _, _) -> toFollower(position, near));
         }
-        return led.fetch(request, (position, maxBytes, nothingYet) -> {
+        return led.fetch(pastDeletedGaps(request), (position, maxBytes, nothingYet) -> {
             int leader = images.current()
                     .partition(position.partition())
                     .map(PartitionImage::leader)
@@ -89,6 +90,29 @@ record ReplicaReads(
                     ? null
                     : followed(position, leader, maxBytes, nothingYet, request.isolation());
         });
+    }
+
+    /** A reader in a gap has missed nothing when retention deletes the gap, so it must not be reset. */
+    private FetchRequest pastDeletedGaps(FetchRequest request) {
+        return images.current().table(OffsetGaps.TABLE).rows().isEmpty()
+                ? request
+                : new FetchRequest(
+                        request.positions().stream().map(this::pastDeletedGap).toList(),
+                        request.minBytes(),
+                        request.maxBytes(),
+                        request.maxWaitMs(),
+                        request.isolation());
+    }
+
+    private FetchPosition pastDeletedGap(FetchPosition position) {
+        long start = partitions.find(position.partition()) instanceof PartitionLookup.Found.Here(LeaderReplica leader)
+                ? leader.offsets().logStartOffset()
+                : 0;
+        return position.offset() >= 0
+                        && position.offset() < start
+                        && OffsetGaps.used(images.current(), position.partition(), position.offset(), start) == 0
+                ? new FetchPosition(position.partition(), start, position.currentLeaderEpoch(), -1, position.maxBytes())
+                : position;
     }
 
     private @Nullable Routed toFollower(FetchPosition position, IntPredicate near) {

@@ -6,6 +6,8 @@ import io.jofka.node.groups.message.GroupTopics;
 import io.jofka.node.groups.message.StreamsSettings;
 import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.EffectiveConfigs;
+import io.jofka.node.metadata.OffsetGaps;
+import io.jofka.node.metadata.RecoveryMargins;
 import io.jofka.node.metadata.config.ConfigKey;
 import io.jofka.node.metadata.config.GroupConfigs;
 import java.util.Optional;
@@ -13,6 +15,9 @@ import java.util.OptionalInt;
 
 /** The topics of a cluster image and the settings of groups, as groups see them. Immutable. */
 public final class ClusterGroupTopics extends ClusterTopics implements GroupTopics {
+    private static final int EPOCHS_PER_LOSS = 100_000;
+    private static final int MAX_MIN_EPOCH = 2_000_000_000;
+
     private final ClusterImage image;
     private final EffectiveConfigs configs;
 
@@ -54,5 +59,15 @@ public final class ClusterGroupTopics extends ClusterTopics implements GroupTopi
     private OptionalInt number(String group, ConfigKey key) {
         Optional<String> value = configs.groupValue(image, group, key);
         return value.isPresent() ? OptionalInt.of(Integer.parseInt(value.get())) : OptionalInt.empty();
+    }
+
+    @Override
+    public int minEpoch() {
+        long elections = image.topic(CoordinatorConfig.TOPIC)
+                .map(topic -> OffsetGaps.count(image, topic.id()))
+                .orElse(0);
+        return (int) Math.min(
+                MAX_MIN_EPOCH,
+                EPOCHS_PER_LOSS * (elections + RecoveryMargins.OFFSET_GAPS * RecoveryMargins.appliedFactor(image)));
     }
 }

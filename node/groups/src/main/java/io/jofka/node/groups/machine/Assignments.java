@@ -46,7 +46,7 @@ final class Assignments {
                 .toList();
         Assignor assignor = Assignor.named(assignorName(group)).orElseGet(UniformAssignor::new);
         Map<String, PartitionSet> assigned = assignor.assign(candidates);
-        int epoch = group.epoch() + 1;
+        int epoch = Math.max(group.epoch(), step.topics.minEpoch()) + 1;
         step.write(new ConsumerGroup(group.id(), epoch, epoch, topicsHash(step.topics, group), step.wallMs));
         for (GroupMember member : group.members()) {
             MemberReplacement.retarget(step, group, member, assigned.getOrDefault(member.id(), PartitionSet.NONE));

@@ -28,4 +28,9 @@ public interface GroupTopics extends Topics {
     default OptionalInt heartbeatMs(String group) {
         return OptionalInt.empty();
     }
+
+    /** Above the epochs that coordinators have forgotten in a loss of records, so that no cursor from that time becomes valid again. */
+    default int minEpoch() {
+        return 0;
+    }
 }
