@@ -130,6 +130,7 @@ final class OptionSamples {
             Map.entry("backup list", "StoreBackupIT"),
             Map.entry("restore --at", "StoreBackupIT"),
             Map.entry("restore --as", "StoreBackupIT"),
+            Map.entry("restore --later-records", "StoreBackupIT"),
             Map.entry("restore --offset-gap", "StoreBackupIT"),
             Map.entry("restore --no-schemas", "MovingSchemasIT"),
             Map.entry("import registry", "MovingSchemasIT"));

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param withoutGroups leave out queues and the offsets of groups
  * @param offsetGap offsets to leave unused after the restored records
  * @param acceptLoss restore although objects are missing or damaged
+ * @param laterRecords with a new name: instead of the saved records, those that tiering has uploaded after the backup
  */
 public record BackupRestoreSpec(
         @Nullable BackupChoice backup,
@@ -21,4 +22,5 @@ public record BackupRestoreSpec(
         @Nullable Map<String, String> configs,
         @Nullable Boolean withoutGroups,
         @Nullable Long offsetGap,
-        @Nullable Boolean acceptLoss) {}
+        @Nullable Boolean acceptLoss,
+        @Nullable Boolean laterRecords) {}

@@ -5,6 +5,7 @@ import static io.jofka.cli.Column.text;
 
 import io.jofka.api.model.BackupChoice;
 import io.jofka.api.model.BackupInfo;
+import io.jofka.cli.backup.BackupFolder;
 import io.jofka.cli.backup.BackupResult;
 import io.jofka.cli.backup.ClusterBackup;
 import io.jofka.cli.backup.Manifest;
@@ -71,6 +72,10 @@ final class BackupCommand implements Callable<Integer> {
         return print(main, "Saved", saved);
     }
 
+    static boolean isStore(String source) {
+        return source.startsWith("s3://") || source.startsWith("file:/");
+    }
+
     private void rejectFolderOptions() {
         Usage.reject(
                 folder != null || !topics.isEmpty() || withoutAccess,
@@ -98,12 +103,22 @@ final class BackupCommand implements Callable<Integer> {
         main.out().details(main.admin().backups().status());
     }
 
-    @Command(description = "Read everything that the restore of a backup in a store would need.")
+    @Command(description = "Read everything that the restore of a backup would need.")
     int verify(
-            @Parameters(paramLabel = "URL", arity = "0..1", description = STORE) @Nullable String url,
+            @Parameters(paramLabel = "URL|FOLDER", arity = "0..1", description = STORE + " Or the folder of a backup.")
+                    @Nullable
+                    String url,
             @Option(names = "--generation", paramLabel = "ID", description = GENERATION) @Nullable String generation,
-            @Option(names = "--at", paramLabel = "TIME", description = AT) @Nullable String at) {
+            @Option(names = "--at", paramLabel = "TIME", description = AT) @Nullable String at)
+            throws IOException {
         rejectFolderOptions();
+        if (url != null && !isStore(url)) {
+            Usage.reject(generation != null || at != null, "--generation and --at are only for a backup in a store");
+            return print(
+                    main,
+                    "Verified",
+                    new BackupResult(BackupFolder.open(Path.of(url)).manifest(), List.of(), false));
+        }
         return print("Read", main.admin().backups().verify(new BackupChoice(url, generation, at)));
     }
 

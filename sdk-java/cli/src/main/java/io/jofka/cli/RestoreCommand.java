@@ -64,11 +64,17 @@ final class RestoreCommand implements Callable<Integer> {
             names = "--offset-gap",
             paramLabel = "N",
             description =
-                    "Leave N offsets unused after the records from a store. Default: a billion, or none with --as.")
+                    "Leave N offsets unused after the restored records. Default: a billion, or none under another name.")
     private @Nullable Long offsetGap;
 
     @Option(names = "--accept-loss", description = "Restore from a store although objects are missing or damaged.")
     private boolean acceptsLoss;
+
+    @Option(
+            names = "--later-records",
+            description =
+                    "With --as: restore the records that tiering has uploaded after the backup, instead of the saved ones.")
+    private boolean isForLaterRecords;
 
     @Option(
             names = "--prefix",
@@ -109,18 +115,24 @@ final class RestoreCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        if (source.startsWith("s3://") || source.startsWith("file:/")) {
+        if (BackupCommand.isStore(source)) {
             return restoreFromStore();
         }
-        reject("a store", "--generation", "--accept-loss", "--at", "--as", "--offset-gap");
+        reject("a store", "--generation", "--accept-loss", "--at", "--as", "--later-records");
+        Usage.reject(
+                offsetGap != null && (offsetGap < 0 || offsetGap > RestoreOptions.MAX_GAP),
+                "--offset-gap must be between 0 and " + RestoreOptions.MAX_GAP);
         BackupResult restored;
         try (Nodes nodes = main.nodes();
                 Progress progress = main.progress()) {
             progress.show("Checking the backup and the cluster");
-            restored = restore(
-                    BackupFolder.open(Path.of(source)),
-                    new ClusterRestore(main.admin(), nodes, main.timeout()),
-                    progress);
+            ClusterRestore restore = new ClusterRestore(main.admin(), nodes, main.timeout());
+            restored = restore(BackupFolder.open(Path.of(source)), restore, progress);
+            progress.close();
+            if (restore.gap() > 0) {
+                main.note("new records start " + NumberFormat.of(restore.gap(), "offset")
+                        + " later, so that none gets the offset of a lost record");
+            }
         }
         return BackupCommand.print(main, isDryRun ? "Would restore" : "Restored", restored);
     }
@@ -134,7 +146,8 @@ final class RestoreCommand implements Callable<Integer> {
                 configs,
                 withoutGroups,
                 offsetGap,
-                acceptsLoss);
+                acceptsLoss,
+                isForLaterRecords);
         BackupAdmin backups = main.admin().backups();
         RestoreReport report = isDryRun ? backups.planRestore(spec) : restoreWithProgress(backups, spec);
         TierCommands.print(main.out(), isDryRun ? "Would restore" : "Restored", report);
@@ -178,7 +191,8 @@ final class RestoreCommand implements Callable<Integer> {
                 !withoutGroups,
                 !withoutSchemas,
                 withAccess,
-                isDryRun);
+                isDryRun,
+                offsetGap);
         try {
             return restore.restore(
                     files,

@@ -78,7 +78,10 @@ final class TierCommands {
                 number("PARTITION", RestoredPartition::partition),
                 number("START", RestoredPartition::startOffset),
                 number("END", RestoredPartition::endOffset));
-        out.say("Records and changes after that time are not restored, even if tiering has uploaded them.");
+        if (all.stream().anyMatch(RestoredPartition::tiered)) {
+            out.say(
+                    "Records and changes after that time are not restored. For those that tiering has uploaded, add --topic NAME --as OTHER --later-records.");
+        }
         report.damage().forEach(sentence -> out.say("Damage: " + sentence));
         report.notes().forEach(out::say);
     }

@@ -3,7 +3,9 @@ package io.jofka.sdk.admin;
 import io.jofka.api.model.BackupChoice;
 import io.jofka.api.model.BackupCut;
 import io.jofka.api.model.BackupCutSpec;
+import io.jofka.api.model.BackupDetails;
 import io.jofka.api.model.BackupInfo;
+import io.jofka.api.model.BackupKeys;
 import io.jofka.api.model.BackupList;
 import io.jofka.api.model.BackupPin;
 import io.jofka.api.model.BackupRestoreSpec;
@@ -63,5 +65,14 @@ public final class BackupAdmin {
     /** The queue must be paused, and reset to the offsets of the cut. */
     public void restoreOpenRecords(String queue, OpenRecordsPage page) {
         calls.change("POST", Calls.path("/queues/{}/open-records", queue), page);
+    }
+
+    /** Call after the records are restored. */
+    public void restoreDetails(BackupDetails details) {
+        calls.change("POST", "/backups/details", details);
+    }
+
+    public void restoreKeys(BackupKeys keys) {
+        calls.change("POST", "/backups/keys", keys);
     }
 }

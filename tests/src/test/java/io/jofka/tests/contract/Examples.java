@@ -176,6 +176,11 @@ final class Examples {
         send("deleteQueue", "queue=pushed", "");
         send("pinTopics", "", "{'id':'nightly','topics':['box']}");
         send("createCut", "", "{'topics':['box']}");
+        send(
+                "restoreDetails",
+                "",
+                "{'gaps':[],'offsets':[{'name':'restored','topic':'box','partition':0,'offset':0,'open':[],'metadata':'m'}],'groups':[]}");
+        send("restoreKeys", "", "{'batches':'','stableOffset':0}");
         send("createBackup", "", "");
         send("verifyBackup", "", "{}");
         send("restoreBackup", "", "{'topics':['box'],'newName':'restored-box'}");

@@ -24,6 +24,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -315,17 +321,19 @@ class StoreBackupIT {
         }
     }
 
-    @Test
-    void aRequestThatIsRepeatedAfterARestoreIsStoredOnce() {
+    @ParameterizedTest
+    @CsvSource({"backup, file:DIR/store", "backup DIR/saved, DIR/saved"})
+    void aRequestThatIsRepeatedAfterARestoreIsStoredOnce(String backup, String source) {
         try (TestNode node = TestNode.start(options());
                 TestNode restored =
                         TestNode.start(NodeOptions.fresh("keys").withProperty("jofka.restore.url", "file:" + store))) {
             cli(node, "topic create orders -p 1");
             sendWithKeys(node, "saved");
-            cli(node, "backup");
+            cli(node, backup);
             sendWithKeys(node, "lost");
 
-            cli(restored, "restore file:DIR/store");
+            cli(restored, "backup verify " + source);
+            cli(restored, "restore " + source);
             List.of("saved", "lost", "lost").forEach(value -> sendWithKeys(restored, value));
 
             JsonNode records = restored.api()
@@ -400,6 +408,79 @@ class StoreBackupIT {
             Files.write(first, intact);
             cli(node, "restore file:DIR/store --topic copy");
             assertThat(cli(node, "consume copy --end"), is("v1\nv2\nnew\n"));
+        }
+    }
+
+    @Test
+    void recordsThatWereUploadedAfterTheLastBackupComeBackInATopicOfTheirOwn() {
+        try (TestNode node = TestNode.start(options())) {
+            writeHistory(node);
+            cli(node, "backup");
+            produce(node, "history", "v3");
+            Await.until(
+                    DEADLINE,
+                    "the upload",
+                    () -> node.api()
+                                    .get("/topics/history/partitions/0")
+                                    .json()
+                                    .path("localStartOffset")
+                                    .asInt()
+                            == 3);
+            cli(node, "restore file:DIR/store --topic history --as later --later-records");
+            assertThat(cli(node, "consume later --end"), is("v3\n"));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"backup, file:DIR/store", "backup DIR/saved, DIR/saved"})
+    void aGroupKeepsItsSettingsAndOffsetAlsoWhenTheGapIsDeleted(String backup, String source) throws Exception {
+        TopicPartition orders = new TopicPartition("orders", 0);
+        var offsets = Map.of(orders, new OffsetAndMetadata(1, "stream time"));
+        var group = new ConfigResource(ConfigResource.Type.GROUP, "g");
+        var setting = new ConfigEntry("consumer.session.timeout.ms", "50000");
+        try (TestNode node = TestNode.start(options());
+                TestNode restored =
+                        TestNode.start(NodeOptions.fresh("group").withProperty("jofka.restore.url", "file:" + store));
+                Admin before = Admin.create(Map.of("bootstrap.servers", node.kafka()));
+                Admin after = Admin.create(Map.of("bootstrap.servers", restored.kafka()))) {
+            cli(node, "topic create orders -p 1");
+            produce(node, "orders", "old");
+            before.alterConsumerGroupOffsets("g", offsets).all().get();
+            before.incrementalAlterConfigs(Map.of(group, List.of(new AlterConfigOp(setting, AlterConfigOp.OpType.SET))))
+                    .all()
+                    .get();
+            cli(node, backup);
+            cli(restored, "restore " + source);
+            assertThat(
+                    after.listConsumerGroupOffsets("g")
+                            .partitionsToOffsetAndMetadata()
+                            .get(),
+                    is(offsets));
+            assertThat(
+                    after.describeConfigs(List.of(group)).all().get().toString(),
+                    containsString(setting.name() + ", value=50000"));
+            produce(restored, "orders", "new");
+            assertThat(
+                    restored.api()
+                            .get("/groups/g/lag")
+                            .json()
+                            .path("lagRecords")
+                            .asLong(),
+                    is(1L));
+            String falseGap =
+                    "{'gaps':[{'topic':'orders','partition':0,'startOffset':1,'endOffset':1000000002}],'offsets':[],'groups':[]}";
+            assertThat(
+                    restored.api()
+                            .post("/backups/details", falseGap.replace('\'', '"'))
+                            .text(),
+                    containsString("has not skipped"));
+            post(restored, "/topics/orders/partitions/0/truncate", "{'beforeOffset':1000000001}");
+            assertThat(cli(restored, "consume orders --group g --from latest --end --format value"), is("new\n"));
+            assertThat(
+                    restored.api()
+                            .get("/topics/orders/partitions/0/records?offset=0")
+                            .status(),
+                    is(410));
         }
     }
 }

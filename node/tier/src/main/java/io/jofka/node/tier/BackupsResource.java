@@ -5,7 +5,9 @@ import io.jofka.api.fault.Fault;
 import io.jofka.api.model.BackupChoice;
 import io.jofka.api.model.BackupCut;
 import io.jofka.api.model.BackupCutSpec;
+import io.jofka.api.model.BackupDetails;
 import io.jofka.api.model.BackupInfo;
+import io.jofka.api.model.BackupKeys;
 import io.jofka.api.model.BackupList;
 import io.jofka.api.model.BackupPin;
 import io.jofka.api.model.BackupRestoreSpec;
@@ -21,6 +23,7 @@ import io.jofka.node.security.ChangeAudit;
 import io.jofka.node.server.Platform;
 import io.jofka.node.tier.backup.Backups;
 import io.jofka.node.tier.backup.ClientCuts;
+import io.jofka.node.tier.backup.ClientRestores;
 import io.jofka.node.tier.restore.Restores;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
@@ -42,12 +45,14 @@ import java.util.function.Supplier;
 public final class BackupsResource {
     private final ChangeAudit audit;
     private final ClientCuts cuts;
+    private final ClientRestores clients;
     private final Backups backups;
     private final Restores restores;
 
     BackupsResource(Platform platform, ClientCuts cuts, Backups backups, Restores restores) {
         this.audit = new ChangeAudit(platform.security().audit());
         this.cuts = cuts;
+        this.clients = new ClientRestores(cuts.cuts().cluster());
         this.backups = backups;
         this.restores = restores;
     }
@@ -108,6 +113,24 @@ public final class BackupsResource {
     public BackupCut cut(BackupCutSpec spec, @Context UriInfo uri) {
         new Parameters(uri.getQueryParameters());
         return cuts.cut(spec);
+    }
+
+    @POST
+    @Path("/details")
+    @Consumes(MediaType.APPLICATION_JSON)
+    public Response restoreDetails(BackupDetails details, @Context UriInfo uri) {
+        new Parameters(uri.getQueryParameters());
+        clients.restore(details);
+        return Response.noContent().build();
+    }
+
+    @POST
+    @Path("/keys")
+    @Consumes(MediaType.APPLICATION_JSON)
+    public Response restoreKeys(BackupKeys keys, @Context UriInfo uri) {
+        new Parameters(uri.getQueryParameters());
+        var _ = audited("restoreKeys", "", attempt(() -> clients.restore(keys)));
+        return Response.noContent().build();
     }
 
     /** A backup has the password hashes of super users, and its records may belong to another cluster. */

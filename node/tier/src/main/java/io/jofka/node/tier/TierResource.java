@@ -50,7 +50,8 @@ public final class TierResource {
     @Consumes(MediaType.APPLICATION_JSON)
     public RestoreReport restore(RestoreSpec spec, @Context UriInfo uri) {
         BackupChoice newest = new BackupChoice(spec.url(), spec.generation(), null);
-        return backups.restore(new BackupRestoreSpec(newest, null, null, null, null, null, spec.acceptLoss()), uri);
+        return backups.restore(
+                new BackupRestoreSpec(newest, null, null, null, null, null, spec.acceptLoss(), null), uri);
     }
 
     @POST

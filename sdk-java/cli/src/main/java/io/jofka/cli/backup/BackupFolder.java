@@ -37,6 +37,7 @@ public final class BackupFolder {
     private static final String MANIFEST = "backup.json";
     private static final String ACCESS = "access.json";
     private static final String SCHEMAS = "schemas.json";
+    private static final String DETAILS = "details.json";
     private static final String SUMS = "SHA256SUMS";
     private static final int BUFFER = 1 << 16;
 
@@ -100,7 +101,7 @@ public final class BackupFolder {
         }
     }
 
-    Manifest manifest() throws IOException {
+    public Manifest manifest() throws IOException {
         if (!sums.containsKey(MANIFEST)) {
             throw new IOException(root.resolve(SUMS) + " is damaged: it does not list " + MANIFEST + ".");
         }
@@ -157,6 +158,16 @@ public final class BackupFolder {
         return sums.containsKey(SCHEMAS)
                 ? Json.read(Files.readAllBytes(root.resolve(SCHEMAS)), SavedRegistry.class)
                 : SavedRegistry.EMPTY;
+    }
+
+    void writeDetails(SavedDetails details) throws IOException {
+        write(DETAILS, Json.write(details));
+    }
+
+    SavedDetails details() throws IOException {
+        return sums.containsKey(DETAILS)
+                ? Json.read(Files.readAllBytes(root.resolve(DETAILS)), SavedDetails.class)
+                : SavedDetails.NONE;
     }
 
     /** Opens the batches of a partition, which has none if there is no file. */

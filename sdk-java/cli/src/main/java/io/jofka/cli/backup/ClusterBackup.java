@@ -3,6 +3,7 @@ package io.jofka.cli.backup;
 import io.jofka.api.batch.CutReader;
 import io.jofka.api.fault.Fault;
 import io.jofka.api.model.BackupCut;
+import io.jofka.api.model.BackupKeys;
 import io.jofka.api.model.CutPartition;
 import io.jofka.api.model.FetchPosition;
 import io.jofka.api.model.Topic;
@@ -23,6 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** Saves topics with their records and configurations, the committed offsets of groups, schemas, and users, ACLs and quotas. Use it once. */
 public final class ClusterBackup {
@@ -51,9 +53,8 @@ public final class ClusterBackup {
         }
         checkVisibility(selection);
         Optional<SavedAccess> access = withAccess && selection.isAll() ? Optional.of(access()) : Optional.empty();
-        List<Topic> all = admin.topics().list().stream()
-                .filter(topic -> !topic.internal())
-                .toList();
+        List<Topic> listed = admin.topics().list();
+        List<Topic> all = listed.stream().filter(topic -> !topic.internal()).toList();
         selection.check(all.stream().map(Topic::name).toList(), "The cluster");
         BackupFolder files = BackupFolder.create(folder);
         List<TopicBackup> topics = all.stream()
@@ -63,7 +64,9 @@ public final class ClusterBackup {
         for (TopicBackup topic : topics) {
             batches.awaitReadable(topic.topic().name());
         }
-        BackupCut cut = copy(topics);
+        BackupCut cut = copy(Stream.concat(topics.stream(), selection.isAll() ? keys(listed, files) : Stream.empty())
+                .toList());
+        files.writeDetails(SavedDetails.of(cut));
         List<Manifest.SavedQueue> queues = QueueRestore.save(admin, cut.queues(), notes);
         boolean hasOpenRecords = queues.stream().anyMatch(queue -> queue.open() != null);
         List<Manifest.SavedTopic> copied =
@@ -88,6 +91,24 @@ public final class ClusterBackup {
                 .select(selection);
         files.finish(manifest);
         return new BackupResult(manifest, notes, false);
+    }
+
+    private Stream<TopicBackup> keys(List<Topic> listed, BackupFolder files) {
+        return listed.stream()
+                .filter(topic -> topic.name().equals(BackupKeys.TOPIC))
+                .flatMap(topic -> {
+                    try {
+                        admin.backups().cut(List.of(topic.name()));
+                        return Stream.of(new TopicBackup(admin, topic, files));
+                    } catch (ProblemException e) {
+                        if (!e.is(Fault.FORBIDDEN) && !e.is(Fault.UNAUTHENTICATED)) {
+                            throw e;
+                        }
+                        notes.add(
+                                "Idempotency keys are not saved: " + e.problem().detail());
+                        return Stream.empty();
+                    }
+                });
     }
 
     /** Returns whether there are schemas or schema settings. */

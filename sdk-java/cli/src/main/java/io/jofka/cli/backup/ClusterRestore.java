@@ -37,12 +37,18 @@ public final class ClusterRestore {
     private final List<String> notes = new ArrayList<>();
     private boolean changed;
     private long records;
+    private long gap;
 
     /** @param timeout how long to wait for a partition that cannot be read now */
     public ClusterRestore(Admin admin, Nodes nodes, Duration timeout) {
         this.admin = admin;
         this.nodes = nodes;
         this.batches = new BatchClient(nodes, timeout);
+    }
+
+    /** The number of offsets that the restore leaves unused. */
+    public long gap() {
+        return gap;
     }
 
     public boolean hasChanged() {
@@ -84,21 +90,18 @@ public final class ClusterRestore {
             obstacles.add(
                     "The cluster is in recovery mode, in which new topics skip offsets. Finish the recovery first.");
         }
+        DetailsRestore details = DetailsRestore.check(admin.backups(), files, options, obstacles, notes);
         obstacles.throwIfAny();
+        gap = topics.stream().anyMatch(TopicRestore::getsGap) ? details.gap() : 0;
         changed = !options.isDryRun();
         if (schemas.isPresent()) {
             restoreSchemas(schemas.get(), options.isDryRun());
         }
         if (!options.isDryRun()) {
             copy(topics, progress.apply(backup.records()));
-            groups.forEach(GroupRestore::run);
-            queues.forEach(queue -> queue.updateExisting(notes));
-            long pinned = topics.stream().filter(TopicRestore::finish).count();
-            if (pinned > 0) {
-                notes.add("The defaults of this cluster, such as retention, differ from those of the backup. " + pinned
-                        + (pinned == 1 ? " topic keeps its" : " topics keep their") + " old values.");
-            }
-            queues.forEach(queue -> queue.createMissing(notes));
+            groups.forEach(group -> group.run(details.saved().details().offsets(), options.prefix()));
+            details.restoreSettings(possible, notes);
+            finish(topics, queues, details);
             access.ifPresent(missing -> missing.restore(admin));
         }
         if (backup.format() == 1) {
@@ -109,6 +112,26 @@ public final class ClusterRestore {
                 new Manifest(backup.format(), backup.createdAt(), backup.topics(), possible),
                 notes,
                 possible.size() < wanted.size());
+    }
+
+    /** The topics are finished late: until then, a repeated restore can tell that it has created them. */
+    private void finish(List<TopicRestore> topics, List<QueueRestore> queues, DetailsRestore details)
+            throws IOException {
+        List<SavedTopic> written = topics.stream()
+                .filter(TopicRestore::getsGap)
+                .map(TopicRestore::saved)
+                .toList();
+        if (!written.isEmpty()) {
+            details.restoreGaps(written);
+            details.restoreKeys(notes);
+        }
+        queues.forEach(queue -> queue.updateExisting(notes));
+        long pinned = topics.stream().filter(TopicRestore::finish).count();
+        if (pinned > 0) {
+            notes.add("The defaults of this cluster, such as retention, differ from those of the backup. " + pinned
+                    + (pinned == 1 ? " topic keeps its" : " topics keep their") + " old values.");
+        }
+        queues.forEach(queue -> queue.createMissing(notes));
     }
 
     private Optional<RegistryImport> checkSchemas(
@@ -211,7 +234,7 @@ public final class ClusterRestore {
         long producer = batches.producer();
         for (TopicRestore topic : topics) {
             try {
-                topic.records(producer, count -> {
+                topic.records(producer, gap, count -> {
                     records += count;
                     progress.copied(topic.name(), records);
                 });

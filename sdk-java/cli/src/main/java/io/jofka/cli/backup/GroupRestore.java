@@ -1,12 +1,16 @@
 package io.jofka.cli.backup;
 
 import io.jofka.api.fault.Fault;
+import io.jofka.api.model.BackupDetails;
+import io.jofka.api.model.CutPosition;
 import io.jofka.api.model.FetchPosition;
 import io.jofka.api.model.OffsetReset;
 import io.jofka.cli.backup.Manifest.SavedGroup;
 import io.jofka.sdk.admin.Admin;
 import io.jofka.sdk.error.ProblemException;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -15,9 +19,6 @@ import java.util.stream.Collectors;
 record GroupRestore(Admin admin, String name, List<FetchPosition> missing) {
     /** Only Kafka clients can create groups with longer names. */
     static final int MAX_NAME = 249;
-
-    /** Maximum number of offsets in a request. */
-    private static final int MAX_OFFSETS = 1_000;
 
     /** Finds what would stop the restore. Changes nothing. */
     static GroupRestore check(Admin admin, SavedGroup saved, String prefix, Obstacles obstacles) {
@@ -50,16 +51,20 @@ record GroupRestore(Admin admin, String name, List<FetchPosition> missing) {
         return new GroupRestore(admin, name, missing);
     }
 
-    void run() {
-        for (int from = 0; from < missing.size(); from += MAX_OFFSETS) {
-            admin.groups()
-                    .resetOffsets(
-                            name,
-                            new OffsetReset(
-                                    null,
-                                    null,
-                                    null,
-                                    missing.subList(from, Math.min(missing.size(), from + MAX_OFFSETS))));
+    /** @param withMetadata of all groups, with their names in the backup */
+    void run(List<CutPosition> withMetadata, String prefix) {
+        Set<FetchPosition> plain = new LinkedHashSet<>(missing);
+        List<CutPosition> others = new ArrayList<>();
+        for (CutPosition one : withMetadata) {
+            if (name.equals(prefix + one.name())
+                    && plain.remove(new FetchPosition(prefix + one.topic(), one.partition(), one.offset()))) {
+                others.add(new CutPosition(
+                        name, prefix + one.topic(), one.partition(), one.offset(), List.of(), one.metadata()));
+            }
         }
+        DetailsRestore.pages(others)
+                .forEach(some -> admin.backups().restoreDetails(new BackupDetails(List.of(), some, List.of())));
+        DetailsRestore.pages(plain)
+                .forEach(some -> admin.groups().resetOffsets(name, new OffsetReset(null, null, null, some)));
     }
 }

@@ -108,7 +108,7 @@ final class PartitionRestore {
     }
 
     /** Restores what is missing. {@code copied} is called with the number of records of each batch. */
-    void run(TopicAdmin topics, BatchAppender appender, LongConsumer copied) throws IOException {
+    void run(TopicAdmin topics, BatchAppender appender, long gap, LongConsumer copied) throws IOException {
         if (needsTruncation()) {
             appender.skipTo(saved.startOffset());
             appender.flush();
@@ -122,7 +122,7 @@ final class PartitionRestore {
                 }
             }
         }
-        appender.skipTo(saved.endOffset());
+        appender.skipTo(saved.endOffset() + gap);
         appender.flush();
     }
 }

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param replicas replication factor of new topics; null for that of the backup, as far as there are enough nodes
  * @param configs replace those of the backup in new topics
  * @param withAccess whether to add the users, ACLs and quotas that the cluster lacks
+ * @param offsetGap offsets to leave unused after the records; null for the default
  */
 public record RestoreOptions(
         TopicSelection topics,
@@ -19,4 +20,7 @@ public record RestoreOptions(
         boolean withGroups,
         boolean withSchemas,
         boolean withAccess,
-        boolean isDryRun) {}
+        boolean isDryRun,
+        @Nullable Long offsetGap) {
+    public static final long MAX_GAP = 1L << 40;
+}

@@ -67,6 +67,7 @@ final class TopicRestore {
 
     private int largestBatch;
     private boolean lacksRecords;
+    private boolean mayLackGap;
 
     /**
      * @param wanted the topic as it will be
@@ -87,6 +88,10 @@ final class TopicRestore {
         return name;
     }
 
+    SavedTopic saved() {
+        return saved;
+    }
+
     int largestBatch() {
         return largestBatch;
     }
@@ -104,6 +109,11 @@ final class TopicRestore {
     /** Whether the restore creates the topic or adds records to it. */
     boolean isWritten() {
         return isOurs() || lacksRecords;
+    }
+
+    /** Also a topic that exists and is empty, or has a part of its gap. */
+    boolean getsGap() {
+        return isWritten() || mayLackGap;
     }
 
     private static long sharedDefaults(Topic topic) {
@@ -151,7 +161,9 @@ final class TopicRestore {
                 .contains("compact");
         Map<Integer, Long> starts = client.offsets(name, "earliest");
         Map<Integer, Long> ends = client.offsets(name, "latest");
+        mayLackGap = ends.values().stream().allMatch(end -> end == 0);
         for (int i = 0; i < partitions.size(); i++) {
+            mayLackGap |= ends.getOrDefault(i, 0L) > saved.partitions().get(i).endOffset();
             lacksRecords |= ends.getOrDefault(i, 0L) < saved.partitions().get(i).endOffset();
             if (!partitions.get(i).isContinuable(starts.getOrDefault(i, 0L), ends.getOrDefault(i, 0L), isCompacted)) {
                 return false;
@@ -262,7 +274,7 @@ final class TopicRestore {
         return all;
     }
 
-    void records(long producer, LongConsumer copied) throws IOException {
+    void records(long producer, long gap, LongConsumer copied) throws IOException {
         // later copies of a batch, as by compaction, must fit the final limit too
         int batchBytes = (int) Math.min(
                 BATCH_BYTES, limit(isOurs() ? saved.configs() : TopicBackup.effectiveConfigs(topics, name), MAX_BYTES));
@@ -271,7 +283,10 @@ final class TopicRestore {
             int number = i;
             BatchAppender.Target target = (batch, hasGaps) -> client.append(name, number, batch, hasGaps);
             partition.run(
-                    topics, new BatchAppender(target, name + "-" + i, producer, batchBytes, partition.end()), copied);
+                    topics,
+                    new BatchAppender(target, name + "-" + i, producer, batchBytes, partition.end()),
+                    getsGap() ? gap : 0,
+                    copied);
         }
     }
 

@@ -3,6 +3,8 @@ package io.jofka.node.tier.backup;
 import com.google.protobuf.ByteString;
 import io.jofka.api.model.BackupCut;
 import io.jofka.api.model.BackupCutSpec;
+import io.jofka.api.model.BackupDetails;
+import io.jofka.api.model.BackupKeys;
 import io.jofka.api.model.BackupPin;
 import io.jofka.api.model.CutPartition;
 import io.jofka.api.model.CutPosition;
@@ -25,6 +27,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.stream.Collectors;
 
 /** What a client needs to copy topics itself. */
 public record ClientCuts(Cuts cuts) {
@@ -63,7 +66,13 @@ public record ClientCuts(Cuts cuts) {
     public BackupCut cut(BackupCutSpec spec) {
         Set<UUID> ids = readable(spec.topics());
         if (ids.isEmpty()) {
-            return new BackupCut(Instant.ofEpochMilli(cuts.cluster().wallMs()), List.of(), List.of(), List.of());
+            return new BackupCut(
+                    Instant.ofEpochMilli(cuts.cluster().wallMs()),
+                    List.of(),
+                    List.of(),
+                    List.of(),
+                    new BackupDetails(List.of(), List.of(), List.of()),
+                    Map.of());
         }
         Cuts.Cut cut = cuts.take(topic -> ids.contains(topic.id()), TIMEOUT_MS);
         if (!ids.equals(readable(spec.topics()))) {
@@ -80,7 +89,15 @@ public record ClientCuts(Cuts cuts) {
                                 part.offsets().highWatermark()))
                         .toList(),
                 visible(cut.groups()),
-                visible(cut.queues()));
+                visible(cut.queues()),
+                ClientRestores.details(cut, visible(cut.groups())),
+                cut.parts().stream()
+                        .filter(part ->
+                                part.id().partition() == 0 && !part.topic().internal())
+                        .collect(Collectors.toMap(
+                                part -> part.topic().name(),
+                                part -> TierTables.firstId(
+                                        cut.image(), part.topic().id()))));
     }
 
     private Set<UUID> readable(List<String> names) {
@@ -88,7 +105,7 @@ public record ClientCuts(Cuts cuts) {
         for (String name : BodyFields.list("topics", names, MAX_TOPICS)) {
             CallerAccess.current().require(AclOperation.READ, ResourceType.TOPIC, name);
             TopicImage topic = TopicLookup.find(cuts.cluster().platform().images(), name);
-            if (topic.internal()
+            if ((topic.internal() && !name.equals(BackupKeys.TOPIC))
                     || OwnCluster.text(
                                     cuts.cluster().current(),
                                     TierTables.RESTORING,
@@ -117,7 +134,8 @@ public record ClientCuts(Cuts cuts) {
                                         ? page
                                         : QueueBackups.withoutReasons(page))
                                 .map(page -> Base64.getEncoder().encodeToString(page.toByteArray()))
-                                .toList()))
+                                .toList(),
+                        one.getMetadata().isEmpty() ? null : one.getMetadata()))
                 .toList();
     }
 }

@@ -136,7 +136,7 @@ final class LogCopy {
         });
     }
 
-    private static CutReader.Page page(FetchOutcome.Data data, boolean committed) {
+    static CutReader.Page page(FetchOutcome.Data data, boolean committed) {
         try (LogSlice slice = data.slice()) {
             AbortedFilter aborted = new AbortedFilter(data.aborted());
             List<BatchReader> batches = new ArrayList<>();

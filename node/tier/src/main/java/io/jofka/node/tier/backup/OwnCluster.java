@@ -5,6 +5,8 @@ import io.jofka.api.batch.LogRecord;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.groups.coordinator.ConsumerGroups;
+import io.jofka.node.groups.message.GroupAnswer;
+import io.jofka.node.groups.message.GroupRequest;
 import io.jofka.node.groups.rest.GroupCalls;
 import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.MetadataImage;
@@ -55,6 +57,7 @@ public record OwnCluster(
             .toList();
 
     private static final int PAUSE_MS = 200;
+    private static final int OFFSETS_AT_ONCE = 200;
 
     /** See {@link io.jofka.node.records.idempotency.IdempotencyService#restore}. */
     @FunctionalInterface
@@ -202,5 +205,21 @@ public record OwnCluster(
 
     public static ProblemException refusal(String detail) {
         return new ProblemException(Fault.PRECONDITION_FAILED, detail);
+    }
+
+    /** Sets the offsets of a group that has no members. */
+    public void commit(String group, List<GroupRequest.NewOffset> offsets) {
+        offsets.stream().gather(Gatherers.windowFixed(OFFSETS_AT_ONCE)).forEach(some -> {
+            var request = new GroupRequest.CommitOffsets(group, "", -1, Optional.empty(), some, false);
+            Optional<Fault> fault = switch (groups.ask(request, TIMEOUT_MS).join()) {
+                case Outcome.Ok<GroupAnswer.Committed>(var done) ->
+                    done.results().stream().flatMap(Optional::stream).findFirst();
+                case Outcome.Refused<GroupAnswer.Committed> refused -> Optional.of(refused.fault());
+            };
+            if (fault.isPresent()) {
+                throw refusal(
+                        "Group " + group + " rejects its offsets with " + fault.get() + "; it must have no members.");
+            }
+        });
     }
 }

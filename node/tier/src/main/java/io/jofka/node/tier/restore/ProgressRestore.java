@@ -1,8 +1,6 @@
 package io.jofka.node.tier.restore;
 
 import io.jofka.api.batch.LogRecord;
-import io.jofka.api.fault.Fault;
-import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.groups.message.GroupAnswer;
 import io.jofka.node.groups.message.GroupRequest;
@@ -27,12 +25,11 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
 /** Restores idempotency keys, and the offsets of groups and the state of queues in the unfinished topics of a plan. Blocks, and throws problems. */
 final class ProgressRestore {
-    private static final int OFFSETS_AT_ONCE = 200;
+
     private static final int THREADS = 2;
 
     private final OwnCluster cluster;
@@ -74,12 +71,9 @@ final class ProgressRestore {
         return new TopicPartition(topic(saved).id(), saved.getPartition());
     }
 
-    /** One that has read everything continues behind the gap. */
     private long offset(SavedProgress saved) {
         SavedLog log = topic(saved).logs().get(saved.getPartition());
-        return saved.getOffset() >= log.getEndOffset()
-                ? plan.nextOffset(topic(saved), log)
-                : Math.max(saved.getOffset(), log.getStartOffset());
+        return Math.min(log.getEndOffset(), Math.max(saved.getOffset(), log.getStartOffset()));
     }
 
     int groupCount() {
@@ -181,18 +175,6 @@ final class ProgressRestore {
                 .map(one ->
                         new GroupRequest.NewOffset(partition(one), offset(one), OptionalInt.empty(), one.getMetadata()))
                 .toList();
-        offsets.stream().gather(Gatherers.windowFixed(OFFSETS_AT_ONCE)).forEach(some -> {
-            var request = new GroupRequest.CommitOffsets(group, "", -1, Optional.empty(), some, false);
-            Optional<Fault> fault =
-                    switch (cluster.groups().ask(request, OwnCluster.TIMEOUT_MS).join()) {
-                        case Outcome.Ok<GroupAnswer.Committed>(var done) ->
-                            done.results().stream().flatMap(Optional::stream).findFirst();
-                        case Outcome.Refused<GroupAnswer.Committed> refused -> Optional.of(refused.fault());
-                    };
-            if (fault.isPresent()) {
-                throw OwnCluster.refusal(
-                        "Group " + group + " rejects its offsets with " + fault.get() + "; it must have no members.");
-            }
-        });
+        cluster.commit(group, offsets);
     }
 }

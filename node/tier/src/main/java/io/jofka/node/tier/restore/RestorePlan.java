@@ -17,6 +17,7 @@ import io.jofka.node.metadata.NamedConfigs;
 import io.jofka.node.metadata.NodeImage;
 import io.jofka.node.metadata.OffsetGaps;
 import io.jofka.node.metadata.RecoveryMargins;
+import io.jofka.node.metadata.RemoteLog;
 import io.jofka.node.metadata.TierTables;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.metadata.config.ConfigKey;
@@ -26,6 +27,7 @@ import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.body.BodyFields;
 import io.jofka.node.tier.backup.OwnCluster;
 import io.jofka.node.tier.backup.SavedImages;
+import io.jofka.node.tier.format.Manifests;
 import io.jofka.node.tier.proto.SavedLog;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -122,6 +124,7 @@ final class RestorePlan {
         nodes.forEach(this::findOldDefaults);
         List<SavedLog> logs = source.backup().getLogsList().stream()
                 .filter(log -> isWhole() || OwnCluster.matches(patterns, log.getTopic()))
+                .map(log -> isForLaterRecords() ? laterRecords(log) : log)
                 .toList();
         Map<String, List<SavedLog>> byTopic =
                 logs.stream().collect(Collectors.groupingBy(SavedLog::getTopic, TreeMap::new, Collectors.toList()));
@@ -144,6 +147,34 @@ final class RestorePlan {
                         Locale.ROOT,
                         "New records start %,d offsets after these ends, so that none gets the offset of a lost record.",
                         size)));
+    }
+
+    private boolean isForLaterRecords() {
+        return Boolean.TRUE.equals(spec.laterRecords());
+    }
+
+    /** They fit no saved offsets and no other topic, so they get a topic of their own. */
+    private SavedLog laterRecords(SavedLog saved) {
+        if (spec.newName() == null) {
+            throw BodyFields.invalid("/laterRecords", "Later records need one topic and another name for it.");
+        }
+        RemoteLog pointer = TierTables.log(
+                        lost,
+                        new TopicPartition(
+                                lost.topic(saved.getTopic()).orElseThrow().id(), saved.getPartition()))
+                .orElseThrow(() -> OwnCluster.refusal(
+                        "Topic " + saved.getTopic() + " was not tiered, so the store has no later records."));
+        ManifestChoice.Choice newest =
+                ManifestChoice.of(source.folder().store(), pointer).join();
+        newest.damage()
+                .forEach(sentence -> damage.add(saved.getTopic() + "-" + saved.getPartition() + ": " + sentence));
+        long start = Math.max(saved.getEndOffset(), newest.log().logStart());
+        return saved.toBuilder()
+                .clearChunks()
+                .setTiered(Manifests.startingAt(newest.manifest(), start))
+                .setStartOffset(start)
+                .setEndOffset(Math.max(start, newest.log().remoteEnd()))
+                .build();
     }
 
     private TopicPlan plan(TopicImage saved, List<SavedLog> logs) {
@@ -174,7 +205,8 @@ final class RestorePlan {
             notes.add("Topic " + name + " had " + replicas + " replicas; the brokers suffice for " + brokers + ".");
         }
         boolean isTiered = TierTables.activation(lost, saved.id()).isPresent()
-                && TierTables.generation(own).isPresent();
+                && TierTables.generation(own).isPresent()
+                && !isForLaterRecords();
         // a new id makes the cursors and receipts of the lost future fail
         UUID id =
                 existing.map(TopicImage::id).orElseGet(cluster.platform().node().random()::nextUuid);
@@ -193,8 +225,11 @@ final class RestorePlan {
         });
         if (!isTiered && TierTables.activation(lost, saved.id()).isPresent()) {
             configs.keySet().removeIf(key -> key.startsWith("remote."));
-            notes.add("All records of topic " + saved.name()
-                    + " go to the disks, because this cluster has no jofka.tier.url.");
+            notes.add(
+                    isForLaterRecords()
+                            ? "These are the records that were uploaded after the backup, without their new schemas. Transactions may be incomplete."
+                            : "All records of topic " + saved.name()
+                                    + " go to the disks, because this cluster has no jofka.tier.url.");
         }
         return configs;
     }

@@ -96,7 +96,7 @@ final class RestoreDrill {
         }
         repeat(() -> assertThat("invariant 4: damage", restores.verify(choice).damage(), empty()));
         var spec = new BackupRestoreSpec(
-                choice, null, null, null, null, world.bug == BackupBug.NO_GAP ? Long.valueOf(0L) : null, null);
+                choice, null, null, null, null, world.bug == BackupBug.NO_GAP ? Long.valueOf(0L) : null, null, null);
         repeat(() -> restores.restore(spec, false).partitions().forEach(one -> ends.put(one.topic(), one.endOffset())));
         repeat(() -> new SourceCopies(site.store, site.cluster, sources).copyAll(site::manifest));
         world.leases.remove(site.store);

@@ -1,0 +1,19 @@
+package io.jofka.api.model;
+
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Idempotency keys of another cluster. Send the topics first.
+ *
+ * @param topicIds from the cut
+ * @param batches of one partition of {@link #TOPIC}, in Base64
+ * @param stableOffset of that partition in the cut
+ */
+public record BackupKeys(
+        @Nullable Map<String, String> topicIds,
+        @Nullable String batches,
+        @Nullable Long stableOffset) {
+    /** The only internal topic that a cut can have. */
+    public static final String TOPIC = "__idempotency";
+}

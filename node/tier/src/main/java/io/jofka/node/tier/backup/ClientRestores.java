@@ -1,0 +1,231 @@
+package io.jofka.node.tier.backup;
+
+import com.google.common.collect.Maps;
+import com.google.protobuf.ByteString;
+import io.jofka.api.batch.BatchReader;
+import io.jofka.api.batch.BatchSequence;
+import io.jofka.api.batch.Compression;
+import io.jofka.api.batch.CutReader;
+import io.jofka.api.batch.LogRecord;
+import io.jofka.api.fault.Fault;
+import io.jofka.api.model.BackupDetails;
+import io.jofka.api.model.BackupKeys;
+import io.jofka.api.model.CutGap;
+import io.jofka.api.model.CutGroup;
+import io.jofka.api.model.CutPosition;
+import io.jofka.node.access.AclOperation;
+import io.jofka.node.access.ResourceType;
+import io.jofka.node.broker.FetchService;
+import io.jofka.node.broker.FetchService.FetchOutcome;
+import io.jofka.node.common.TopicPartition;
+import io.jofka.node.controller.TopicAdmin;
+import io.jofka.node.groups.message.GroupRequest;
+import io.jofka.node.groups.rest.GroupCalls;
+import io.jofka.node.metadata.ClusterImage;
+import io.jofka.node.metadata.NamedConfigs;
+import io.jofka.node.metadata.OffsetGaps;
+import io.jofka.node.metadata.TierTables;
+import io.jofka.node.metadata.TopicImage;
+import io.jofka.node.rest.CallerAccess;
+import io.jofka.node.rest.ProblemException;
+import io.jofka.node.rest.TopicLookup;
+import io.jofka.node.rest.body.BodyFields;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.UUID;
+import java.util.stream.Collectors;
+
+/** Restores what a client cannot write itself when it copies topics back. Each call can be repeated. Blocks, and throws problems. */
+public record ClientRestores(OwnCluster cluster) {
+    private static final int MAX_ITEMS = 1_000;
+    private static final int MAX_GAPS = 100;
+
+    /** @param offsets those that the caller may see */
+    static BackupDetails details(Cuts.Cut cut, List<CutPosition> offsets) {
+        return new BackupDetails(
+                cut.parts().stream()
+                        .flatMap(part -> OffsetGaps.of(cut.image(), part.id()).stream()
+                                .map(gap -> new CutGap(
+                                        part.topic().name(),
+                                        part.id().partition(),
+                                        gap.start(),
+                                        Math.min(gap.end(), part.offsets().highWatermark()))))
+                        .filter(gap -> gap.startOffset() < gap.endOffset())
+                        .toList(),
+                offsets.stream().filter(one -> one.metadata() != null).toList(),
+                offsets.stream()
+                        .map(CutPosition::name)
+                        .distinct()
+                        .filter(name ->
+                                CallerAccess.current().shows(AclOperation.DESCRIBE_CONFIGS, ResourceType.GROUP, name))
+                        .map(name -> new CutGroup(
+                                name,
+                                Maps.filterKeys(
+                                        cut.image().nodeConfigs(NamedConfigs.GROUP.key(name)),
+                                        ClientRestores::isGroupSetting)))
+                        .filter(group -> !group.configs().isEmpty())
+                        .toList());
+    }
+
+    /** Those of queues need further rights, and are restored with their queue. */
+    private static boolean isGroupSetting(String key) {
+        return key.startsWith("consumer.") || key.startsWith("streams.");
+    }
+
+    public void restore(BackupDetails details) {
+        Map<String, Optional<ByteString>> gaps = new HashMap<>();
+        BodyFields.list("gaps", details.gaps(), MAX_ITEMS)
+                .forEach(gap -> gaps.putAll(checked(gap).row()));
+        Map<String, List<GroupRequest.NewOffset>> offsets =
+                BodyFields.list("offsets", details.offsets(), MAX_ITEMS).stream()
+                        .collect(Collectors.groupingBy(
+                                one -> group(AclOperation.READ, one.name()),
+                                Collectors.mapping(this::checked, Collectors.toList())));
+        List<TopicAdmin.ConfigChange> settings = BodyFields.list("groups", details.groups(), MAX_ITEMS).stream()
+                .map(this::checked)
+                .filter(change -> !change.ops().isEmpty())
+                .toList();
+        if (!settings.isEmpty()) {
+            cluster.platform()
+                    .metadata()
+                    .topics()
+                    .alterConfigs(settings, false, OwnCluster.TIMEOUT_MS)
+                    .join()
+                    .outcomes()
+                    .forEach(GroupCalls::value);
+        }
+        if (!gaps.isEmpty()) {
+            cluster.change(OffsetGaps.TABLE, _ -> gaps);
+        }
+        offsets.forEach(cluster::commit);
+    }
+
+    private static String group(AclOperation right, String name) {
+        CallerAccess.current().require(right, ResourceType.GROUP, BodyFields.text("/name", name, GroupCalls.MAX_NAME));
+        return name;
+    }
+
+    private TopicPartition partition(AclOperation right, String name, int number) {
+        CallerAccess.current().require(right, ResourceType.TOPIC, name);
+        TopicImage topic = TopicLookup.find(cluster.platform().images(), name);
+        if (topic.internal() || number < 0 || number >= topic.partitions().size()) {
+            throw new ProblemException(
+                    Fault.UNKNOWN_TOPIC_OR_PARTITION,
+                    "Topic " + name + " is internal, or has no partition " + number + ".");
+        }
+        return new TopicPartition(topic.id(), number);
+    }
+
+    private GroupRequest.NewOffset checked(CutPosition saved) {
+        if (saved.offset() < 0) {
+            throw BodyFields.invalid("/offsets", "Each offset must be 0 or more.");
+        }
+        return new GroupRequest.NewOffset(
+                partition(AclOperation.READ, saved.topic(), saved.partition()),
+                saved.offset(),
+                OptionalInt.empty(),
+                Objects.requireNonNullElse(saved.metadata(), ""));
+    }
+
+    /** What the group has set in this cluster stays. */
+    private TopicAdmin.ConfigChange checked(CutGroup saved) {
+        Map<String, String> own =
+                cluster.current().nodeConfigs(NamedConfigs.GROUP.key(group(AclOperation.ALTER_CONFIGS, saved.name())));
+        if (!saved.configs().keySet().stream().allMatch(ClientRestores::isGroupSetting)) {
+            throw BodyFields.invalid("/groups", "The settings of a group begin with 'consumer.' or 'streams.'.");
+        }
+        return new TopicAdmin.ConfigChange(
+                TopicAdmin.Resource.GROUP,
+                saved.name(),
+                saved.configs().entrySet().stream()
+                        .filter(one -> !own.containsKey(one.getKey()))
+                        .map(one -> new TopicAdmin.ConfigOp(
+                                TopicAdmin.ConfigOp.Kind.SET, one.getKey(), String.valueOf(one.getValue())))
+                        .toList(),
+                Optional.empty());
+    }
+
+    /** A false gap would hide records from lag and counts.  */
+    private OffsetGaps.Gap checked(CutGap gap) {
+        TopicPartition id = partition(AclOperation.WRITE, gap.topic(), gap.partition());
+        if (gap.startOffset() < 0
+                || gap.startOffset() >= gap.endOffset()
+                || OffsetGaps.of(cluster.current(), id).size() >= MAX_GAPS) {
+            throw BodyFields.invalid(
+                    "/gaps", "A gap must have offsets, and a partition can have at most " + MAX_GAPS + " gaps.");
+        }
+        for (long next = gap.startOffset(); next < gap.endOffset(); ) {
+            next = skipEmpty(id, next, gap);
+        }
+        return new OffsetGaps.Gap(id, gap.startOffset(), gap.endOffset());
+    }
+
+    private long skipEmpty(TopicPartition id, long from, CutGap gap) {
+        var request = new FetchService.FetchRequest(
+                List.of(new FetchService.FetchPosition(id, from, 1)), 0, 1, 0, FetchService.Isolation.READ_UNCOMMITTED);
+        FetchOutcome outcome =
+                cluster.platform().partitions().fetch().fetchLoaded(request).getFirst();
+        if (outcome instanceof FetchOutcome.Refused refused) {
+            throw new ProblemException(refused.fault(), refused.detail());
+        }
+        CutReader.Page page = LogCopy.page((FetchOutcome.Data) outcome, false);
+        boolean isEmpty = page.nextOffset() > from;
+        for (BatchReader batch : page.batches()) {
+            isEmpty &= batch.header().isControl()
+                    || batch.toList().stream()
+                            .noneMatch(record -> record.offset() >= from && record.offset() < gap.endOffset());
+        }
+        if (!isEmpty) {
+            throw OwnCluster.refusal("Partition " + gap.topic() + "-" + gap.partition()
+                    + " has not skipped the offsets from " + from + " to before " + gap.endOffset() + ".");
+        }
+        return page.nextOffset();
+    }
+
+    /** A cluster with keys of its own could have later ones, which would confirm records that the backup lacks. */
+    public BackupKeys restore(BackupKeys keys) {
+        List<LogRecord> records = records(Objects.requireNonNullElse(keys.batches(), ""));
+        ClusterImage image = cluster.image();
+        Map<String, Optional<ByteString>> rows = new HashMap<>();
+        Objects.requireNonNullElse(keys.topicIds(), Map.<String, String>of()).forEach((name, first) -> {
+            UUID id = partition(AclOperation.WRITE, name, 0).topicId();
+            if (!TierTables.firstId(image, id)
+                    .equals(BodyFields.text("/topicIds", first, id.toString().length()))) {
+                rows.put(TierTables.FIRST_ID + id, OwnCluster.value(first));
+            }
+        });
+        if (!rows.isEmpty()) {
+            if (image.topic(BackupKeys.TOPIC).isPresent()) {
+                throw OwnCluster.refusal("The cluster has keys of its own.");
+            }
+            cluster.change(TierTables.RESTORE, _ -> rows);
+        }
+        if (!records.isEmpty()) {
+            cluster.keys().restore(records, Objects.requireNonNullElse(keys.stableOffset(), 0L));
+        }
+        return keys;
+    }
+
+    private static List<LogRecord> records(String batches) {
+        List<LogRecord> records = new ArrayList<>();
+        try {
+            for (BatchReader batch :
+                    BatchSequence.of(ByteBuffer.wrap(Base64.getDecoder().decode(batches)), CutReader.ANY_SIZE)) {
+                if (batch.header().compression() != Compression.NONE) {
+                    throw new IllegalArgumentException("keys are never compressed");
+                }
+                batch.forEach(records::add);
+            }
+        } catch (RuntimeException e) {
+            throw BodyFields.invalid("/batches", "These are not the batches of idempotency keys.");
+        }
+        return records;
+    }
+}
