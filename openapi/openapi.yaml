@@ -1296,10 +1296,19 @@ paths:
       x-right: alter cluster
       tags: [Tiering]
       summary: Restore the idempotency keys of a cut
-      description: "Send the topics first, and then the batches. A cluster with keys of its own rejects the topics."
+      description: "Send the topics first, and then the batches. In a cluster with keys of its own, the topics need their gaps first."
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/BackupKeys'}}}}
       responses:
         '204': {description: Done}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/backups/used-offsets:
+    get:
+      operationId: listUsedOffsets
+      x-right: describe cluster
+      tags: [Tiering]
+      summary: List the offsets that a repeated restore must skip
+      responses:
+        '200': {description: The gaps, content: {application/json: {schema: {$ref: '#/components/schemas/UsedOffsets'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /api/v1/raft:
     get:
@@ -3791,7 +3800,7 @@ components:
     BackupCut:
       type: object
       description: A consistent state of topics, groups and queues
-      required: [createdAt, partitions, groups, queues, details, topicIds]
+      required: [createdAt, partitions, groups, queues, details, topicIds, nextProducerId]
       properties:
         createdAt: {type: string, format: date-time}
         partitions: {type: array, items: {$ref: '#/components/schemas/CutPartition'}}
@@ -3799,6 +3808,12 @@ components:
         queues: {type: array, items: {$ref: '#/components/schemas/CutPosition'}}
         details: {$ref: '#/components/schemas/BackupDetails'}
         topicIds: {$ref: '#/components/schemas/StringValues'}
+        nextProducerId: {type: integer, format: int64}
+    UsedOffsets:
+      type: object
+      required: [items]
+      properties:
+        items: {type: array, items: {$ref: '#/components/schemas/CutGap'}, description: "The last gap of each restored topic that was deleted again, with its id from the cut in place of a name"}
     BackupDetails:
       type: object
       description: The parts of a cut that no other operation restores
@@ -3813,6 +3828,7 @@ components:
       description: Idempotency keys of another cluster, with the `topicIds` of its cut
       properties:
         topicIds: {$ref: '#/components/schemas/StringValues'}
+        nextProducerId: {type: integer, format: int64, description: "From the cut. The cluster then assigns none that the other may have used"}
         batches: {type: string, description: "Of one partition of `__idempotency`, in Base64"}
         stableOffset: {type: integer, format: int64, description: "Of that partition in the cut"}
       example: {topicIds: {orders: 5b1f3c1e-8a47-4c0d-9d52-7e6a0b9f4c21}}

@@ -15,4 +15,5 @@ public record BackupCut(
         List<CutPosition> groups,
         List<CutPosition> queues,
         BackupDetails details,
-        Map<String, String> topicIds) {}
+        Map<String, String> topicIds,
+        long nextProducerId) {}

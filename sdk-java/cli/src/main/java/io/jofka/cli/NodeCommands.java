@@ -131,13 +131,17 @@ final class NodeCommands {
                 int behind = main.admin().topics().list().stream()
                         .mapToInt(topic -> Math.max(topic.underReplicatedPartitions(), topic.offlinePartitions()))
                         .sum();
-                if (behind == 0) {
+                boolean isConfirmed = behind > 0 || TopicCommands.hasController(main);
+                if (behind == 0 && isConfirmed) {
                     main.out().say("All replicas are in sync.");
                     return ExitCode.DONE.number();
                 }
-                progress.show(NumberFormat.of(behind, "partition") + " under-replicated or offline");
+                String state = isConfirmed
+                        ? NumberFormat.of(behind, "partition") + " still under-replicated or offline"
+                        : "No controller confirms the state of the replicas";
+                progress.show(state);
                 if (System.nanoTime() - endNanos >= 0 || !main.interruption().pause(LOOK)) {
-                    main.out().say(NumberFormat.of(behind, "partition") + " still under-replicated or offline.");
+                    main.out().say(state + ".");
                     return ExitCode.TIMED_OUT.number();
                 }
             }

@@ -55,7 +55,22 @@ final class TopicCommands {
                         number("REPLICAS", Topic::replicationFactor),
                         number("UNDER-REPLICATED", Topic::underReplicatedPartitions),
                         number("OFFLINE", Topic::offlinePartitions));
+        if (all.stream().anyMatch(topic -> topic.replicationFactor() > 1) && !hasController(main)) {
+            main.warn("no controller answers, so these counts may be outdated");
+        }
         noteSingleReplicas(all);
+    }
+
+    /** Without one, nobody notices that replicas are gone. True if the user may not know. */
+    static boolean hasController(Main main) {
+        try {
+            return main.admin().nodes().list().controller() != null;
+        } catch (ProblemException e) {
+            if (e.is(Fault.FORBIDDEN) || e.is(Fault.UNAUTHENTICATED)) {
+                return true;
+            }
+            throw e;
+        }
     }
 
     /** Points out topics that one disk can destroy, if the cluster could replicate them. */

@@ -94,13 +94,23 @@ record UncleanElections(Main main) {
             main.note(
                     "these offsets include transactions that are still open in the logs. They are aborted there, even if other partitions have committed them; the leaders log them");
         }
+        List<String> empty = shown.stream()
+                .filter(one ->
+                        one.candidates().stream().allMatch(replica -> Objects.equals(replica.logEndOffset(), 0L)))
+                .map(ElectionResult::topic)
+                .distinct()
+                .toList();
+        if (!empty.isEmpty()) {
+            main.note("no replica has any record of some partitions of " + String.join(", ", empty)
+                    + "; if they had records, only a backup brings them back");
+        }
         if (shown.size() < results.size()) {
             main.note("also " + NumberFormat.of(results.size() - shown.size(), "partition")
                     + " of internal topics: if they lack records, groups and queues repeat their newest work");
         }
         if (!acceptsLoss && !results.isEmpty()) {
             main.note(
-                    "nothing was changed; --accept-loss elects these leaders. New records then start recovery.offset.gap offsets later, so that no reader skips them");
+                    "nothing was changed; --accept-loss elects these leaders. New records then start recovery.offset.gap offsets later, or ten times that in recovery mode, so that no reader skips them");
         }
     }
 

@@ -59,7 +59,7 @@ class BackupCommandTest {
     private static String json(String target) {
         if (target.contains("/cuts")) {
             return """
-                    {"createdAt":"2026-03-01T12:00:00Z","groups":[],"queues":[],"topicIds":{},
+                    {"createdAt":"2026-03-01T12:00:00Z","groups":[],"queues":[],"topicIds":{},"nextProducerId":0,
                     "details":{"gaps":[],"offsets":[],"groups":[]},
                     "partitions":[{"topic":"t","partition":0,"startOffset":0,"stableOffset":3,"endOffset":3}]}""";
         }

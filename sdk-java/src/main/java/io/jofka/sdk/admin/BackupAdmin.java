@@ -12,6 +12,7 @@ import io.jofka.api.model.BackupRestoreSpec;
 import io.jofka.api.model.BackupStatus;
 import io.jofka.api.model.OpenRecordsPage;
 import io.jofka.api.model.RestoreReport;
+import io.jofka.api.model.UsedOffsets;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -74,5 +75,9 @@ public final class BackupAdmin {
 
     public void restoreKeys(BackupKeys keys) {
         calls.change("POST", "/backups/keys", keys);
+    }
+
+    public UsedOffsets usedOffsets() {
+        return calls.get(UsedOffsets.class, "/backups/used-offsets");
     }
 }

@@ -61,6 +61,7 @@ class GrowthIT {
                     () -> !cluster.node(1).api().ready());
             assertThat(cluster.read(1, "/resilience").path("hasQuorum").asBoolean(), is(false));
             assertThat(cluster.read(1, "/nodes").has("controller"), is(false));
+            assertThat(cluster.run(1, "! jofka node await-sync --within 1"), not(containsString("All replicas")));
             cluster.node(1).stop();
             Folders.delete(cluster.options(2).data());
             assertThat(recover(cluster.options(1)).err(), containsString("Add --accept-loss"));

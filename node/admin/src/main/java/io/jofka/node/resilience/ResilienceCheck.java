@@ -97,8 +97,8 @@ final class ResilienceCheck {
         List<Integer> voters = controllers.voters();
         String detail;
         if (running.size() < majority) {
-            detail = "No active controller answers. Start the voters " + voters
-                    + ". If half of them have lost their disks, see 'jofka raft recover --help'.";
+            detail = "No active controller answers. Start those of the voters " + voters
+                    + " that are down. If half of them have lost their disks, see 'jofka raft recover --help'.";
         } else if (lost.survivors(voters) >= majority) {
             detail = "The voters "
                     + voters.stream().filter(node -> !running.contains(node)).toList()

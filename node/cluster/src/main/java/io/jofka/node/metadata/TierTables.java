@@ -2,7 +2,9 @@ package io.jofka.node.metadata;
 
 import com.google.protobuf.ByteString;
 import io.jofka.node.common.TopicPartition;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -68,6 +70,33 @@ public final class TierTables {
     public static String firstId(ClusterImage image, UUID topic) {
         ByteString first = image.table(RESTORE).rows().get(FIRST_ID + topic);
         return first == null ? topic.toString() : first.toStringUtf8();
+    }
+
+    /** The rows of {@link #RESTORE} by which a restored topic continues the idempotency keys of a lost one. */
+    public static Map<String, Optional<ByteString>> succession(UUID topic, String firstId, long nowMs) {
+        return Map.of(
+                FIRST_ID + topic,
+                Optional.of(ByteString.copyFromUtf8(firstId)),
+                FIRST_ID + topic + "/since",
+                Optional.of(ByteString.copyFromUtf8(Long.toString(nowMs))));
+    }
+
+    /** When a topic was restored in the place of another; 0 if it was not. */
+    public static long restoredAtMs(ClusterImage image, UUID topic) {
+        ByteString since = image.table(RESTORE).rows().get(FIRST_ID + topic + "/since");
+        return since == null ? 0 : Long.parseLong(since.toStringUtf8());
+    }
+
+    /** By the first id of topics that were restored here and deleted again: the end of the last gap in their first partition. */
+    public static Map<String, Long> endsOfDeletedGaps(ClusterImage image) {
+        Map<String, Long> ends = new HashMap<>();
+        image.table(RESTORE).rows().keySet().stream()
+                .filter(key -> key.startsWith(FIRST_ID) && !key.endsWith("/since"))
+                .map(key -> UUID.fromString(key.substring(FIRST_ID.length())))
+                .filter(id -> image.topic(id).isEmpty())
+                .forEach(id -> OffsetGaps.of(image, new TopicPartition(id, 0))
+                        .forEach(gap -> ends.merge(firstId(image, id), gap.end(), Math::max)));
+        return ends;
     }
 
     /** The keys of {@link #STATE} that have this prefix, without it. */

@@ -13,6 +13,7 @@ import io.jofka.api.model.BackupPin;
 import io.jofka.api.model.BackupRestoreSpec;
 import io.jofka.api.model.BackupStatus;
 import io.jofka.api.model.RestoreReport;
+import io.jofka.api.model.UsedOffsets;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.groups.rest.GroupCalls;
 import io.jofka.node.rest.CallerAccess;
@@ -131,6 +132,13 @@ public final class BackupsResource {
         new Parameters(uri.getQueryParameters());
         var _ = audited("restoreKeys", "", attempt(() -> clients.restore(keys)));
         return Response.noContent().build();
+    }
+
+    @GET
+    @Path("/used-offsets")
+    public UsedOffsets usedOffsets(@Context UriInfo uri) {
+        new Parameters(uri.getQueryParameters());
+        return clients.usedOffsets();
     }
 
     /** A backup has the password hashes of super users, and its records may belong to another cluster. */

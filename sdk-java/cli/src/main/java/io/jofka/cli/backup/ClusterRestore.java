@@ -1,6 +1,7 @@
 package io.jofka.cli.backup;
 
 import io.jofka.api.fault.Fault;
+import io.jofka.api.model.BackupKeys;
 import io.jofka.api.model.Quota;
 import io.jofka.api.model.Topic;
 import io.jofka.api.model.TopicSpec;
@@ -98,6 +99,7 @@ public final class ClusterRestore {
             restoreSchemas(schemas.get(), options.isDryRun());
         }
         if (!options.isDryRun()) {
+            details.reserveProducerIds(notes);
             copy(topics, progress.apply(backup.records()));
             groups.forEach(group -> group.run(details.saved().details().offsets(), options.prefix()));
             details.restoreSettings(possible, notes);
@@ -123,7 +125,12 @@ public final class ClusterRestore {
                 .toList();
         if (!written.isEmpty()) {
             details.restoreGaps(written);
-            details.restoreKeys(notes);
+            details.restoreKeys(
+                    written,
+                    admin.topics().list(BackupKeys.TOPIC).stream()
+                            .map(topic -> String.valueOf(topic.id()))
+                            .collect(Collectors.toSet()),
+                    notes);
         }
         queues.forEach(queue -> queue.updateExisting(notes));
         long pinned = topics.stream().filter(TopicRestore::finish).count();
@@ -178,6 +185,9 @@ public final class ClusterRestore {
             if (!topic.isOurs() && !options.configs().isEmpty()) {
                 notes.add("Topic " + topic.name() + " exists and keeps its configurations, whatever --config says.");
             }
+            topic.differences()
+                    .ifPresent(saves -> notes.add("Topic " + topic.name()
+                            + " exists and keeps its configurations. The backup has " + saves + "."));
             topics.add(topic);
         }
         topics.stream()

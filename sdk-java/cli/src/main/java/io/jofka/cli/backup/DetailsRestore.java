@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -25,7 +26,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Restores gaps of offsets, idempotency keys and the settings of groups. */
-record DetailsRestore(BackupAdmin backups, BackupFolder files, SavedDetails saved, RestoreOptions options) {
+record DetailsRestore(BackupAdmin backups, BackupFolder files, SavedDetails saved, RestoreOptions options, long gap) {
     private static final int ITEMS_AT_ONCE = 100;
     private static final long DEFAULT_GAP = 1_000_000_000;
     private static final int KEY_BYTES_AT_ONCE = 256 << 10;
@@ -44,15 +45,42 @@ record DetailsRestore(BackupAdmin backups, BackupFolder files, SavedDetails save
             if (Objects.requireNonNullElse(options.offsetGap(), 0L) > 0) {
                 obstacles.add("The cluster runs a version without --offset-gap. Upgrade it first.");
             }
-            return new DetailsRestore(backups, files, SavedDetails.NONE, options);
+            return new DetailsRestore(backups, files, SavedDetails.NONE, options, 0);
         }
-        return new DetailsRestore(backups, files, files.details(), options);
+        SavedDetails saved = files.details();
+        // backups of earlier versions are restored as those versions did it
+        long gap = options.prefix().isEmpty() && !saved.equals(SavedDetails.NONE)
+                ? defaultGap(backups, saved, files.manifest().select(options.topics()))
+                : 0;
+        return new DetailsRestore(backups, files, saved, options, Objects.requireNonNullElse(options.offsetGap(), gap));
     }
 
-    /** Backups of earlier versions are restored as those versions did it. */
-    long gap() {
-        return Objects.requireNonNullElse(
-                options.offsetGap(), options.prefix().isEmpty() && !saved.equals(SavedDetails.NONE) ? DEFAULT_GAP : 0);
+    /** Also passes the gaps of earlier restores in this cluster, if the user may know them. */
+    private static long defaultGap(BackupAdmin backups, SavedDetails saved, Manifest backup) {
+        Map<String, Long> used = new HashMap<>();
+        try {
+            backups.usedOffsets().items().forEach(gap -> used.put(gap.topic(), gap.endOffset()));
+        } catch (ProblemException e) {
+            if (!e.is(Fault.FORBIDDEN) && !e.is(Fault.UNAUTHENTICATED)) {
+                throw e;
+            }
+        }
+        long ahead = backup.topics().stream()
+                .mapToLong(topic -> used.getOrDefault(saved.topicIds().get(topic.name()), 0L)
+                        - topic.partitions().getFirst().endOffset())
+                .reduce(0, Math::max);
+        return DEFAULT_GAP * (1 + (ahead + DEFAULT_GAP / 2) / DEFAULT_GAP);
+    }
+
+    /** Call before the first record: producers of the lost cluster may still run. */
+    void reserveProducerIds(List<String> notes) {
+        try {
+            if (options.prefix().isEmpty() && !saved.equals(SavedDetails.NONE)) {
+                backups.restoreKeys(new BackupKeys(null, saved.nextProducerId(), null, null));
+            }
+        } catch (ProblemException e) {
+            notes.add(omission("Producer ids", e) + " Restart all producers of the topics.");
+        }
     }
 
     /** Call when the topics have all their records, and before any can expire. */
@@ -95,24 +123,28 @@ record DetailsRestore(BackupAdmin backups, BackupFolder files, SavedDetails save
                 });
     }
 
-    /** Only with all topics under their own names, since one key can stand for records in several. */
-    void restoreKeys(List<String> notes) throws IOException {
-        if (saved.keys().isEmpty()
-                || !options.topics().isAll()
-                || !options.prefix().isEmpty()) {
+    /** @param ownIds of the topics that the cluster has */
+    void restoreKeys(List<SavedTopic> topics, Set<String> ownIds, List<String> notes) throws IOException {
+        if (saved.equals(SavedDetails.NONE) || !options.prefix().isEmpty()) {
             return;
         }
         try {
-            pages(saved.topicIds().entrySet())
+            pages(topics)
                     .forEach(some -> backups.restoreKeys(new BackupKeys(
-                            some.stream().collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue)),
+                            some.stream()
+                                    .collect(Collectors.toMap(
+                                            SavedTopic::name,
+                                            topic -> saved.topicIds().getOrDefault(topic.name(), ""))),
+                            null,
                             null,
                             null)));
         } catch (ProblemException e) {
             notes.add(omission("Idempotency keys", e));
             return;
         }
-        for (CutPartition partition : saved.keys()) {
+        for (CutPartition partition : ownIds.contains(saved.topicIds().getOrDefault(BackupKeys.TOPIC, ""))
+                ? List.<CutPartition>of()
+                : saved.keys()) {
             restoreKeys(partition);
         }
     }
@@ -127,7 +159,10 @@ record DetailsRestore(BackupAdmin backups, BackupFolder files, SavedDetails save
                 batch = log.next();
                 if (batch == null || page.size() >= KEY_BYTES_AT_ONCE) {
                     backups.restoreKeys(new BackupKeys(
-                            null, Base64.getEncoder().encodeToString(page.toByteArray()), partition.stableOffset()));
+                            null,
+                            null,
+                            Base64.getEncoder().encodeToString(page.toByteArray()),
+                            partition.stableOffset()));
                     page.reset();
                 }
             }

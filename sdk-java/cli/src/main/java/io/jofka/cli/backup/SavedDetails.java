@@ -12,14 +12,16 @@ import java.util.Map;
  *
  * @param keys the partitions of the idempotency keys
  */
-public record SavedDetails(BackupDetails details, Map<String, String> topicIds, List<CutPartition> keys) {
+public record SavedDetails(
+        BackupDetails details, Map<String, String> topicIds, long nextProducerId, List<CutPartition> keys) {
     static final SavedDetails NONE =
-            new SavedDetails(new BackupDetails(List.of(), List.of(), List.of()), Map.of(), List.of());
+            new SavedDetails(new BackupDetails(List.of(), List.of(), List.of()), Map.of(), 0, List.of());
 
     static SavedDetails of(BackupCut cut) {
         return new SavedDetails(
                 cut.details(),
                 cut.topicIds(),
+                cut.nextProducerId(),
                 cut.partitions().stream()
                         .filter(one -> one.topic().equals(BackupKeys.TOPIC))
                         .toList());

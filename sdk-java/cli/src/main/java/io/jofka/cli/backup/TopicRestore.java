@@ -8,6 +8,7 @@ import io.jofka.api.model.Topic;
 import io.jofka.api.model.TopicSpec;
 import io.jofka.cli.backup.Manifest.SavedTopic;
 import io.jofka.sdk.admin.TopicAdmin;
+import io.jofka.sdk.error.ProblemException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -66,6 +68,9 @@ final class TopicRestore {
     private final Map<String, String> pinned;
 
     private int largestBatch;
+    /** Whether it exists as a client creates it by using its name: without records and configurations. */
+    private boolean isAdopted;
+
     private boolean lacksRecords;
     private boolean mayLackGap;
 
@@ -103,7 +108,7 @@ final class TopicRestore {
 
     /** Whether the topic is new, or comes from an interrupted restore. Other topics keep their configurations. */
     boolean isOurs() {
-        return existing == null || sharedDefaults(existing) >>> TopicBackup.RETAINING.size() == 0;
+        return existing == null || isAdopted || sharedDefaults(existing) >>> TopicBackup.RETAINING.size() == 0;
     }
 
     /** Whether the restore creates the topic or adds records to it. */
@@ -162,6 +167,11 @@ final class TopicRestore {
         Map<Integer, Long> starts = client.offsets(name, "earliest");
         Map<Integer, Long> ends = client.offsets(name, "latest");
         mayLackGap = ends.values().stream().allMatch(end -> end == 0);
+        isAdopted = mayLackGap
+                && existing != null
+                && existing.configs().isEmpty()
+                && !configs().isEmpty()
+                && mayConfigure();
         for (int i = 0; i < partitions.size(); i++) {
             mayLackGap |= ends.getOrDefault(i, 0L) > saved.partitions().get(i).endOffset();
             lacksRecords |= ends.getOrDefault(i, 0L) < saved.partitions().get(i).endOffset();
@@ -170,6 +180,24 @@ final class TopicRestore {
             }
         }
         return true;
+    }
+
+    private boolean mayConfigure() {
+        try {
+            topics.updateConfigs(name, Map.of());
+            return true;
+        } catch (ProblemException e) {
+            return !e.is(Fault.FORBIDDEN) && !e.is(Fault.UNAUTHENTICATED);
+        }
+    }
+
+    /** The saved configurations that a topic will lack which gets records and keeps its own. */
+    Optional<String> differences() {
+        Map<String, String> lacking = new TreeMap<>((isOurs() || !lacksRecords) ? Map.of() : saved.configs());
+        if (existing != null) {
+            existing.configs().forEach(lacking::remove);
+        }
+        return lacking.entrySet().stream().map(Object::toString).reduce((a, b) -> a + ", " + b);
     }
 
     private void checkRights(Obstacles obstacles) {
@@ -238,13 +266,17 @@ final class TopicRestore {
             return;
         }
         List<String> keys = TopicBackup.RETAINING;
-        long shared = existing == null ? 0 : sharedDefaults(existing);
-        if (existing == null) {
+        long shared = (existing == null || isAdopted) ? 0 : sharedDefaults(existing);
+        if (existing == null || isAdopted) {
             Map<String, @Nullable Object> marked = new HashMap<>(configs());
             marked.put(AFTER, Long.toString(UNFINISHED));
             // the defaults of this cluster may break the rules of tiered topics
             marked.remove(TIERED);
-            topics.create(spec(marked));
+            if (isAdopted) {
+                topics.updateConfigs(name, marked);
+            } else {
+                topics.create(spec(marked));
+            }
             Map<String, String> defaults = TopicBackup.effectiveConfigs(topics, name);
             for (int i = 0; i < keys.size(); i++) {
                 shared |= Objects.equals(defaults.get(keys.get(i)), pinned.get(keys.get(i))) ? 1L << i : 0;

@@ -8,6 +8,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,12 +20,15 @@ public final class BlockProducerIds implements ProducerIds {
     private static final int MAX_WAITING = 10_000;
 
     private final ProducerIdBlocks blocks;
+    private final LongSupplier minId;
     private final ArrayDeque<CompletableFuture<Outcome<Long>>> waiting = new ArrayDeque<>();
     private long next;
     private long end;
     private boolean asking;
 
-    public BlockProducerIds(ProducerIdBlocks blocks) {
+    /** @param minId below which a restore has reserved the ids */
+    public BlockProducerIds(ProducerIdBlocks blocks, LongSupplier minId) {
+        this.minId = minId;
         this.blocks = blocks;
     }
 
@@ -32,7 +36,7 @@ public final class BlockProducerIds implements ProducerIds {
     public CompletableFuture<Outcome<Long>> next() {
         CompletableFuture<Outcome<Long>> future = new CompletableFuture<>();
         synchronized (this) {
-            if (next < end) {
+            if (next < end && next >= minId.getAsLong()) {
                 return CompletableFuture.completedFuture(new Outcome.Ok<>(next++));
             }
             if (waiting.size() >= MAX_WAITING) {

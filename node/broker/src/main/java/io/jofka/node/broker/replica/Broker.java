@@ -28,6 +28,7 @@ import io.jofka.node.controller.RemoteCommits;
 import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.EffectiveConfigs;
 import io.jofka.node.metadata.OffsetGaps;
+import io.jofka.node.metadata.RecoveryMargins;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.metadata.config.ConfigKey;
 import io.jofka.node.metadata.config.NodeConfigKeys;
@@ -135,7 +136,9 @@ public final class Broker {
         this.fetch = new ReplicaReads(nodeId, led, partitions, followers, images, clock, metrics);
         this.offsets = new LocalOffsetService(partitions, context);
         this.replicas = new LocalReplicaDescriptions(partitions, leaders, followers, store, clock);
-        this.producerIds = new BlockProducerIds(controller.producerIds());
+        this.producerIds = new BlockProducerIds(
+                controller.producerIds(),
+                () -> RecoveryMargins.appliedFactor(images.current()) * RecoveryMargins.PRODUCER_IDS);
         registerGauges(registry);
     }
 

@@ -16,11 +16,13 @@ import org.junit.jupiter.api.Test;
 
 class BlockProducerIdsTest {
     private final List<CompletableFuture<Block>> asked = new ArrayList<>();
-    private final ProducerIds ids = new BlockProducerIds(() -> {
-        CompletableFuture<Block> block = new CompletableFuture<>();
-        asked.add(block);
-        return block;
-    });
+    private final ProducerIds ids = new BlockProducerIds(
+            () -> {
+                CompletableFuture<Block> block = new CompletableFuture<>();
+                asked.add(block);
+                return block;
+            },
+            () -> 0);
 
     private static long id(CompletableFuture<Outcome<Long>> future) {
         return ((Outcome.Ok<Long>) future.resultNow()).value();

@@ -11,7 +11,9 @@ import io.jofka.node.common.Clock;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.controller.TopicAdmin;
+import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.MetadataLevel;
+import io.jofka.node.metadata.OffsetGaps;
 import io.jofka.node.metadata.TierTables;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.records.idempotency.IdempotencyMachine.Decision;
@@ -27,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -156,6 +159,49 @@ public final class IdempotencyService {
             Thread.currentThread().interrupt();
             throw new ProblemException(Fault.SHUTTING_DOWN, "The node is shutting down.");
         }
+    }
+
+    /**
+     * Begins a request whose key may be newer than the backup from which its topics were restored. If its records are lost, it runs again under a derived key.
+     *
+     * @param partitions finds the partition of a result
+     */
+    public KeyedRequest beginUnlessLost(
+            IdempotencyKey key,
+            List<UUID> topics,
+            Function<PartitionResult, TopicPartition> partitions,
+            Function<IdempotencyKey, KeyedRequest> begin) {
+        KeyedRequest begun = begin.apply(key);
+        if (begun instanceof KeyedRequest.Fresh) {
+            return begun;
+        }
+        ClusterImage image = images.current();
+        long restoredAtMs = topics.stream()
+                .mapToLong(id -> TierTables.restoredAtMs(image, id))
+                .max()
+                .orElse(0);
+        KeyedRequest partial = new KeyedRequest.Refused(
+                Fault.DUPLICATE_SEQUENCE,
+                "A topic was restored after the first request with this idempotency key. Some of its records may be stored.");
+        if (begun instanceof KeyedRequest.Resumed(Ticket ticket)
+                && ticket.entry().timeMs() < restoredAtMs) {
+            release(ticket);
+            return partial;
+        }
+        if (restoredAtMs == 0 || !(begun instanceof KeyedRequest.Replay(KeyEntry entry))) {
+            return begun;
+        }
+        long lost = entry.results().stream()
+                .filter(one -> image.partition(partitions.apply(one)).isEmpty()
+                        || OffsetGaps.skipped(image, partitions.apply(one), one.baseOffset(), one.lastOffset() + 1) > 0)
+                .count();
+        if (lost == 0) {
+            return begun;
+        }
+        // the keys of clients have no spaces
+        return lost < entry.results().size()
+                ? partial
+                : beginUnlessLost(new IdempotencyKey(key.principal(), key.text() + " "), topics, partitions, begin);
     }
 
     /** What stands for a topic in the digest of a request. */

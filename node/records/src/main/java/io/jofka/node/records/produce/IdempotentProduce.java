@@ -11,6 +11,7 @@ import io.jofka.node.broker.ProduceOutcome;
 import io.jofka.node.broker.ProduceOutcome.Appended;
 import io.jofka.node.broker.ProduceService.Acks;
 import io.jofka.node.common.Clock;
+import io.jofka.node.common.TopicPartition;
 import io.jofka.node.records.idempotency.IdempotencyKey;
 import io.jofka.node.records.idempotency.IdempotencyService;
 import io.jofka.node.records.idempotency.KeyEntry;
@@ -28,6 +29,7 @@ import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -57,7 +59,12 @@ public record IdempotentProduce(
             source.read(body, read);
             return read;
         });
-        switch (begin(call, body, ofCaller(key), now)) {
+        UUID topic = target.topic().id();
+        switch (idempotency.beginUnlessLost(
+                ofCaller(key),
+                List.of(topic),
+                result -> new TopicPartition(topic, result.partition()),
+                one -> begin(call, body, one, now))) {
             case KeyedRequest.Fresh(Ticket ticket) -> append(call, records, ticket);
             case KeyedRequest.Resumed(Ticket ticket) -> {
                 boolean read = false;

@@ -79,6 +79,14 @@ final class BodyBinding {
             return list(at, value, generic.getActualTypeArguments()[0]);
         }
         if (type instanceof ParameterizedType generic && generic.getRawType() == Map.class) {
+            if (generic.getActualTypeArguments()[1] == String.class && value instanceof Map<?, ?> members) {
+                members.forEach((name, member) -> {
+                    if (!(member instanceof String)) {
+                        fault(at + "/" + escape((String) name), "The value must be a string.");
+                    }
+                });
+                return members;
+            }
             return values(at, value);
         }
         if (type == String.class) {

@@ -72,7 +72,8 @@ public record ClientCuts(Cuts cuts) {
                     List.of(),
                     List.of(),
                     new BackupDetails(List.of(), List.of(), List.of()),
-                    Map.of());
+                    Map.of(),
+                    0);
         }
         Cuts.Cut cut = cuts.take(topic -> ids.contains(topic.id()), TIMEOUT_MS);
         if (!ids.equals(readable(spec.topics()))) {
@@ -92,12 +93,12 @@ public record ClientCuts(Cuts cuts) {
                 visible(cut.queues()),
                 ClientRestores.details(cut, visible(cut.groups())),
                 cut.parts().stream()
-                        .filter(part ->
-                                part.id().partition() == 0 && !part.topic().internal())
+                        .filter(part -> part.id().partition() == 0)
                         .collect(Collectors.toMap(
                                 part -> part.topic().name(),
                                 part -> TierTables.firstId(
-                                        cut.image(), part.topic().id()))));
+                                        cut.image(), part.topic().id()))),
+                cut.image().nextProducerId());
     }
 
     private Set<UUID> readable(List<String> names) {

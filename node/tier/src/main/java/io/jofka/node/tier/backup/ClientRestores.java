@@ -13,17 +13,21 @@ import io.jofka.api.model.BackupKeys;
 import io.jofka.api.model.CutGap;
 import io.jofka.api.model.CutGroup;
 import io.jofka.api.model.CutPosition;
+import io.jofka.api.model.UsedOffsets;
 import io.jofka.node.access.AclOperation;
 import io.jofka.node.access.ResourceType;
 import io.jofka.node.broker.FetchService;
 import io.jofka.node.broker.FetchService.FetchOutcome;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.controller.TopicAdmin;
 import io.jofka.node.groups.message.GroupRequest;
 import io.jofka.node.groups.rest.GroupCalls;
 import io.jofka.node.metadata.ClusterImage;
+import io.jofka.node.metadata.MetadataRecord;
 import io.jofka.node.metadata.NamedConfigs;
 import io.jofka.node.metadata.OffsetGaps;
+import io.jofka.node.metadata.RecoveryMargins;
 import io.jofka.node.metadata.TierTables;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.rest.CallerAccess;
@@ -46,6 +50,7 @@ import java.util.stream.Collectors;
 public record ClientRestores(OwnCluster cluster) {
     private static final int MAX_ITEMS = 1_000;
     private static final int MAX_GAPS = 100;
+    private static final long MAX_PRODUCER_ID = 1_000 * RecoveryMargins.PRODUCER_IDS;
 
     /** @param offsets those that the caller may see */
     static BackupDetails details(Cuts.Cut cut, List<CutPosition> offsets) {
@@ -189,7 +194,7 @@ public record ClientRestores(OwnCluster cluster) {
         return page.nextOffset();
     }
 
-    /** A cluster with keys of its own could have later ones, which would confirm records that the backup lacks. */
+    /** A cluster may have later keys of the topics. Only a gap shows that their records are lost. */
     public BackupKeys restore(BackupKeys keys) {
         List<LogRecord> records = records(Objects.requireNonNullElse(keys.batches(), ""));
         ClusterImage image = cluster.image();
@@ -198,15 +203,17 @@ public record ClientRestores(OwnCluster cluster) {
             UUID id = partition(AclOperation.WRITE, name, 0).topicId();
             if (!TierTables.firstId(image, id)
                     .equals(BodyFields.text("/topicIds", first, id.toString().length()))) {
-                rows.put(TierTables.FIRST_ID + id, OwnCluster.value(first));
+                if (image.topic(BackupKeys.TOPIC).isPresent() && OffsetGaps.count(image, id) == 0) {
+                    throw OwnCluster.refusal("The cluster has keys of its own, so the topics need a gap of offsets.");
+                }
+                rows.putAll(TierTables.succession(id, first, cluster.wallMs()));
             }
         });
         if (!rows.isEmpty()) {
-            if (image.topic(BackupKeys.TOPIC).isPresent()) {
-                throw OwnCluster.refusal("The cluster has keys of its own.");
-            }
+
             cluster.change(TierTables.RESTORE, _ -> rows);
         }
+        Optional.ofNullable(keys.nextProducerId()).ifPresent(this::reserveProducerIds);
         if (!records.isEmpty()) {
             cluster.keys().restore(records, Objects.requireNonNullElse(keys.stableOffset(), 0L));
         }
@@ -227,5 +234,33 @@ public record ClientRestores(OwnCluster cluster) {
             throw BodyFields.invalid("/batches", "These are not the batches of idempotency keys.");
         }
         return records;
+    }
+
+    private void reserveProducerIds(long savedNextId) {
+        if (savedNextId < 0 || savedNextId > MAX_PRODUCER_ID) {
+            throw BodyFields.invalid("/nextProducerId", "The id must be between 0 and " + MAX_PRODUCER_ID + ".");
+        }
+        var metadata = cluster.platform().metadata();
+        var _ = GroupCalls.value(metadata.cluster()
+                .raiseLevel(MetadataRecord.Feature.TABLES_LEVEL, OwnCluster.TIMEOUT_MS)
+                .join()
+                .outcomes()
+                .getFirst());
+        List<MetadataRecord> records = cluster.reservation(savedNextId);
+        if (metadata.restoreSteps()
+                        .restore(cluster.current().table(TierTables.RESTORE).revision(), records, OwnCluster.TIMEOUT_MS)
+                        .join()
+                        .outcomes()
+                        .getFirst()
+                instanceof Outcome.Refused<Long> refused) {
+            // a node may just have taken a block of ids
+            throw new ProblemException(Fault.OVERLOADED, refused.detail() + ".");
+        }
+    }
+
+    public UsedOffsets usedOffsets() {
+        return new UsedOffsets(TierTables.endsOfDeletedGaps(cluster.image()).entrySet().stream()
+                .map(end -> new CutGap(end.getKey(), 0, 0, end.getValue()))
+                .toList());
     }
 }

@@ -10,6 +10,8 @@ import io.jofka.node.groups.message.GroupRequest;
 import io.jofka.node.groups.rest.GroupCalls;
 import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.MetadataImage;
+import io.jofka.node.metadata.MetadataRecord;
+import io.jofka.node.metadata.RecoveryMargins;
 import io.jofka.node.metadata.TierTables;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.metadata.TopicSettings;
@@ -221,5 +223,12 @@ public record OwnCluster(
                         "Group " + group + " rejects its offsets with " + fault.get() + "; it must have no members.");
             }
         });
+    }
+
+    /** The records after which no node assigns a producer id that a lost cluster may have used. */
+    public List<MetadataRecord> reservation(long savedNextId) {
+        long next = image().nextProducerId();
+        long safe = savedNextId + RecoveryMargins.PRODUCER_IDS;
+        return next >= safe ? List.of() : List.of(new MetadataRecord.ProducerIdBlock(-1, next, safe));
     }
 }

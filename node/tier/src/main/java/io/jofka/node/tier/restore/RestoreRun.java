@@ -127,6 +127,9 @@ final class RestoreRun {
                 .getFirst());
         try {
             commit(settings);
+            if (!plan.isWhole() && plan.spec.newName() == null) {
+                commit(List.of(cluster.reservation(plan.lost.nextProducerId())));
+            }
             commit(progress.pauses());
             long producer =
                     GroupCalls.value(cluster.platform().producerIds().next().join());

@@ -237,8 +237,17 @@ public final class Restores {
                         || later.backup().getMetadata().getAncestorsList().contains(generation))
                 .flatMap(later -> later.backup().getLogsList().stream())
                 .mapToLong(log -> log.getEndOffset() - ends.getOrDefault(name.apply(log), log.getEndOffset()))
-                .reduce(0, Math::max);
+                .reduce(aheadInDeletedTopics(source, ends), Math::max);
         return size == 0 ? 0 : size * (1 + (ahead + size / 2) / size);
+    }
+
+    private long aheadInDeletedTopics(SourceBackup source, Map<String, Long> ends) {
+        MetadataImage lost = SavedImages.unpack(source.backup().getMetadata().getRecords());
+        Map<String, Long> used = TierTables.endsOfDeletedGaps(cluster.current());
+        return lost.topics().stream()
+                .mapToLong(topic -> used.getOrDefault(TierTables.firstId(lost, topic.id()), 0L)
+                        - ends.getOrDefault(topic.name() + "-0", Long.MAX_VALUE))
+                .reduce(0, Math::max);
     }
 
     /** A repeated restore continues with the backup of its first attempt. */

@@ -58,11 +58,11 @@ record TopicPlan(
                 new MetadataRecord.Topic(name, id, false, -1, -1),
                 new MetadataRecord.TopicConfig(id, interim),
                 row(TierTables.RESTORE, RestorePlan.ORIGIN + id, OwnCluster.value(origin))));
-        if (plan.isWhole()) {
-            records.add(row(
+        if (plan.continuesKeys()) {
+            records.add(new MetadataRecord.TableChange(
                     TierTables.RESTORE,
-                    TierTables.FIRST_ID + id,
-                    OwnCluster.value(TierTables.firstId(plan.lost, saved.id()))));
+                    0,
+                    TierTables.succession(id, TierTables.firstId(plan.lost, saved.id()), plan.startMs)));
         }
         if (isTiered) {
             records.add(row(TierTables.STATE, TierTables.TOPIC + id, OwnCluster.value(activation())));

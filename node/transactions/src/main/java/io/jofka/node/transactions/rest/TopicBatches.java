@@ -2,6 +2,7 @@ package io.jofka.node.transactions.rest;
 
 import io.jofka.api.model.TransactionOffsets;
 import io.jofka.node.broker.ProduceOutcome.Appended;
+import io.jofka.node.common.TopicPartition;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.records.produce.BatchCollector;
 import io.jofka.node.records.produce.PartitionBatchBuilder;
@@ -120,5 +121,13 @@ final class TopicBatches {
             out.raw('}');
         }
         out.ascii("],\"failed\":0}");
+    }
+
+    /** In the order of {@link #parts}. */
+    List<TopicPartition> partitions() {
+        return topics.values().stream()
+                .flatMap(topic -> topic.records().batches().stream()
+                        .map(batch -> new TopicPartition(topic.target().topic().id(), batch.partition())))
+                .toList();
     }
 }
