@@ -61,6 +61,7 @@
     <version.kafka.tools>4.3.1</version.kafka.tools>
     <version.h2>2.5.252</version.h2>
     <version.pcollections>4.0.2</version.pcollections>
+    <version.cron-utils>9.2.1</version.cron-utils>
     <version.re2j>1.8</version.re2j>
     <version.nimbus-jose-jwt>10.10</version.nimbus-jose-jwt>
     <version.grpc>1.73.0</version.grpc>
@@ -159,6 +160,7 @@
       <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId><version>${version.picocli}</version></dependency>
       <dependency><groupId>com.h2database</groupId><artifactId>h2</artifactId><version>${version.h2}</version></dependency>
       <dependency><groupId>org.pcollections</groupId><artifactId>pcollections</artifactId><version>${version.pcollections}</version></dependency>
+      <dependency><groupId>com.cronutils</groupId><artifactId>cron-utils</artifactId><version>${version.cron-utils}</version></dependency>
       <dependency><groupId>com.google.re2j</groupId><artifactId>re2j</artifactId><version>${version.re2j}</version></dependency>
       <dependency><groupId>com.nimbusds</groupId><artifactId>nimbus-jose-jwt</artifactId><version>${version.nimbus-jose-jwt}</version></dependency>
       <dependency><groupId>com.google.protobuf</groupId><artifactId>protobuf-java</artifactId><version>${version.protobuf}</version></dependency>

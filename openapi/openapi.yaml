@@ -950,9 +950,10 @@ paths:
       tags: [Queues]
       summary: List the records in one state without locking them
       description: |
-        Of the records that were never delivered, only the next ones are listed. Read the topic to see all.
+        A page can be short or empty. The list ends with the page that has no `nextPageToken`.
       parameters:
         - {name: state, in: query, description: The state of the records, schema: {type: string, enum: [ready, locked, delayed, dying, dead], default: ready}}
+        - {name: key, in: query, description: Only the records with this key, schema: {type: string, maxLength: 4096}}
         - {$ref: '#/components/parameters/Limit'}
         - {$ref: '#/components/parameters/PageToken'}
         - {$ref: '#/components/parameters/Format'}
@@ -969,9 +970,9 @@ paths:
       operationId: redriveRecords
       x-right: read group, inside
       tags: [Queues]
-      summary: Deliver dead records again
+      summary: Deliver dead records again, or delayed ones now
       description: |
-        The records keep their offsets, and their delivery count starts at zero.
+        The records keep their offsets. The delivery count of dead ones starts at zero.
       parameters:
         - {$ref: '#/components/parameters/DryRun'}
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/DeadRecords'}}}}
@@ -984,7 +985,7 @@ paths:
       operationId: discardRecords
       x-right: read group, inside
       tags: [Queues]
-      summary: Forget dead records
+      summary: Cancel records that wait, or forget dead ones
       parameters:
         - {$ref: '#/components/parameters/DryRun'}
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/DeadRecords'}}}}
@@ -1015,6 +1016,68 @@ paths:
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/OpenRecordsPage'}}}}
       responses:
         '204': {description: Restored}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/queues/{queue}/jobs/{topic}/{partition}/{offset}:
+    parameters: [{$ref: '#/components/parameters/Queue'}, {$ref: '#/components/parameters/Topic'}, {$ref: '#/components/parameters/Partition'}, {name: offset, in: path, required: true, description: Offset of the record, schema: {type: integer, format: int64, minimum: 0}}]
+    get:
+      operationId: getJob
+      x-right: read group, inside
+      tags: [Queues]
+      summary: Look up what has become of one record
+      responses:
+        '200': {description: Its state, content: {application/json: {schema: {$ref: '#/components/schemas/JobStatus'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/queues/{queue}/schedules:
+    parameters: [{$ref: '#/components/parameters/Queue'}]
+    get:
+      operationId: listSchedules
+      x-right: read group, inside
+      tags: [Queues]
+      summary: List the schedules of a queue
+      responses:
+        '200': {description: The schedules, content: {application/json: {schema: {$ref: '#/components/schemas/ScheduleList'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/queues/{queue}/schedules/{schedule}:
+    parameters: [{$ref: '#/components/parameters/Queue'}, {name: schedule, in: path, required: true, description: Schedule name, schema: {type: string, minLength: 1, maxLength: 249}}]
+    put:
+      operationId: setSchedule
+      x-right: alter-configs group, inside
+      tags: [Queues]
+      summary: Produce a record at the times of a cron expression
+      description: "Creates or replaces a schedule. It runs with the rights of the caller, who must be allowed to write to the topic."
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/ScheduleSpec'}}}}
+      responses:
+        '200': {description: The schedule, content: {application/json: {schema: {$ref: '#/components/schemas/ScheduleInfo'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+    delete:
+      operationId: deleteSchedule
+      x-right: alter-configs group
+      tags: [Queues]
+      summary: Delete a schedule
+      responses:
+        '204': {description: Deleted}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/queues/{queue}/push/attempts:
+    parameters: [{$ref: '#/components/parameters/Queue'}]
+    get:
+      operationId: listPushAttempts
+      x-right: read group, inside
+      tags: [Queues]
+      summary: List the recent requests to a webhook
+      description: "At most 100, since the current coordinator took over the queue."
+      responses:
+        '200': {description: The attempts, content: {application/json: {schema: {$ref: '#/components/schemas/PushAttemptList'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/queues/{queue}/push/test:
+    parameters: [{$ref: '#/components/parameters/Queue'}]
+    post:
+      operationId: testQueuePush
+      x-right: alter-configs group
+      tags: [Queues]
+      summary: Post a signed test message to a webhook
+      description: "Its result changes nothing in the queue."
+      responses:
+        '200': {description: What the endpoint has answered, content: {application/json: {schema: {$ref: '#/components/schemas/PushAttempt'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /api/v1/queues/{queue}/push:
     parameters: [{$ref: '#/components/parameters/Queue'}]
@@ -3489,13 +3552,14 @@ components:
       properties:
         name: {type: string}
         topics: {type: array, items: {type: string}}
-        ready: {type: integer, format: int64, description: "Far behind the next record, this also counts delayed and aborted records and transaction markers"}
+        ready: {type: integer, format: int64, description: "See `estimated`"}
+        estimated: {type: boolean, description: "True if `ready` includes offsets that were not read, which may be delayed or aborted records or transaction markers"}
         waitingForKey: {type: integer, format: int64, description: "Ready records that an earlier one with the same key holds up"}
         locked: {type: integer, format: int64}
         delayed: {type: integer, format: int64}
         dying: {type: integer, format: int64, description: "Records that wait for their copy in the dead-letter topic"}
         dead: {type: integer, format: int64}
-        expired: {type: integer, format: int64, description: "Records that retention has deleted before they were done. Far behind the next record, this also counts aborted records and transaction markers"}
+        expired: {type: integer, format: int64, description: "Records that were deleted, or whose topic was removed, before they were done. Far behind the next record, this also counts aborted records and transaction markers"}
         oldestSeconds: {type: integer, format: int64, description: "How long the next record has been ready"}
         blocked: {type: string, description: "Why the queue cannot go on. Absent if it can"}
         paused: {type: boolean}
@@ -3628,12 +3692,64 @@ components:
       type: object
       properties:
         all: {type: boolean, description: "All dead records"}
-        records: {type: array, maxItems: 1000, items: {$ref: '#/components/schemas/RecordAddress'}, description: "These dead or dying records instead"}
+        records: {type: array, maxItems: 1000, items: {$ref: '#/components/schemas/RecordAddress'}, description: "These records instead. If one is locked or done, nothing changes"}
+        state: {type: string, description: "All in this state instead: ready, delayed, dying or dead"}
+        key: {type: string, maxLength: 4096, description: "All with this key instead. Without a state, those that are ready or delayed"}
       example: {all: true}
+    JobStatus:
+      type: object
+      required: [state]
+      properties:
+        state: {type: string, description: "ready, delayed, locked, dying, dead, done, cancelled, discarded, filtered, expired, or finished if the queue does not know how it has ended"}
+        deliveryCount: {type: integer, format: int32, description: "Absent if it is not known"}
+        reason: {type: string, description: "Why the last delivery failed"}
+        time: {type: string, format: date-time, description: "When its lock or delay ends, or when it entered another state"}
+    PushAttempt:
+      type: object
+      required: [time, deliveryCount, durationMs]
+      properties:
+        time: {type: string, format: date-time}
+        record: {$ref: '#/components/schemas/RecordAddress'}
+        deliveryCount: {type: integer, format: int32}
+        status: {type: integer, format: int32, description: "Absent without a response"}
+        durationMs: {type: integer, format: int32}
+        error: {type: string, description: "Absent if the request has succeeded"}
+    PushAttemptList:
+      type: object
+      required: [items]
+      properties:
+        items: {type: array, items: {$ref: '#/components/schemas/PushAttempt'}, description: "Newest first"}
+    ScheduleSpec:
+      type: object
+      required: [cron]
+      properties:
+        cron: {type: string, maxLength: 500, description: "Five fields, or six with the seconds first"}
+        timeZone: {type: string, description: "Defaults to UTC"}
+        missed: {type: string, description: "Which of the times of an outage get a record: all (default) or latest"}
+        topic: {type: string, description: "Required if the queue has several"}
+        key: {type: string}
+        value: {description: A string or other JSON}
+        headers: {$ref: '#/components/schemas/StringValues'}
+      example: {cron: '30 2 * * *', timeZone: Europe/Berlin, value: digest}
+    ScheduleInfo:
+      type: object
+      required: [name, spec]
+      properties:
+        name: {type: string}
+        spec: {$ref: '#/components/schemas/ScheduleSpec'}
+        lastTime: {type: string, format: date-time, description: "The due time of its last record"}
+        nextTime: {type: string, format: date-time}
+        error: {type: string, description: "Why it cannot produce the next record. It keeps trying"}
+    ScheduleList:
+      type: object
+      required: [items]
+      properties:
+        items: {type: array, items: {$ref: '#/components/schemas/ScheduleInfo'}, description: "Sorted by name"}
     RecordCount:
       type: object
       required: [records]
       properties:
+        locked: {type: integer, format: int64, description: "Selected records that were left alone, because workers have them"}
         records: {type: integer, format: int64}
     QueueReset:
       type: object
@@ -3643,13 +3759,16 @@ components:
       example: {to: earliest}
     PushSpec:
       type: object
-      description: Members that are absent keep their values. The defaults apply to a new push
+      description: Members that are absent keep their values. The defaults apply to a new push. `headers` replaces all that requests get in addition
       properties:
         url: {type: string, maxLength: 2000, description: "Required for a new push"}
         concurrency: {type: integer, format: int32, minimum: 1, maximum: 256, description: "Requests at the same time. Defaults to 16"}
         timeoutMs: {type: integer, format: int32, minimum: 100, maximum: 120000, description: "Defaults to 15000"}
         body: {type: string, enum: [value, record], x-enum-varnames: [VALUE, RECORD], description: "value (default): the value of the record; record: the whole record as JSON"}
         rotateSecret: {type: boolean, description: "Replace the secret. The old one goes on signing for a day"}
+        secret: {type: string, description: "One that the endpoint already has: whsec_ and Base64. It is never shown"}
+        headers: {$ref: '#/components/schemas/StringValues'}
+        where: {type: string, description: "Post only the records that match this condition of searches. Empty for all"}
       example: {url: 'https://hooks.example.com/mail'}
     Push:
       type: object
@@ -3660,7 +3779,10 @@ components:
         timeoutMs: {type: integer, format: int32}
         body: {type: string}
         secret: {type: string, description: "Only in the response that creates it"}
-        state: {type: string, description: "active, probing (the endpoint keeps failing) or stopped"}
+        state: {type: string, description: "active, probing (the endpoint keeps failing), failing (it rejects all records), throttled (it has asked for a pause) or stopped"}
+        throttledUntil: {type: string, format: date-time}
+        headerNames: {type: array, items: {type: string}}
+        where: {type: string}
         failures: {type: integer, format: int32, description: "Requests that have failed in a row"}
         lastError: {type: string, description: "Of the last request that failed, or why the push is stopped"}
         lastSuccess: {type: string, format: date-time}

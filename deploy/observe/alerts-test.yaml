@@ -176,6 +176,21 @@ tests:
         eval_time: 8m
         exp_samples: [{labels: '{alertname="JofkaQueueBlocked", queue="full"}', value: 1}, {labels: '{alertname="JofkaQueueWaits", queue="slow"}', value: 1}]
 
+  - name: a queue has dead and expired records and a failing endpoint, and another one lost records long ago
+    interval: 1m
+    input_series:
+      - {series: 'jofka_queue_records{job="jofka", instance="a", queue="bad", state="dead"}', values: '1x10'}
+      - {series: 'jofka_queue_push_failing{job="jofka", instance="a", queue="bad"}', values: '1x10'}
+      - {series: 'jofka_queue_expired{job="jofka", instance="a", queue="bad"}', values: '0 3x9'}
+      - {series: 'jofka_queue_expired{job="jofka", instance="a", queue="old"}', values: '3x10'}
+    promql_expr_test:
+      - expr: 'count by (alertname, queue) (ALERTS{alertstate="firing"})'
+        eval_time: 8m
+        exp_samples:
+          - {labels: '{alertname="JofkaQueueHasDeadRecords", queue="bad"}', value: 1}
+          - {labels: '{alertname="JofkaQueueRecordsExpired", queue="bad"}', value: 1}
+          - {labels: '{alertname="JofkaPushFailing", queue="bad"}', value: 1}
+
   - name: a node restarts again and again, and another one once
     interval: 1m
     input_series:

@@ -235,6 +235,30 @@ groups:
           summary: "Queue {{ $labels.queue }} cannot go on"
           description: The command "jofka queue describe" says why.
 
+      - alert: JofkaQueueHasDeadRecords
+        expr: max by (job, queue) (jofka_queue_records{state="dead"}) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "Queue {{ $labels.queue }} has dead records"
+          description: Redrive or discard them. Until then, they can keep retention from deleting later records.
+
+      - alert: JofkaQueueRecordsExpired
+        expr: max by (job, queue) (jofka_queue_expired) > min by (job, queue) (min_over_time(jofka_queue_expired[1h]))
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "Records of queue {{ $labels.queue }} were deleted before they were done"
+          description: A topic was deleted or truncated, or the queue did not hold them. See queue.hold.records and queue.hold.dead.ms.
+
+      - alert: JofkaPushFailing
+        expr: max by (job, queue) (jofka_queue_push_failing) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "The endpoint of queue {{ $labels.queue }} keeps failing"
+          description: The command "jofka queue attempts" shows its responses.
+
       - alert: JofkaQueueWaits
         expr: max by (job, queue) (jofka_queue_oldest_seconds) > 900
         for: 5m

@@ -42,7 +42,17 @@ test('a queue shows its records by state, and dead ones are redriven', async ({ 
   await expect(page.getByRole('button', { name: 'Resume' })).toBeVisible();
   await look(page, 'queue-busy');
 
+  await request.put(`${address()}/schedules/digest`, { data: { cron: '30 2 29 2 *', timeZone: 'Europe/Berlin', value: 'digest' } });
+  await page.getByRole('button', { name: '5 delayed' }).click();
+  await page.getByRole('row', { name: `${queue}:0:0` }).getByRole('button', { name: 'Cancel…' }).click();
+  await page.getByRole('dialog').getByRole('button', { name: 'Remove from the queue' }).click();
+  await expect(page.getByRole('dialog')).toBeHidden();
+  await page.getByLabel('Topic, partition and offset').fill(`${queue}:0:0`);
+  await expect(page.getByText('It is cancelled after 0 attempts.')).toBeVisible();
+  await expect(page.getByText('in Europe/Berlin')).toBeVisible();
+  await look(page, 'queue-jobs');
+
   await page.getByRole('link', { name: 'Queues' }).first().click();
-  await expect(page.getByRole('row', { name: new RegExp(`${queue} Paused 27 8 5 0`) })).toBeVisible();
+  await expect(page.getByRole('row', { name: new RegExp(`${queue} Paused 27 8 4 0`) })).toBeVisible();
   await look(page, 'queues');
 });

@@ -7,11 +7,14 @@ import { Action } from '../ui/Action';
 import { AsyncContent } from '../ui/AsyncContent';
 import { Chart } from '../ui/Chart';
 import { ShowRequest } from '../ui/Curl';
-import { clock, duration, plural, short } from '../ui/numbers';
+import { duration, plural, short } from '../ui/numbers';
 import { Panel } from '../ui/Panel';
 import { ProblemNotice } from '../ui/Problem';
+import { JobPanel } from './JobPanel';
+import { PushPanel } from './PushPanel';
 import { QueueState } from './queueColumns';
 import { RecordsPanel, states } from './RecordsPanel';
+import { SchedulesPanel } from './SchedulesPanel';
 
 type Queue = Schema['QueueInfo'];
 
@@ -55,7 +58,9 @@ export function QueueScreen() {
               state={states.find((one) => one === state) ?? 'dead'}
               setState={(next) => void navigate({ search: { state: next }, replace: true })}
             />
-            {queue.push && <PushPanel of={queue.push} />}
+            <JobPanel of={queue} />
+            <SchedulesPanel queue={name} />
+            {queue.push && <PushPanel queue={name} of={queue.push} />}
             <Details of={queue} />
           </>
         )}
@@ -72,7 +77,7 @@ function Warnings({ of: { blocked, expired } }: { of: Queue }) {
           {blocked}
         </div>
       )}
-      {expired > 0 && <div className="notice">Retention has deleted {plural(expired, 'record')} that no worker had accepted.</div>}
+      {expired > 0 && <div className="notice">The queue has lost {plural(expired, 'record')} that no worker had accepted, because they or their topics were deleted.</div>}
     </>
   );
 }
@@ -99,23 +104,6 @@ function History({ of: queue, at }: { of: Queue; at: number }) {
           lines={[{ name: 'next record', colour: '--follower', values: samples.map((one) => one.queue.oldestSeconds) }]}
         />
       </div>
-    </Panel>
-  );
-}
-
-function PushPanel({ of: { url, state, failures, lastError, lastSuccess } }: { of: Schema['Push'] }) {
-  return (
-    <Panel title="Push">
-      <dl className="facts">
-        <dt>Endpoint</dt>
-        <dd>{url}</dd>
-        <dt>State</dt>
-        <dd>{failures > 0 ? `${state}, ${plural(failures, 'failure')} in a row` : state}</dd>
-        <dt>Last success</dt>
-        <dd>{lastSuccess ? clock(lastSuccess) : 'none'}</dd>
-        <dt>Last error</dt>
-        <dd>{lastError ?? 'none'}</dd>
-      </dl>
     </Panel>
   );
 }

@@ -3,22 +3,16 @@ import { useState } from 'react';
 import { api, type Schema } from '../api/client';
 import { useApiQuery } from '../api/query';
 import { asText } from '../messages/incoming';
-import { Action } from '../ui/Action';
 import { AsyncContent, EmptyState } from '../ui/AsyncContent';
-import { Choice } from '../ui/Field';
-import { clock, grouped, plural } from '../ui/numbers';
+import { Choice, Input } from '../ui/Field';
+import { clock, grouped } from '../ui/numbers';
 import { Panel } from '../ui/Panel';
-import { PlanDialog } from '../ui/PlanDialog';
+import { type Change, ChangeButtons, ChangeDialog } from './changes';
 
 export const states = ['ready', 'locked', 'delayed', 'dying', 'dead'] as const;
 
 type State = (typeof states)[number];
 type QueueRecord = Schema['QueueRecord'];
-
-interface Change {
-  verb: 'redrive' | 'discard';
-  body: Schema['DeadRecords'];
-}
 
 interface RecordsPanelProps {
   of: Schema['QueueInfo'];
@@ -29,38 +23,40 @@ interface RecordsPanelProps {
 const SHOWN = 50;
 const timeTitles: Record<State, string> = { ready: 'Since', locked: 'Until', delayed: 'Due', dying: 'Since', dead: 'Since' };
 
-/** Lists the first records in one state. Dead ones can be redriven or discarded. */
+/** Lists the first records in one state. Those that no worker has can be changed, one at a time or all that are selected. */
 export function RecordsPanel({ of: queue, state, setState }: RecordsPanelProps) {
   const [change, setChange] = useState<Change>();
+  const [text, setText] = useState('');
+  const key = text || undefined;
   const path = { queue: queue.name };
   const query = useApiQuery(
-    ['queue records', queue.name, state],
-    asText((fetch) => api.GET('/api/v1/queues/{queue}/records', { params: { path, query: { state, limit: SHOWN, maxValueBytes: 80 } }, fetch })),
+    ['queue records', queue.name, state, key],
+    asText((fetch) => api.GET('/api/v1/queues/{queue}/records', { params: { path, query: { state, key, limit: SHOWN, maxValueBytes: 80 } }, fetch })),
     { everyMs: 2_000 },
   );
-  const needs = ['read', 'group', queue.name] as const;
-  const options = states.filter((one) => one !== 'dying' || queue.dying > 0).map((one) => [one, `${grouped(queue[one])} ${one}`] as const);
-  const actions = state === 'dead' && queue.dead > 0 && (
+  const count = (one: State) => `${queue.estimated && one === 'ready' ? 'about ' : ''}${grouped(queue[one])} ${one}`;
+  const options = states.filter((one) => one !== 'dying' || queue.dying > 0).map((one) => [one, count(one)] as const);
+  const actions = (
     <>
-      <Action needs={needs} primary onClick={() => setChange({ verb: 'redrive', body: { all: true } })}>
-        Redrive all…
-      </Action>
-      <Action needs={needs} danger onClick={() => setChange({ verb: 'discard', body: { all: true } })}>
-        Discard all…
-      </Action>
+      <Input type="search" aria-label="Only this key" placeholder="Only this key" style={{ width: 160 }} value={text} change={setText} />
+      {queue[state] > 0 && <ChangeButtons queue={queue.name} state={state} body={state === 'dead' && !key ? { all: true } : { state, key }} begin={setChange} />}
     </>
   );
-  const redrive = ({ topic, partition, offset }: QueueRecord) => (
-    <Action needs={needs} onClick={() => setChange({ verb: 'redrive', body: { records: [{ topic, partition, offset }] } })}>
-      Redrive…
-    </Action>
-  );
+  const action = ({ topic, partition, offset }: QueueRecord) => <ChangeButtons queue={queue.name} state={state} body={{ records: [{ topic, partition, offset }] }} begin={setChange} />;
   return (
     <Panel title="Records" aside={<Choice label="State" value={state} options={options} change={setState} />} actions={actions} bare>
       <AsyncContent of={query}>
-        {({ records }) =>
-          records.length === 0 ? <EmptyState title={`No ${state} records`} /> : <Rows records={records} state={state} action={state === 'dead' ? redrive : undefined} />
-        }
+        {({ records, nextPageToken }) => (
+          <>
+            {records.length > 0 && <Rows records={records} state={state} action={state === 'locked' ? undefined : action} />}
+            {records.length === 0 && !nextPageToken && <EmptyState title={`No ${state} records`} />}
+            {nextPageToken && (
+              <div className="notice">
+                There may be more. <code>jofka queue peek</code> searches all records.
+              </div>
+            )}
+          </>
+        )}
       </AsyncContent>
       {change && <ChangeDialog queue={queue.name} change={change} close={() => setChange(undefined)} />}
     </Panel>
@@ -74,6 +70,7 @@ function Rows({ records, state, action }: { records: QueueRecord[]; state: State
         <thead>
           <tr>
             <th>Record</th>
+            <th>Key</th>
             <th>Value</th>
             <th className="number">Deliveries</th>
             <th>Last failure</th>
@@ -89,6 +86,7 @@ function Rows({ records, state, action }: { records: QueueRecord[]; state: State
                   {record.topic}:{record.partition}:{record.offset}
                 </Link>
               </td>
+              <td>{record.keyBase64 ? 'binary' : `${record.key ?? ''}`}</td>
               <td>{record.unreadable ?? (record.valueError && `Not decoded: ${record.valueError}`) ?? (record.valueBase64 ? 'binary' : `${record.value}${record.valueTruncated ? '…' : ''}`)}</td>
               <td className="number">{record.deliveryCount}</td>
               <td>{record.reason}</td>
@@ -99,23 +97,5 @@ function Rows({ records, state, action }: { records: QueueRecord[]; state: State
         </tbody>
       </table>
     </div>
-  );
-}
-
-function ChangeDialog({ queue, change: { verb, body }, close }: { queue: string; change: Change; close: () => void }) {
-  const discards = verb === 'discard';
-  return (
-    <PlanDialog<Schema['RecordCount']>
-      title={`${discards ? 'Discard' : 'Redrive'} dead records of ${queue}`}
-      action={discards ? 'Discard' : 'Redrive'}
-      confirm={discards ? queue : undefined}
-      close={close}
-      call={(dryRun) => (fetch) => api.POST(`/api/v1/queues/{queue}/${verb}`, { params: { path: { queue }, query: { dryRun: dryRun || undefined } }, body, fetch })}
-      plan={({ records }) => (
-        <div className={`notice${discards ? ' down' : ''}`}>
-          {discards ? `The queue forgets ${plural(records, 'record')}. The topic keeps them.` : `Workers get ${plural(records, 'record')} again.`}
-        </div>
-      )}
-    />
   );
 }

@@ -13,7 +13,7 @@ function stateOf({ paused, blocked, push }: Queue): [Tone, string] {
   if (blocked) {
     return ['down', 'Blocked'];
   }
-  return push && push.state !== 'active' ? ['warning', 'Push failing'] : ['ok', 'Active'];
+  return push && push.state !== 'active' ? ['warning', push.state === 'throttled' ? 'Throttled' : 'Push failing'] : ['ok', 'Active'];
 }
 
 export function QueueState({ of: queue }: { of: Queue }) {
@@ -28,7 +28,7 @@ const count = (id: 'ready' | 'locked' | 'delayed' | 'dead', title: string, wideO
   number: true,
   wideOnly,
   order: (queue) => queue[id],
-  cell: (queue) => grouped(queue[id]),
+  cell: (queue) => `${queue.estimated && id === 'ready' ? '~' : ''}${grouped(queue[id])}`,
 });
 
 export const queueColumns: Column<Queue>[] = [

@@ -3,5 +3,26 @@ package io.jofka.api.model;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Selects dead records of a queue: either all, or those listed. */
-public record DeadRecords(@Nullable Boolean all, @Nullable List<RecordAddress> records) {}
+/**
+ * Selects records of a queue: all dead ones, those listed, or those with a state or key.
+ *
+ * @param state {@code ready}, {@code delayed}, {@code dying} or {@code dead}
+ * @param key without a state, it selects the records that wait
+ */
+public record DeadRecords(
+        @Nullable Boolean all,
+        @Nullable List<RecordAddress> records,
+        @Nullable String state,
+        @Nullable String key) {
+    public DeadRecords(@Nullable Boolean all, @Nullable List<RecordAddress> records) {
+        this(all, records, null, null);
+    }
+
+    public static DeadRecords of(RecordAddress... records) {
+        return new DeadRecords(null, List.of(records));
+    }
+
+    public static DeadRecords matching(@Nullable String state, @Nullable String key) {
+        return new DeadRecords(null, null, state, key);
+    }
+}

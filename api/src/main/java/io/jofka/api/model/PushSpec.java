@@ -1,5 +1,6 @@
 package io.jofka.api.model;
 
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -8,10 +9,31 @@ import org.jspecify.annotations.Nullable;
  * @param url required for a new push
  * @param body {@code value}, or {@code record} for the record as JSON
  * @param rotateSecret whether to replace the secret; the old one goes on signing for a day
+ * @param secret one that the endpoint already has, as {@code whsec_} and Base64
+ * @param headers all that each request gets in addition
+ * @param where a condition as in searches; empty to post all records
  */
 public record PushSpec(
         @Nullable String url,
         @Nullable Integer concurrency,
         @Nullable Integer timeoutMs,
         @Nullable String body,
-        @Nullable Boolean rotateSecret) {}
+        @Nullable Boolean rotateSecret,
+        @Nullable String secret,
+        @Nullable Map<String, String> headers,
+        @Nullable String where) {
+    public PushSpec(
+            @Nullable String url,
+            @Nullable Integer concurrency,
+            @Nullable Integer timeoutMs,
+            @Nullable String body,
+            @Nullable Boolean rotateSecret) {
+        this(url, concurrency, timeoutMs, body, rotateSecret, null, null, null);
+    }
+
+    /** Without the secret and the headers. */
+    @Override
+    public String toString() {
+        return "PushSpec[url=" + url + ", where=" + where + "]";
+    }
+}

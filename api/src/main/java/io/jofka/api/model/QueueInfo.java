@@ -8,11 +8,12 @@ import org.jspecify.annotations.Nullable;
  * A queue with the number of its records in each state.
  *
  * @param dying records that wait for their copy in the dead-letter topic
- * @param expired records that retention has deleted before they were done
+ * @param expired records that were deleted, or whose topic was removed, before they were done
  * @param oldestSeconds how long the next record has been ready
  * @param blocked why the queue cannot go on; null if it can
  * @param members consumers of the Kafka protocol
  * @param partitions null in lists
+ * @param estimated true if {@code ready} includes offsets that were not read, which may be delayed records or none
  */
 public record QueueInfo(
         String name,
@@ -31,4 +32,44 @@ public record QueueInfo(
         int coordinator,
         Map<String, String> configs,
         @Nullable List<QueuePartition> partitions,
-        @Nullable Push push) {}
+        @Nullable Push push,
+        @Nullable Boolean estimated) {
+    public QueueInfo(
+            String name,
+            List<String> topics,
+            long ready,
+            long waitingForKey,
+            long locked,
+            long delayed,
+            long dying,
+            long dead,
+            long expired,
+            long oldestSeconds,
+            @Nullable String blocked,
+            boolean paused,
+            int members,
+            int coordinator,
+            Map<String, String> configs,
+            @Nullable List<QueuePartition> partitions,
+            @Nullable Push push) {
+        this(
+                name,
+                topics,
+                ready,
+                waitingForKey,
+                locked,
+                delayed,
+                dying,
+                dead,
+                expired,
+                oldestSeconds,
+                blocked,
+                paused,
+                members,
+                coordinator,
+                configs,
+                partitions,
+                push,
+                null);
+    }
+}

@@ -1,4 +1,14 @@
 package io.jofka.api.model;
 
-/** The number of records that were redriven or discarded, or would be. */
-public record RecordCount(long records) {}
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The number of records that were redriven or discarded, or would be.
+ *
+ * @param locked selected records that were left alone, because workers have them; null if there are none
+ */
+public record RecordCount(long records, @Nullable Long locked) {
+    public RecordCount(long records) {
+        this(records, null);
+    }
+}

@@ -56,6 +56,7 @@ final class Main {
         COMMANDS.put("schema", SchemaCommands::new);
         COMMANDS.put("group", GroupCommands::new);
         COMMANDS.put("queue", QueueCommands::new);
+        COMMANDS.put("schedule", ScheduleCommands::new);
         COMMANDS.put("transaction", TransactionCommands::new);
         COMMANDS.put("streams", StreamsCommands::new);
         COMMANDS.put("node", NodeCommands::new);

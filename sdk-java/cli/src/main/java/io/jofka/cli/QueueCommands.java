@@ -4,15 +4,14 @@ import static io.jofka.cli.Column.number;
 import static io.jofka.cli.Column.text;
 
 import io.jofka.api.fault.Fault;
-import io.jofka.api.model.DeadRecords;
 import io.jofka.api.model.Push;
+import io.jofka.api.model.PushAttempt;
 import io.jofka.api.model.PushSpec;
 import io.jofka.api.model.QueueInfo;
 import io.jofka.api.model.QueuePartition;
 import io.jofka.api.model.QueueRecord;
 import io.jofka.api.model.QueueReset;
 import io.jofka.api.model.QueueSpec;
-import io.jofka.api.model.RecordAddress;
 import io.jofka.api.model.RecordCount;
 import io.jofka.sdk.Serde;
 import io.jofka.sdk.Worker;
@@ -26,12 +25,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
@@ -42,8 +41,7 @@ import picocli.CommandLine.ParentCommand;
         description = "Create and inspect queues, and run a program for each record.")
 final class QueueCommands {
     private static final String QUEUE = "QUEUE";
-    private static final String RECORD = "TOPIC:PARTITION:OFFSET";
-    private static final Pattern ADDRESS = Pattern.compile("([^:]+):(\\d{1,9}):(\\d{1,18})");
+    private static final String RECORD = JobSelection.RECORD;
 
     @SuppressWarnings("NullAway.Init")
     @ParentCommand
@@ -93,9 +91,10 @@ final class QueueCommands {
 
     @Command(description = "List queues.")
     void list() {
+        List<QueueInfo> all = queues().list();
         main.out()
                 .list(
-                        queues().list(),
+                        all,
                         text(QUEUE, QueueInfo::name),
                         number("READY", QueueInfo::ready),
                         number("LOCKED", QueueInfo::locked),
@@ -105,11 +104,34 @@ final class QueueCommands {
                         text(
                                 "STATE",
                                 queue -> queue.paused() ? "paused" : queue.blocked() != null ? "blocked" : "active"));
+        List<String> estimated = all.stream()
+                .filter(queue -> Boolean.TRUE.equals(queue.estimated()))
+                .map(QueueInfo::name)
+                .toList();
+        if (!estimated.isEmpty() && !main.out().json()) {
+            main.note("READY is an estimate that may include delayed records for " + String.join(", ", estimated));
+        }
     }
 
     @Command(description = "Show a queue, its configuration and its push.")
     void describe(@Parameters(paramLabel = QUEUE) String queue) {
         show(queues().get(queue));
+    }
+
+    private void show(List<PushAttempt> attempts) {
+        main.out()
+                .list(
+                        attempts,
+                        text("TIME", one -> one.time().toString()),
+                        text(
+                                "RECORD",
+                                one -> Optional.ofNullable(one.record())
+                                        .map(at -> at.topic() + ":" + at.partition() + ":" + at.offset())
+                                        .orElse(null)),
+                        number("ATTEMPT", PushAttempt::deliveryCount),
+                        number("STATUS", PushAttempt::status),
+                        number("MS", PushAttempt::durationMs),
+                        text("ERROR", PushAttempt::error));
     }
 
     private void show(QueueInfo queue) {
@@ -138,6 +160,8 @@ final class QueueCommands {
                             defaultValue = "ready",
                             description = "ready (default), locked, delayed, dying or dead.")
                     String state,
+            @Option(names = "--key", paramLabel = "TEXT", description = "Only those with this key.") @Nullable
+                    String key,
             @Option(
                             names = "--max",
                             paramLabel = "N",
@@ -147,7 +171,7 @@ final class QueueCommands {
         Usage.reject(max < 1, "--max must be at least 1");
         main.out()
                 .list(
-                        queues().peek(queue, state, max),
+                        queues().peek(queue, state, key, max),
                         text("RECORD", record -> record.topic() + ":" + record.partition() + ":" + record.offset()),
                         number("DELIVERIES", QueueRecord::deliveryCount),
                         text("REASON", QueueRecord::reason),
@@ -162,49 +186,39 @@ final class QueueCommands {
         };
     }
 
-    @Command(description = "Deliver dead records again.")
-    void redrive(
-            @Parameters(index = "0", paramLabel = QUEUE) String queue,
-            @Parameters(index = "1..*", paramLabel = RECORD, arity = "0..*") @Nullable List<String> records,
-            @Option(names = "--all", description = "All dead records.") boolean all,
-            @Option(names = "--dry-run", description = "Only count them.") boolean dryRun) {
-        DeadRecords dead = dead(records, all);
+    @Command(description = "Show the state, attempts and last failure of one record.")
+    void job(@Parameters(paramLabel = QUEUE) String queue, @Parameters(paramLabel = RECORD) String record) {
+        main.out().details(queues().job(queue, JobSelection.address(record)));
+    }
+
+    @Command(description = "Deliver dead records again, or delayed ones now.")
+    void redrive(@Mixin JobSelection jobs) {
         report(
-                dryRun ? queues().planRedrive(queue, dead) : queues().redrive(queue, dead),
-                dryRun ? "Would redrive " : "Redrove ");
+                new RecordCount(
+                        jobs.isDryRun
+                                ? queues().planRedrive(jobs.queue, jobs.records())
+                                : queues().redrive(jobs.queue, jobs.records())),
+                jobs.isDryRun ? "Would redrive " : "Redrove ");
     }
 
-    @Command(description = "Forget dead records.")
-    void discard(
-            @Parameters(index = "0", paramLabel = QUEUE) String queue,
-            @Parameters(index = "1..*", paramLabel = RECORD, arity = "0..*") @Nullable List<String> records,
-            @Option(names = "--all", description = "All dead records.") boolean all,
-            @Option(names = "--dry-run", description = "Only count them.") boolean dryRun) {
-        DeadRecords dead = dead(records, all);
+    @Command(description = "Cancel records that wait, or forget dead ones.")
+    void discard(@Mixin JobSelection jobs) {
         report(
-                dryRun ? queues().planRedrive(queue, dead) : queues().discard(queue, dead),
-                dryRun ? "Would discard " : "Discarded ");
+                jobs.isDryRun
+                        ? new RecordCount(queues().planRedrive(jobs.queue, jobs.records()))
+                        : queues().cancel(jobs.queue, jobs.records()),
+                jobs.isDryRun ? "Would discard " : "Discarded ");
     }
 
-    private static DeadRecords dead(@Nullable List<String> records, boolean all) {
-        Usage.reject(all == (records != null), "name either --all or records as " + RECORD);
-        return records == null
-                ? new DeadRecords(true, null)
-                : new DeadRecords(
-                        null, records.stream().map(QueueCommands::address).toList());
-    }
-
-    private static RecordAddress address(String text) {
-        Matcher parts = ADDRESS.matcher(text);
-        Usage.reject(!parts.matches(), "'" + text + "' is not " + RECORD);
-        return new RecordAddress(parts.group(1), Integer.parseInt(parts.group(2)), Long.parseLong(parts.group(3)));
-    }
-
-    private void report(long records, String verb) {
+    private void report(RecordCount count, String verb) {
         if (main.out().json()) {
-            main.out().json(new RecordCount(records));
+            main.out().json(count);
         }
-        main.out().say(verb + NumberFormat.of(records, "record") + ".");
+        Long locked = count.locked();
+        main.out()
+                .say(verb
+                        + NumberFormat.of(count.records(), "record")
+                        + (locked == null ? "." : ", but not " + locked + " that workers have."));
     }
 
     @Command(description = "Continue at other offsets, and forget delayed and dead records.")
@@ -259,9 +273,34 @@ final class QueueCommands {
             @Option(
                             names = "--rotate-secret",
                             description = "Replace the secret; the old one goes on signing for a day.")
-                    boolean rotates) {
+                    boolean rotates,
+            @Mixin EndpointOptions endpoint)
+            throws IOException {
         Integer timeoutMs = timeout == null ? null : Math.clamp(timeout.toMillis(), 0, Integer.MAX_VALUE);
-        main.out().details(queues().setPush(queue, new PushSpec(url, concurrency, timeoutMs, body, rotates)));
+        main.out()
+                .details(queues().setPush(
+                                queue,
+                                new PushSpec(
+                                        url,
+                                        concurrency,
+                                        timeoutMs,
+                                        body,
+                                        rotates,
+                                        endpoint.secret(),
+                                        endpoint.headers(),
+                                        endpoint.where)));
+    }
+
+    @Command(description = "Show the recent requests to the webhook.")
+    void attempts(@Parameters(paramLabel = QUEUE) String queue) {
+        show(queues().pushAttempts(queue));
+    }
+
+    @Command(name = "test-push", description = "Post a signed test message to the webhook.")
+    int testPush(@Parameters(paramLabel = QUEUE) String queue) {
+        PushAttempt attempt = queues().testPush(queue);
+        show(List.of(attempt));
+        return (attempt.error() == null ? ExitCode.DONE : ExitCode.PARTLY).number();
     }
 
     @Command(name = "stop-push", description = "Stop posting records to the webhook, and forget its secret.")

@@ -3,7 +3,10 @@ package io.jofka.sdk.admin;
 import static io.jofka.sdk.admin.Calls.path;
 
 import io.jofka.api.model.DeadRecords;
+import io.jofka.api.model.JobStatus;
 import io.jofka.api.model.Push;
+import io.jofka.api.model.PushAttempt;
+import io.jofka.api.model.PushAttemptList;
 import io.jofka.api.model.PushSpec;
 import io.jofka.api.model.QueueInfo;
 import io.jofka.api.model.QueuePage;
@@ -11,9 +14,14 @@ import io.jofka.api.model.QueueRecord;
 import io.jofka.api.model.QueueRecordPage;
 import io.jofka.api.model.QueueReset;
 import io.jofka.api.model.QueueSpec;
+import io.jofka.api.model.RecordAddress;
 import io.jofka.api.model.RecordCount;
+import io.jofka.api.model.ScheduleInfo;
+import io.jofka.api.model.ScheduleList;
+import io.jofka.api.model.ScheduleSpec;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Queues, their dead records and their webhooks. See {@link Admin} for what all calls have in common. */
 public final class QueueAdmin {
@@ -56,11 +64,17 @@ public final class QueueAdmin {
      * @param state {@code ready}, {@code locked}, {@code delayed}, {@code dying} or {@code dead}
      */
     public List<QueueRecord> peek(String queue, String state, int max) {
+        return peek(queue, state, null, max);
+    }
+
+    /** @param key null for all */
+    public List<QueueRecord> peek(String queue, String state, @Nullable String key, int max) {
         List<QueueRecord> records = new ArrayList<>();
         String token = null;
         do {
             String address =
-                    path("/queues/{}/records?state={}&limit={}", queue, state, Math.min(PAGE, max - records.size()));
+                    path("/queues/{}/records?state={}&limit={}", queue, state, Math.min(PAGE, max - records.size()))
+                            + (key == null ? "" : path("&key={}", key));
             QueueRecordPage page =
                     calls.get(QueueRecordPage.class, token == null ? address : address + path("&pageToken={}", token));
             records.addAll(page.records());
@@ -69,7 +83,7 @@ public final class QueueAdmin {
         return records;
     }
 
-    /** Delivers dead records again, and returns their number. */
+    /** Delivers dead records again, or delayed ones now, and returns their number. */
     public long redrive(String queue, DeadRecords records) {
         return change("/queues/{}/redrive", queue, records);
     }
@@ -79,7 +93,7 @@ public final class QueueAdmin {
         return change("/queues/{}/redrive?dryRun=true", queue, records);
     }
 
-    /** Forgets dead records, and returns their number. */
+    /** Forgets dead records, or cancels those that wait, and returns their number. */
     public long discard(String queue, DeadRecords records) {
         return change("/queues/{}/discard", queue, records);
     }
@@ -101,5 +115,41 @@ public final class QueueAdmin {
 
     public void deletePush(String queue) {
         calls.change("DELETE", path("/queues/{}/push", queue), null);
+    }
+
+    /** Like {@link #discard}, and also counts the selected records that workers have. */
+    public RecordCount cancel(String queue, DeadRecords records) {
+        return calls.change(RecordCount.class, "POST", path("/queues/{}/discard", queue), records);
+    }
+
+    public JobStatus job(String queue, RecordAddress record) {
+        return calls.get(
+                JobStatus.class,
+                path("/queues/{}/jobs/{}/{}/{}", queue, record.topic(), record.partition(), record.offset()));
+    }
+
+    /** Returns the recent requests to the webhook, newest first. */
+    public List<PushAttempt> pushAttempts(String queue) {
+        return calls.get(PushAttemptList.class, path("/queues/{}/push/attempts", queue))
+                .items();
+    }
+
+    /** Posts a signed test message to the webhook. */
+    public PushAttempt testPush(String queue) {
+        return calls.change(PushAttempt.class, "POST", path("/queues/{}/push/test", queue), null);
+    }
+
+    public List<ScheduleInfo> schedules(String queue) {
+        return calls.get(ScheduleList.class, path("/queues/{}/schedules", queue))
+                .items();
+    }
+
+    /** Creates or replaces a schedule. */
+    public ScheduleInfo setSchedule(String queue, String name, ScheduleSpec spec) {
+        return calls.repeatable(ScheduleInfo.class, "PUT", path("/queues/{}/schedules/{}", queue, name), spec);
+    }
+
+    public void deleteSchedule(String queue, String name) {
+        calls.change("DELETE", path("/queues/{}/schedules/{}", queue, name), null);
     }
 }

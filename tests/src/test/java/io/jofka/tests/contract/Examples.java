@@ -170,6 +170,12 @@ final class Examples {
         send("resetQueue", "", "{'to':'earliest'}");
         send("setQueue", "queue=pushed", "{'topics':['box']}");
         send("setQueuePush", "queue=pushed", "{'url':'" + webhook + "'}");
+        send("testQueuePush", "queue=pushed", "");
+        send("listPushAttempts", "queue=pushed", "");
+        send("getJob", "offset=0", "");
+        send("setSchedule", "schedule=digest", "{'cron':'30 2 * * *','value':{'a':1}}");
+        send("listSchedules", "", "");
+        send("deleteSchedule", "schedule=digest", "");
         send("deleteQueuePush", "queue=pushed", "");
         send("setQueue", "queue=pushed", "{'configs':{'queue.paused':true}}");
         send("restoreOpenRecords", "queue=pushed", "{'topic':'box','partition':0,'open':''}");

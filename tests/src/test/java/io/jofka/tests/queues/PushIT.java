@@ -1,9 +1,12 @@
 package io.jofka.tests.queues;
 
 import static org.hamcrest.MatcherAssert.assertThat;
+import static org.hamcrest.Matchers.allOf;
+import static org.hamcrest.Matchers.anyOf;
 import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.greaterThan;
+import static org.hamcrest.Matchers.hasEntry;
 import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.lessThan;
 import static org.hamcrest.Matchers.not;
@@ -125,8 +128,12 @@ class PushIT {
                             queue.peek("delayed").getFirst().path("deliverAt").asText()),
                     greaterThan(Instant.now().plus(Duration.ofHours(1))));
 
+            assertThat(queue.peek("delayed").getFirst().path("deliveryCount").asInt(), is(1));
             status.set(410);
             queue.produce(1);
+            assertThat(queue.describe().at("/push/state").asText(), is("throttled"));
+            assertThat(Await.within(Duration.ofMillis(500), () -> posts.size() > 2), is(false));
+            queue.put("/push", "{}").orFail();
             queue.awaitCount("paused", 1);
             status.set(204);
             queue.put("", "{'configs':{'queue.paused':false}}").orFail();
@@ -190,7 +197,7 @@ class PushIT {
             queue.put("/push", "{'url':'" + receiver.url() + "','concurrency':1,'body':'record'}")
                     .orFail();
             assertThat(Await.within(Duration.ofMillis(500), () -> posts.size() > 1), is(false));
-            answer.complete(503);
+            answer.complete(409);
             assertThat(awaitPost(1).body(), containsString("\"offset\":1"));
             queue.awaitCount("delayed", 2);
             assertThat(
@@ -258,6 +265,63 @@ class PushIT {
             queue.produce(1);
             queue.awaitCount("delayed", 1);
             assertThat(posts.size(), is(1));
+        }
+    }
+
+    @Test
+    void anEndpointKeepsItsSecretAndHeadersAndGetsOnlyItsEvents() throws IOException {
+        TestQueue queue = TestQueue.create(node.api(), "own", 1, "");
+        String secret = "whsec_" + "abcd".repeat(8);
+        try (Receiver receiver = receiver()) {
+            String shown = queue.put(
+                            "/push",
+                            "{'url':'" + receiver.url() + "','secret':'" + secret
+                                    + "','headers':{'Authorization':'Bearer abcd'},'where':'value.total > 10'}")
+                    .orFail()
+                    .text();
+            List.of(1, 2)
+                    .forEach(_ -> queue.put("/push", "{'rotateSecret':true}").orFail());
+            List<String> values = List.of("{'total':1}", "{}", "{'total':12}");
+            queue.produce(
+                    3, i -> "{'value':" + values.get(i) + ",'headers':[{'name':'ce_type','value':'order payé'}]}");
+            assertThat(verdict(secret, awaitPost(0)), is("valid"));
+            assertThat(
+                    awaitPost(0).headers(),
+                    allOf(hasEntry("authorization", "Bearer abcd"), hasEntry("ce-type", "order%20pay%C3%A9")));
+            queue.awaitCount("locked", 0);
+            assertThat(List.of(queue.job(0), queue.job(1), queue.job(2)), contains("filtered 0", "dead 1", "done 1"));
+            assertThat(node.api().get("/queues/own/push/attempts").json().findValuesAsText("status"), contains("200"));
+            assertThat(queue.post("/push/test", "").json().path("status").asInt(), is(200));
+            assertThat(verdict(secret, awaitPost(1)), is("valid"));
+            assertThat(
+                    shown
+                            + queue.describe()
+                            + node.api().get("/events?limit=1000").text(),
+                    not(anyOf(containsString("abcdabcd"), containsString("Bearer abcd"))));
+            for (String bad : List.of(
+                    "'url':'" + receiver.url() + "/other'",
+                    "'headers':{'Host':'a'}",
+                    "'headers':{'A':'b\\r\\nC: d'}",
+                    "'headers':{'A':1}",
+                    "'secret':'short'",
+                    "'where':'value >'")) {
+                assertThat(bad, queue.put("/push", "{" + bad + "}").status(), is(422));
+            }
+        }
+    }
+
+    @Test
+    void tooManyRequestsUseUpNoAttemptAndRejectionsCountAsFailing() throws IOException {
+        TestQueue queue = TestQueue.create(node.api(), "slowed", 1, "'share.delivery.count.limit':1");
+        status.set(429);
+        try (Receiver receiver = receiver()) {
+            queue.put("/push", "{'url':'" + receiver.url() + "'}").orFail();
+            queue.produce(1);
+            assertThat(awaitPost(1).headers().get("jofka-delivery-count"), is("1"));
+            status.set(400);
+            queue.produce(10);
+            queue.awaitCount("dead", 11);
+            assertThat(queue.describe().at("/push/state").asText(), is("failing"));
         }
     }
 }

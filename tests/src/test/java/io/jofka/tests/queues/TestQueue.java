@@ -91,4 +91,12 @@ public record TestQueue(Rest api, String name) {
                 () -> count + " " + state + " in " + describe(),
                 () -> describe().path(state).asLong() == count);
     }
+
+    /** The state and the deliveries of a record in the first partition. */
+    String job(long offset) {
+        JsonNode job = api.get("/queues/" + name + "/jobs/" + name + "/0/" + offset)
+                .orFail()
+                .json();
+        return job.path("state").asText() + " " + job.path("deliveryCount").asText("?");
+    }
 }

@@ -19,4 +19,9 @@ public interface TieredLeader {
 
     /** False from the moment the leadership ends. What was read before a call that returns true is valid. */
     boolean isLeading();
+
+    /** The offset from which retention must keep its records. */
+    default long heldFrom() {
+        return Long.MAX_VALUE;
+    }
 }

@@ -93,8 +93,11 @@ public sealed interface MetadataRecord {
         /** From this level on, records may exist only in an object store. Earlier versions would skip them. */
         public static final int TIERING_LEVEL = 10;
 
+        /** From this level on, queues may have schedules, limits, and webhooks with headers or filters. Earlier versions would ignore them. */
+        public static final int SCHEDULES_LEVEL = 11;
+
         /** The highest level that this version supports. */
-        static final int METADATA_LEVEL = TIERING_LEVEL;
+        static final int METADATA_LEVEL = SCHEDULES_LEVEL;
     }
 
     /** Sets a credential of a user; the first one creates the user. */

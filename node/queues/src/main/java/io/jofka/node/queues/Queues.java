@@ -39,15 +39,17 @@ public final class Queues implements NodeFeature {
                             1_000_000,
                             1,
                             100_000_000,
-                            "Maximum number of locked, delayed, released and dead records of a queue. Those of all queues take at most two fifths of the heap."),
+                            "Maximum number of locked, delayed, released and dead records of a queue. Those of all queues take less than half of the heap."),
                     Setting.text(
-                            Destinations.ALLOW,
-                            "",
-                            "URL prefixes to which queues may push, separated by commas. A host may begin with `*.`, and a port may be `*`."),
+                                    Destinations.ALLOW,
+                                    "",
+                                    "URL prefixes to which queues may push, separated by commas. A host may begin with `*.`, or be `*` for all public hosts. A port may be `*`.")
+                            .checkedBy(Destinations::allowFault),
                     Setting.text(
-                            Destinations.NETWORKS,
-                            "",
-                            "Private, loopback and link-local address ranges (CIDR) to which queues may push, separated by commas.")),
+                                    Destinations.NETWORKS,
+                                    "",
+                                    "Private, loopback and link-local address ranges (CIDR) to which queues may push, separated by commas.")
+                            .checkedBy(Destinations::networksFault)),
             Queues::new);
 
     private final QueueCoordination coordination;
@@ -68,6 +70,7 @@ public final class Queues implements NodeFeature {
         this.admin = new QueueAdmin(platform, coordination, groups.coordinators());
         this.pushes = new PushWorkers(platform, admin, destinations);
         groups.shareNamesWith(admin);
+        node.broker().holdRecords(coordination.holds()::heldFrom);
         serve(platform, node.extensions(), admin, destinations);
     }
 

@@ -4,13 +4,30 @@ import io.jofka.api.Units;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * One configuration key: lower-case name with dashes, default as text, valid values, and one sentence for
  * docs/reference/config.md.
  */
-public record Setting(String key, String defaultValue, Kind kind, long min, long max, String doc) {
+public record Setting(
+        String key,
+        String defaultValue,
+        Kind kind,
+        long min,
+        long max,
+        String doc,
+        Function<String, Optional<String>> check) {
     public static final long DAY_MS = 86_400_000L;
+
+    public Setting(String key, String defaultValue, Kind kind, long min, long max, String doc) {
+        this(key, defaultValue, kind, min, max, doc, _ -> Optional.empty());
+    }
+
+    /** @param fault why a text is not valid */
+    public Setting checkedBy(Function<String, Optional<String>> fault) {
+        return new Setting(key, defaultValue, kind, min, max, doc, fault);
+    }
 
     /** How a value is parsed. */
     public enum Kind {
@@ -61,7 +78,7 @@ public record Setting(String key, String defaultValue, Kind kind, long min, long
             case TEXT, SECRET, PATH ->
                 value.isBlank() && !defaultValue.isEmpty()
                         ? Optional.of("must not be empty")
-                        : kind == Kind.PATH ? pathFault(value) : Optional.empty();
+                        : kind == Kind.PATH ? pathFault(value) : check.apply(value);
             case FLAG ->
                 value.equals("true") || value.equals("false") ? Optional.empty() : Optional.of("must be true or false");
             case NUMBER, DURATION, SIZE -> numberFault(value);

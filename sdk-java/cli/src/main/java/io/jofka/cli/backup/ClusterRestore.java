@@ -132,13 +132,13 @@ public final class ClusterRestore {
                             .collect(Collectors.toSet()),
                     notes);
         }
-        queues.forEach(queue -> queue.updateExisting(notes));
+        queues.forEach(queue -> queue.restoreOffsets(notes));
         long pinned = topics.stream().filter(TopicRestore::finish).count();
         if (pinned > 0) {
             notes.add("The defaults of this cluster, such as retention, differ from those of the backup. " + pinned
                     + (pinned == 1 ? " topic keeps its" : " topics keep their") + " old values.");
         }
-        queues.forEach(queue -> queue.createMissing(notes));
+        queues.forEach(queue -> queue.finish(notes));
     }
 
     private Optional<RegistryImport> checkSchemas(

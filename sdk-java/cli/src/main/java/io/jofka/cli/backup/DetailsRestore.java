@@ -170,7 +170,7 @@ record DetailsRestore(BackupAdmin backups, BackupFolder files, SavedDetails save
     }
 
     /** Throws the problem if a repeated restore could succeed. */
-    private static String omission(String what, ProblemException e) {
+    static String omission(String what, ProblemException e) {
         if (e.problem().status() >= 500 || e.problem().retriable()) {
             throw e;
         }

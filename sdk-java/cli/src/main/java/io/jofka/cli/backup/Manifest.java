@@ -3,6 +3,7 @@ package io.jofka.cli.backup;
 import io.jofka.api.model.FetchPosition;
 import io.jofka.api.model.OpenRecordsPage;
 import io.jofka.api.model.RecordAddress;
+import io.jofka.api.model.ScheduleInfo;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -51,7 +52,8 @@ public record Manifest(
             String name,
             Map<String, String> configs,
             List<RecordAddress> offsets,
-            @Nullable List<OpenRecordsPage> open) {}
+            @Nullable List<OpenRecordsPage> open,
+            @Nullable List<ScheduleInfo> schedules) {}
 
     /** Number of records in all topics. */
     public long records() {
@@ -73,7 +75,8 @@ public record Manifest(
                         queue.offsets().stream()
                                 .filter(offset -> names.contains(offset.topic()))
                                 .toList(),
-                        queue.open()))
+                        queue.open(),
+                        queue.schedules()))
                 .filter(queue -> !queue.offsets().isEmpty())
                 .toList();
         // earlier versions can restore a backup without queues

@@ -7,6 +7,8 @@ import io.jofka.api.model.QueueInfo;
 import io.jofka.api.model.QueueReset;
 import io.jofka.api.model.QueueSpec;
 import io.jofka.api.model.RecordAddress;
+import io.jofka.api.model.ScheduleInfo;
+import io.jofka.api.model.ScheduleSpec;
 import io.jofka.sdk.admin.Admin;
 import io.jofka.sdk.error.ProblemException;
 import java.util.ArrayList;
@@ -15,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +30,18 @@ record QueueRestore(Admin admin, Manifest.SavedQueue queue, Optional<QueueInfo> 
 
     private static final String DEAD_LETTER_TOPIC = "errors.deadletterqueue.topic.name";
     private static final int MAX_OFFSETS = 1_000;
+    /** Earlier versions reject these keys, so they are saved only with other values. */
+    private static final Map<String, String> LATER_DEFAULTS = Map.of(
+            "queue.hold.records",
+            "auto",
+            "queue.hold.dead.ms",
+            "2592000000",
+            "queue.concurrency.limit",
+            "0",
+            "queue.rate.limit",
+            "0",
+            "queue.rate.period.ms",
+            "1000");
 
     /** Adds their configurations to the queues of a cut, and notes what of them is left out. */
     static List<Manifest.SavedQueue> save(Admin admin, List<CutPosition> cut, List<String> notes) {
@@ -41,11 +56,12 @@ record QueueRestore(Admin admin, Manifest.SavedQueue queue, Optional<QueueInfo> 
                     .toList();
             saved.add(new Manifest.SavedQueue(
                     queue.name(),
-                    queue.configs(),
+                    portable(queue.configs()),
                     positions.stream()
                             .map(one -> new RecordAddress(one.topic(), one.partition(), one.offset()))
                             .toList(),
-                    open.isEmpty() ? null : open));
+                    open.isEmpty() ? null : open,
+                    positions.isEmpty() ? null : schedules(admin, queue.name(), notes)));
             if (!positions.isEmpty() && queue.push() != null) {
                 notes.add("The push of queue " + queue.name() + " is not saved: set it again after a restore.");
             }
@@ -86,7 +102,21 @@ record QueueRestore(Admin admin, Manifest.SavedQueue queue, Optional<QueueInfo> 
                 .map(page -> new OpenRecordsPage(prefix + page.topic(), page.partition(), page.open()))
                 .filter(page -> offsets.stream().anyMatch(one -> one.topic().equals(page.topic())))
                 .toList();
-        return new QueueRestore(admin, new Manifest.SavedQueue(name, configs, offsets, open), existing);
+        return new QueueRestore(
+                admin,
+                new Manifest.SavedQueue(
+                        name,
+                        configs,
+                        offsets,
+                        open,
+                        Stream.ofNullable(saved.schedules())
+                                .flatMap(List::stream)
+                                .map(one -> renamed(one, prefix))
+                                .filter(one -> offsets.stream()
+                                        .anyMatch(at ->
+                                                at.topic().equals(one.spec().topic())))
+                                .toList()),
+                existing);
     }
 
     /** Sends invalid requests, whose rights are checked first. */
@@ -119,25 +149,29 @@ record QueueRestore(Admin admin, Manifest.SavedQueue queue, Optional<QueueInfo> 
         }
     }
 
-    /** Call before the topics are finished: after that, a repeated restore could not tell that it has created them. */
-    void updateExisting(List<String> notes) {
+    /** Call before the topics are finished: after that, a repeated restore could not tell that it has created them, and retention could delete jobs. */
+    void restoreOffsets(List<String> notes) {
+        if (existing.isEmpty()) {
+            Map<String, @Nullable Object> paused = new HashMap<>(queue.configs());
+            paused.remove(DEAD_LETTER_TOPIC);
+            paused.putAll(UNFINISHED);
+            // records that wait for their dead-letter topic would be dropped without one
+            paused.put("queue.keep.dead", "true");
+            setOffsets(List.of(), paused);
+        }
         if (existing.isPresent() && !queue.offsets().isEmpty()) {
             setOffsets(existing.get().topics(), new HashMap<>());
             notes.add("Queue " + queue.name() + " has the saved offsets of the restored topics, and is still paused.");
         }
     }
 
-    void createMissing(List<String> notes) {
+    void finish(List<String> notes) {
         if (existing.isPresent()) {
             return;
         }
         Map<String, @Nullable Object> configs = new HashMap<>(queue.configs());
         configs.remove(DEAD_LETTER_TOPIC);
-        Map<String, @Nullable Object> paused = new HashMap<>(configs);
-        paused.putAll(UNFINISHED);
-        // records that wait for their dead-letter topic would be dropped without one
-        paused.put("queue.keep.dead", "true");
-        setOffsets(List.of(), paused);
+        Stream.ofNullable(queue.schedules()).flatMap(List::stream).forEach(one -> restore(one, notes));
         try {
             admin.queues().set(queue.name(), new QueueSpec(null, new HashMap<>(queue.configs())));
         } catch (ProblemException e) {
@@ -168,5 +202,50 @@ record QueueRestore(Admin admin, Manifest.SavedQueue queue, Optional<QueueInfo> 
         Stream.ofNullable(queue.open())
                 .flatMap(List::stream)
                 .forEach(page -> admin.backups().restoreOpenRecords(queue.name(), page));
+    }
+
+    private static Map<String, String> portable(Map<String, String> configs) {
+        Map<String, String> kept = new TreeMap<>(configs);
+        LATER_DEFAULTS.forEach(kept::remove);
+        return kept;
+    }
+
+    private static List<ScheduleInfo> schedules(Admin admin, String queue, List<String> notes) {
+        try {
+            return admin.queues().schedules(queue);
+        } catch (ProblemException e) {
+            if (!e.is(Fault.FORBIDDEN) && !e.is(Fault.UNAUTHENTICATED)) {
+                throw e;
+            }
+            notes.add("Any schedules of queue " + queue + " are not saved: "
+                    + e.problem().detail());
+            return List.of();
+        }
+    }
+
+    private static ScheduleInfo renamed(ScheduleInfo saved, String prefix) {
+        ScheduleSpec spec = saved.spec();
+        return new ScheduleInfo(
+                saved.name(),
+                new ScheduleSpec(
+                        spec.cron(),
+                        spec.timeZone(),
+                        spec.missed(),
+                        prefix + spec.topic(),
+                        spec.key(),
+                        spec.value(),
+                        spec.headers()),
+                null,
+                null,
+                null);
+    }
+
+    private void restore(ScheduleInfo saved, List<String> notes) {
+        try {
+            admin.queues().setSchedule(queue.name(), saved.name(), saved.spec());
+        } catch (ProblemException e) {
+            notes.add(
+                    DetailsRestore.omission("The times of schedule " + saved.name() + " of queue " + queue.name(), e));
+        }
     }
 }

@@ -40,6 +40,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 import java.util.function.ToLongBiFunction;
+import java.util.function.ToLongFunction;
 
 /** The broker layer of a node: created, started and closed once. Its services are thread-safe. */
 public final class Broker {
@@ -245,7 +246,12 @@ public final class Broker {
 
     /** The tiered partitions that this node leads. */
     public List<TieredLeader> tieredLeaders() {
-        return leaders.tiered();
+        return leaders.tiered(context::heldFrom);
+    }
+
+    /** Has retention and compaction keep each partition from an offset on; call it before {@link #start}. The function must not block. */
+    public void holdRecords(ToLongFunction<TopicPartition> heldFrom) {
+        context.holdRecords(heldFrom);
     }
 
     /** Adds a check before each append; call it before {@link #start}. */

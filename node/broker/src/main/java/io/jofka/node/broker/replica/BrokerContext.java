@@ -17,6 +17,7 @@ import io.jofka.node.metadata.TierTables;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.metadata.config.OtherBrokerKeys;
 import io.jofka.node.partition.LeaderEvent;
+import io.jofka.node.storage.Log;
 import io.jofka.node.storage.StorageFailure;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -32,6 +33,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 
 /** Shared by all partitions of a node. Reports failures; a full disk at most once in ten seconds. Thread-safe. */
 final class BrokerContext implements LeaderReplica.Context {
@@ -40,6 +42,7 @@ final class BrokerContext implements LeaderReplica.Context {
     /** Longer than any append may wait: added to the current time, it expires all of them. */
     private static final long ALL_NANOS = 3_600_000_000_000L;
 
+    private volatile ToLongFunction<TopicPartition> holds = _ -> Long.MAX_VALUE;
     private final BrokerConfig config;
     private final FlatCombiner.Limits limits;
     private final Clock clock;
@@ -292,5 +295,19 @@ final class BrokerContext implements LeaderReplica.Context {
                 "Partition " + partition + " stopped after an internal error.",
                 Map.of("partition", partition.toString(), "reason", String.valueOf(bug)));
         bugs.accept(bug);
+    }
+
+    void holdRecords(ToLongFunction<TopicPartition> heldFrom) {
+        holds = heldFrom;
+    }
+
+    /** The offset from which retention and compaction must keep the records of a partition. */
+    long heldFrom(TopicPartition partition) {
+        return holds.applyAsLong(partition);
+    }
+
+    /** The offset below which retention may delete segments. A user can delete records that are held. */
+    long retentionBound(TopicPartition partition, Log log, long highWatermark) {
+        return Math.min(highWatermark, Math.max(heldFrom(partition), log.logStartOffset()));
     }
 }

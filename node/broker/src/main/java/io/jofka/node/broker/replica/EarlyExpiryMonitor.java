@@ -46,7 +46,7 @@ final class EarlyExpiryMonitor {
         long known = endsBefore.getOrDefault(partition, leader.inheritedEnd());
         boolean expired = hasExpired(log, leader.settings().log(), nowMs, known);
         long before = Math.max(known, log.logStartOffset());
-        log.applyRetention(nowMs, highWatermark);
+        log.applyRetention(nowMs, context.retentionBound(partition, log, highWatermark));
         // what was not committed yet could not be deleted: its first pass is the next one
         ends.put(partition, Math.min(log.logEndOffset(), highWatermark));
         if (expired && log.logStartOffset() > before) {

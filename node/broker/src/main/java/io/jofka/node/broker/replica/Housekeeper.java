@@ -148,7 +148,10 @@ final class Housekeeper implements AutoCloseable {
                 return;
             }
             if (replica.stored().settings().remote().isEmpty()) {
-                maintain(replica, (log, highWatermark) -> log.applyRetention(nowMs, highWatermark));
+                maintain(
+                        replica,
+                        (log, highWatermark) -> log.applyRetention(
+                                nowMs, context.retentionBound(replica.partition(), log, highWatermark)));
             }
         }
     }
@@ -239,7 +242,7 @@ final class Housekeeper implements AutoCloseable {
             return 0;
         }
         log.integrity().purgeOnlyBelow(othersCompactedTo);
-        return log.compact(nowMs, endOffset, this::isEnding);
+        return log.compact(nowMs, Math.min(endOffset, context.heldFrom(partition)), this::isEnding);
     }
 
     private void rest(long freed, long began) {

@@ -22,6 +22,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -71,14 +72,20 @@ final class LeaderReplicas {
     }
 
     /** Equal objects stand for the same leadership. */
-    List<TieredLeader> tiered() {
+    List<TieredLeader> tiered(ToLongFunction<TopicPartition> holds) {
         return open().stream()
                 .filter(leader -> leader.offline() == null && leader.remote().isPresent())
-                .<TieredLeader>map(leader -> new Tiered(leader, leader.offsets().leaderEpoch()))
+                .<TieredLeader>map(leader -> new Tiered(leader, leader.offsets().leaderEpoch(), holds))
                 .toList();
     }
 
-    private record Tiered(LeaderReplica leader, int epoch) implements TieredLeader {
+    private record Tiered(LeaderReplica leader, int epoch, ToLongFunction<TopicPartition> holds)
+            implements TieredLeader {
+        @Override
+        public long heldFrom() {
+            return holds.applyAsLong(partition());
+        }
+
         @Override
         public TopicPartition partition() {
             return leader.partition();

@@ -69,6 +69,25 @@ public final class QueueConfigs {
     public static final ConfigKey PAUSED =
             flag("queue.paused", "false").honoured("Whether the queue delivers no records.");
 
+    public static final ConfigKey HOLD = row(
+                    "queue.hold.records", ValueType.STRING, "auto", new OneOf(List.of("auto", "true", "false")))
+            .honoured(
+                    "Whether retention and compaction keep the records that the queue has not finished. With `auto` they do, unless only Kafka clients have named its topics.");
+    public static final ConfigKey HOLD_DEAD = row(
+                    "queue.hold.dead.ms",
+                    ValueType.STRING,
+                    "2592000000",
+                    new Matching(Pattern.compile("-1|\\d{1,15}"), "milliseconds, or -1"))
+            .honoured(
+                    "How long they also keep a dead record whose value is in no dead-letter topic, from its death: 30 days by default, or -1 for until it is redriven or discarded.");
+    public static final ConfigKey CONCURRENCY = intAtLeast("queue.concurrency.limit", "0", 0)
+            .honoured("Records that all workers together may have locked; 0 for no limit.");
+    public static final ConfigKey RATE = intAtLeast("queue.rate.limit", "0", 0)
+            .honoured(
+                    "Deliveries to all workers in each `queue.rate.period.ms`; 0 for no limit. After a pause, a fifth of that, and at least one, can go out at once.");
+    public static final ConfigKey RATE_PERIOD =
+            intAtLeast("queue.rate.period.ms", "1000", 1_000).honoured("The period of `queue.rate.limit`.");
+
     public static final List<ConfigKey> ALL = List.of(
             OFFSET_RESET,
             ISOLATION,
@@ -84,7 +103,12 @@ public final class QueueConfigs {
             DELAYS,
             KEEP_DEAD,
             ORDER,
-            PAUSED);
+            PAUSED,
+            HOLD,
+            HOLD_DEAD,
+            CONCURRENCY,
+            RATE,
+            RATE_PERIOD);
 
     private QueueConfigs() {}
 }

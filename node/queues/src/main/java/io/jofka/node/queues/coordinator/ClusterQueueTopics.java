@@ -3,8 +3,11 @@ package io.jofka.node.queues.coordinator;
 import io.jofka.node.coordinator.ClusterTopics;
 import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.queues.machine.QueueTopics;
+import io.jofka.node.queues.proto.Schedule;
+import java.time.ZoneId;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.LongUnaryOperator;
 
 /** The topics and queues of a cluster image. Immutable. */
 final class ClusterQueueTopics extends ClusterTopics implements QueueTopics {
@@ -34,5 +37,10 @@ final class ClusterQueueTopics extends ClusterTopics implements QueueTopics {
         return Optional.ofNullable(rows.names().get(id))
                 .map(name -> new Defined(
                         name, Objects.requireNonNull(rows.byName().get(name)), catalog.settings(image, name)));
+    }
+
+    @Override
+    public LongUnaryOperator dueTimes(Schedule schedule) {
+        return new CronTimes(schedule.getCron(), ZoneId.of(schedule.getZone()));
     }
 }

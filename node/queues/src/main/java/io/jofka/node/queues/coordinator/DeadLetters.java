@@ -20,6 +20,7 @@ import io.jofka.node.rest.Parameters;
 import io.jofka.node.server.Platform;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +37,8 @@ public record DeadLetters(Platform platform, QueueCatalog catalog, QueueReader r
     private static final ProduceService.ProduceOptions OPTIONS =
             new ProduceService.ProduceOptions(ProduceService.Acks.ALL, 30_000, false);
     private static final int MAX_BYTES = 4 << 20;
+    /** For a record that fits only when it is compressed. */
+    private static final List<Compression> CODECS = List.of(Compression.GZIP, Compression.ZSTD);
 
     /** Why a queue of these topics cannot have this dead-letter topic; empty if it can. */
     public Optional<String> problem(String topic, List<String> sources) {
@@ -82,9 +85,14 @@ public record DeadLetters(Platform platform, QueueCatalog catalog, QueueReader r
     private Map<Offset, CompletableFuture<ProduceOutcome>> append(
             QueueAction.CopyDead action, TopicImage target, Copied.Builder copied) {
         boolean withContent = Boolean.parseBoolean(catalog.value(action.name(), QueueConfigs.COPY_RECORD));
+        copied.setWithValues(withContent);
         Map<Offset, CompletableFuture<ProduceOutcome>> appends = new LinkedHashMap<>();
         QueueReader.Cursor cursor = reader.cursor();
         long bytes = 0;
+        int maxBytes = platform.metadata()
+                .configs()
+                .settings(platform.images().current(), target.configs())
+                .maxMessageBytes();
         for (Range range : action.ranges()) {
             TopicPartition source = Ids.of(range.getPartition());
             TopicPartition into = new TopicPartition(
@@ -99,8 +107,12 @@ public record DeadLetters(Platform platform, QueueCatalog catalog, QueueReader r
                     continue;
                 }
                 LogRecord content = found instanceof QueueReader.Found.Present present ? present.record() : null;
-                ByteBuffer batch = batch(headers(action.name(), range, offset), content);
+                ByteBuffer batch = batch(headers(action.name(), range, offset), content, Compression.NONE);
                 bytes += batch.remaining();
+                for (Iterator<Compression> codecs = CODECS.iterator();
+                        batch.remaining() > maxBytes && codecs.hasNext(); ) {
+                    batch = batch(headers(action.name(), range, offset), content, codecs.next());
+                }
                 appends.put(
                         Ids.offset(source, offset), platform.internalProduce().produce(into, batch, OPTIONS));
             }
@@ -130,8 +142,8 @@ public record DeadLetters(Platform platform, QueueCatalog catalog, QueueReader r
     }
 
     /** A batch for each record, so that one that is rejected holds up no others. */
-    private ByteBuffer batch(List<RecordHeader> origin, @Nullable LogRecord content) {
-        BatchBuilder batch = new BatchBuilder(Compression.NONE, -1);
+    private ByteBuffer batch(List<RecordHeader> origin, @Nullable LogRecord content, Compression codec) {
+        BatchBuilder batch = new BatchBuilder(codec, -1);
         if (content == null) {
             batch.append(platform.clock().wallMs(), null, null, origin);
         } else {

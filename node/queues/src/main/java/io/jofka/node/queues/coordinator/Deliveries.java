@@ -116,7 +116,7 @@ public record Deliveries(Platform platform, QueueCoordination queues) {
                 QueueReader.Found found = cursor.read(partition, range, offset);
                 if (!(found instanceof QueueReader.Found.Present(LogRecord record, int sizeBytes))) {
                     unavailable = found instanceof QueueReader.Found.Unavailable why ? why : unavailable;
-                    offset = undelivered.absent(range, offset, found);
+                    offset = undelivered.absent(cursor.affected(partition, range), offset, found);
                     continue;
                 }
                 try {

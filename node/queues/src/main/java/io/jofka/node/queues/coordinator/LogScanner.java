@@ -24,9 +24,10 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.Function;
 
-/** Finds the next records of partitions that this node leads. Only their offsets leave the node. Thread-safe; blocks. */
-record LogScanner(FetchService log, MetadataImages images) {
+/** Finds the next records  of partitions. Thread-safe; blocks. */
+record LogScanner(Function<FetchService.FetchRequest, List<FetchOutcome>> log, MetadataImages images) {
     private static final int MAX_PARTITION_BYTES = 1 << 20;
     private static final int MAX_BYTES = 16 << 20;
     private static final int BYTES_PER_SPAN = 16 << 10;
@@ -49,7 +50,7 @@ record LogScanner(FetchService log, MetadataImages images) {
                 ? FetchService.Isolation.READ_COMMITTED
                 : FetchService.Isolation.READ_UNCOMMITTED;
         List<FetchOutcome> outcomes =
-                log.fetchReady(new FetchService.FetchRequest(positions, 1, MAX_BYTES, scan.getWaitMs(), isolation));
+                log.apply(new FetchService.FetchRequest(positions, 1, MAX_BYTES, scan.getWaitMs(), isolation));
         try {
             ScanResult.Builder result = ScanResult.newBuilder();
             for (int i = 0; i < asked.size(); i++) {

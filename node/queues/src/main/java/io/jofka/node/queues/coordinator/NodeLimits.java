@@ -5,8 +5,12 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /** The memory that the open records of all queues on this node may use. Thread-safe. */
 final class NodeLimits implements QueueLimits {
+    /** A queue gets at most this share of what is left of the reserve, so full queues leave some for the others. */
+    private static final int RESERVE_SHARE = 32;
+
     private final int maxOpenRecords;
     private final long maxBytes = Runtime.getRuntime().maxMemory() * 2 / 5;
+    private final long reserveBytes = maxBytes / 8;
     private final AtomicLong usedBytes = new AtomicLong();
 
     NodeLimits(int maxOpenRecords) {
@@ -19,8 +23,14 @@ final class NodeLimits implements QueueLimits {
     }
 
     @Override
-    public boolean hasMemory() {
-        return usedBytes.get() < maxBytes;
+    public boolean hasMemory(long ownBytes) {
+        long used = usedBytes.get();
+        return used < maxBytes || ownBytes < (maxBytes + reserveBytes - used) / RESERVE_SHARE;
+    }
+
+    @Override
+    public boolean hasSpareMemory() {
+        return usedBytes.get() < maxBytes / 4;
     }
 
     @Override

@@ -11,6 +11,7 @@ import io.jofka.node.groups.coordinator.ConsumerGroups;
 import io.jofka.node.groups.coordinator.OtherGroups;
 import io.jofka.node.groups.message.GroupRequest;
 import io.jofka.node.groups.message.GroupState;
+import io.jofka.node.metadata.MetadataRecord;
 import io.jofka.node.metadata.PartitionImage;
 import io.jofka.node.metadata.config.ConfigKey;
 import io.jofka.node.metadata.config.QueueConfigs;
@@ -230,6 +231,18 @@ public record QueueAdmin(Platform platform, QueueCoordination queues, ConsumerGr
             var _ = QueueCoordination.value(platform.metadata()
                     .topics()
                     .alterConfigs(List.of(change), validateOnly, TIMEOUT_MS)
+                    .join()
+                    .outcomes()
+                    .getFirst());
+        }
+    }
+
+    /** For what coordinators of earlier versions would ignore. */
+    public void requireUpgradedNodes() {
+        if (platform.images().current().metadataLevel() < MetadataRecord.Feature.SCHEDULES_LEVEL) {
+            var _ = QueueCoordination.value(platform.metadata()
+                    .cluster()
+                    .raiseLevel(MetadataRecord.Feature.SCHEDULES_LEVEL, TIMEOUT_MS)
                     .join()
                     .outcomes()
                     .getFirst());

@@ -61,6 +61,12 @@ public record QueueBackups(QueueAdmin admin) implements QueueStates {
                         .clearRevision()
                         .clearSources()
                         .build());
+                // the lost cluster may have fired the times since the backup. Ids are revisions, which are positive.
+                for (int i = 0; i < next.getSchedulesCount(); i++) {
+                    next.getSchedulesBuilder(i)
+                            .setId(-1L - i)
+                            .setSinceMs(admin.platform().clock().wallMs());
+                }
             }
             List<String> present = new QueueRef(saved.name(), next.build()).topics();
             topics.stream()

@@ -120,6 +120,17 @@ public final class QueueCatalog {
                 value.apply(QueueConfigs.ORDER).equals("key"),
                 Boolean.parseBoolean(value.apply(QueueConfigs.PAUSED)),
                 value.apply(QueueConfigs.DEAD_LETTER_TOPIC),
-                Integer.parseInt(value.apply(QueueConfigs.SESSION_TIMEOUT)));
+                Integer.parseInt(value.apply(QueueConfigs.SESSION_TIMEOUT)),
+                Long.parseLong(value.apply(QueueConfigs.HOLD_DEAD)),
+                new QueueSettings.Limits(
+                        Integer.parseInt(value.apply(QueueConfigs.CONCURRENCY)),
+                        Integer.parseInt(value.apply(QueueConfigs.RATE)),
+                        Integer.parseInt(value.apply(QueueConfigs.RATE_PERIOD))));
+    }
+
+    /** A share group that a Kafka client has created and left must not fill the disks. */
+    boolean holdsRecords(QueueRef queue) {
+        String value = value(queue.name(), QueueConfigs.HOLD);
+        return value.equals("auto") ? queue.definition().getFixedTopics() : Boolean.parseBoolean(value);
     }
 }

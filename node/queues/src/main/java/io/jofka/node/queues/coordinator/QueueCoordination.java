@@ -3,6 +3,7 @@ package io.jofka.node.queues.coordinator;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.broker.FetchService;
 import io.jofka.node.broker.PartitionOffsets;
+import io.jofka.node.common.Meters;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.coordinator.ShardClient;
@@ -17,6 +18,7 @@ import io.jofka.node.queues.machine.QueueRecord;
 import io.jofka.node.queues.proto.Copied;
 import io.jofka.node.queues.proto.Describe;
 import io.jofka.node.queues.proto.Description;
+import io.jofka.node.queues.proto.Hold;
 import io.jofka.node.queues.proto.PartitionProgress;
 import io.jofka.node.queues.proto.PushStatus;
 import io.jofka.node.queues.proto.Reply;
@@ -25,6 +27,7 @@ import io.jofka.node.queues.proto.Scan;
 import io.jofka.node.rest.Problem;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.server.Platform;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -49,6 +52,8 @@ public final class QueueCoordination implements AutoCloseable {
     private final ScanCalls scans;
     private final DeadLetters deadLetters;
     private final QueueMonitor monitor;
+    private final RecordHolds holds;
+    private final ScheduledRecords scheduled;
     private final ShardedTopic<Request, QueueRecord> shards;
     private final ShardRouter<Request> router;
     private volatile Function<String, Optional<PushStatus>> pushes = _ -> Optional.empty();
@@ -62,10 +67,25 @@ public final class QueueCoordination implements AutoCloseable {
     public QueueCoordination(Platform platform, FetchService local, Shards topic, int maxOpenRecords) {
         this.platform = platform;
         this.catalog = new QueueCatalog(platform.images(), platform.metadata().configs());
-        this.reader = new QueueReader(platform.partitions().fetch(), platform.images(), platform.clock());
+        this.reader = new QueueReader(
+                platform.partitions().fetch(),
+                platform.images(),
+                platform.clock(),
+                partition -> platform.partitions()
+                        .replicas()
+                        .led(List.of(partition))
+                        .getFirst()
+                        .map(led -> led.localStartOffset())
+                        .orElse(Long.MAX_VALUE));
         this.scans = new ScanCalls(platform, local, threads);
         this.deadLetters = new DeadLetters(platform, catalog, reader);
         this.monitor = new QueueMonitor(platform.node());
+        this.holds = new RecordHolds(platform, catalog, this::coordinator);
+        holds.serve();
+        this.scheduled = new ScheduledRecords(
+                platform,
+                Meters.counter(
+                        platform.node().metrics(), "jofka.schedule.fired", "Records that schedules have produced"));
         QueueKind kind = new QueueKind(catalog, new NodeLimits(maxOpenRecords), this::carryOut);
         this.shards = topic.of(kind);
         this.router = shards.router(new ShardClient<>(platform.nodeId(), platform.net(), kind, this::askHere));
@@ -73,7 +93,11 @@ public final class QueueCoordination implements AutoCloseable {
 
     public void start() {
         router.start();
-        platform.images().onChange((_, _) -> monitor.retain(this::isHere));
+        platform.images().onChange((_, _) -> {
+            monitor.retain(this::isHere);
+            holds.retain(this::isHere);
+        });
+        holds.start();
     }
 
     private void carryOut(QueueAction action, Consumer<Request> result) {
@@ -81,23 +105,33 @@ public final class QueueCoordination implements AutoCloseable {
             case QueueAction.ScanLogs(String name, long queue, Scan scan) ->
                 scans.scan(
                         scan,
-                        found -> result.accept(Request.newBuilder()
-                                .setName(name)
-                                .setQueue(queue)
-                                .setScanned(found)
-                                .build()));
+                        found -> result.accept(
+                                about(name, queue).setScanned(found).build()));
             case QueueAction.CopyDead copy ->
-                threads.execute(() -> result.accept(Request.newBuilder()
-                        .setName(copy.name())
-                        .setQueue(copy.queue())
-                        .setCopied(copy(copy))
+                threads.execute(() -> result.accept(
+                        about(copy.name(), copy.queue()).setCopied(copy(copy)).build()));
+            case QueueAction.Confirm(String name, long queue, int records) ->
+                result.accept(about(name, queue).setConfirmed(records).build());
+            case QueueAction.Fire fire ->
+                threads.execute(() -> result.accept(about(fire.name(), fire.queue())
+                        .setFired(scheduled.fire(fire.schedule(), fire.state()))
                         .build()));
-            case QueueAction.Report(String name, Description counts) -> {
+            case QueueAction.Report(String name, Description counts, Hold hold) -> {
                 if (isHere(name)) {
-                    monitor.report(name, withPush(name, counts));
+                    monitor.report(name, withPush(name, counts, false));
+                    holds.report(name, hold)
+                            .filter(before -> before.getRevision() == hold.getRevision()
+                                    && before.getFromCount() > 0
+                                    && before.getFromCount() < hold.getFromCount()
+                                    && catalog.settings(name).orderedByKey())
+                            .ifPresent(_ -> monitor.reportMovedKeys(name));
                 }
             }
         }
+    }
+
+    private static Request.Builder about(String name, long queue) {
+        return Request.newBuilder().setName(name).setQueue(queue);
     }
 
     /** The queue copies nothing more until it has a result. */
@@ -119,16 +153,22 @@ public final class QueueCoordination implements AutoCloseable {
                 : answer.thenApply(outcome -> outcome.map(value -> {
                     Reply reply = (Reply) value;
                     return reply.toBuilder()
-                            .setDescription(withPush(request.getName(), reply.getDescription()))
+                            .setDescription(withPush(
+                                    request.getName(),
+                                    reply.getDescription(),
+                                    request.getDescribe().getAttempts()))
                             .build();
                 }));
     }
 
     /** A push that is stopped blocks its queue. */
-    private Description withPush(String queue, Description known) {
+    private Description withPush(String queue, Description known, boolean withAttempts) {
         return pushes.apply(queue)
                 .map(push -> known.toBuilder()
-                        .setPush(push)
+                        .setPush(
+                                withAttempts
+                                        ? push.toBuilder()
+                                        : push.toBuilder().clearAttempts())
                         .setBlocked(known.getBlocked().isEmpty() ? push.getStopped() : known.getBlocked())
                         .build())
                 .orElse(known);
@@ -246,6 +286,10 @@ public final class QueueCoordination implements AutoCloseable {
         return catalog;
     }
 
+    public RecordHolds holds() {
+        return holds;
+    }
+
     public QueueReader reader() {
         return reader;
     }
@@ -256,6 +300,7 @@ public final class QueueCoordination implements AutoCloseable {
 
     @Override
     public void close() {
+        holds.close();
         shards.close();
     }
 }

@@ -38,7 +38,9 @@ final class QueueMonitor {
     synchronized void report(String queue, Description now) {
         Description before = queues.computeIfAbsent(
                         queue,
-                        _ -> register(queue, now.toBuilder().clearBlocked().build()))
+                        _ -> register(
+                                queue,
+                                now.toBuilder().clearBlocked().clearPush().build()))
                 .last()
                 .getAndSet(now);
         if (before.getBlocked().isEmpty() && !now.getBlocked().isEmpty()) {
@@ -46,6 +48,14 @@ final class QueueMonitor {
                     .publish(
                             "queue.blocked",
                             "Queue " + queue + " is blocked. " + now.getBlocked(),
+                            Map.of("queue", queue));
+        }
+        if (now.getPush().getFailing() && !before.getPush().getFailing()) {
+            node.events()
+                    .publish(
+                            "queue.push-failing",
+                            "The endpoint of queue " + queue + " keeps failing. "
+                                    + now.getPush().getLastError(),
                             Map.of("queue", queue));
         }
         long expired = now.getExpired() - before.getExpired();
@@ -56,6 +66,15 @@ final class QueueMonitor {
                             expired + " records of queue " + queue + " were deleted before they were done",
                             Map.of("queue", queue, "records", expired));
         }
+    }
+
+    void reportMovedKeys(String queue) {
+        node.events()
+                .publish(
+                        "queue.keys-moved",
+                        "Queue " + queue
+                                + " has new partitions, so later records of a key can run beside its earlier ones",
+                        Map.of("queue", queue));
     }
 
     private Reported register(String queue, Description first) {
@@ -88,6 +107,20 @@ final class QueueMonitor {
                 "blocked",
                 "1 if a queue cannot go on",
                 now -> now.getBlocked().isEmpty() ? 0 : 1,
+                "queue",
+                queue);
+        gauge(
+                reported,
+                "unscanned",
+                "Offsets that count as ready records, although the queue has not read them",
+                Description::getUnscanned,
+                "queue",
+                queue);
+        gauge(
+                reported,
+                "push.failing",
+                "1 if the endpoint of a queue keeps failing",
+                now -> now.getPush().getFailing() ? 1 : 0,
                 "queue",
                 queue);
         return reported;

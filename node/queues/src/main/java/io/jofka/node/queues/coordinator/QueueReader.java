@@ -25,7 +25,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.function.ToLongFunction;
 
 /**
  * Reads single records from any node. It keeps the last batches for a moment, since workers take the records of a batch
@@ -100,6 +102,8 @@ public final class QueueReader {
     private final FetchService log;
     private final MetadataImages images;
     private final Clock clock;
+    /** From where a partition can be read without the object store. */
+    private final ToLongFunction<TopicPartition> localStarts;
 
     @GuardedBy("this")
     private final ArrayDeque<Chunk> newestFirst = new ArrayDeque<>();
@@ -107,7 +111,8 @@ public final class QueueReader {
     @GuardedBy("this")
     private long cachedBytes;
 
-    QueueReader(FetchService log, MetadataImages images, Clock clock) {
+    QueueReader(FetchService log, MetadataImages images, Clock clock, ToLongFunction<TopicPartition> localStarts) {
+        this.localStarts = localStarts;
         this.log = log;
         this.images = images;
         this.clock = clock;
@@ -116,6 +121,15 @@ public final class QueueReader {
     /** Reads the records of one request, which waits only once for a partition that is unavailable. Not thread-safe. */
     public final class Cursor {
         private final Map<TopicPartition, Chunk> last = new HashMap<>(4);
+
+        /** The part of a range to which the last result for its partition applies. */
+        Range affected(TopicPartition partition, Range range) {
+            return range.toBuilder()
+                    .setCount((int) Math.min(
+                            range.getCount(),
+                            Objects.requireNonNull(last.get(partition)).next() - range.getFirst()))
+                    .build();
+        }
 
         public Found read(TopicPartition partition, Range range, long offset) {
             Chunk chunk = last.get(partition);
@@ -218,7 +232,15 @@ public final class QueueReader {
                 return decode(empty, data.slice().toBuffer());
             }
             Found absent = absent(outcome, empty.first());
-            return filled(empty, absent instanceof Found.Unavailable ? Long.MAX_VALUE : empty.first() + 1, absent);
+            if (absent instanceof Found.Unavailable why) {
+                return filled(
+                        empty,
+                        why.fault() == Fault.REMOTE_UNAVAILABLE
+                                ? Math.max(empty.first() + 1, localStarts.applyAsLong(empty.partition()))
+                                : Long.MAX_VALUE,
+                        absent);
+            }
+            return filled(empty, empty.first() + 1, absent);
         } catch (StorageFailure | BadBatch failure) {
             Found damaged = new Found.Unavailable(Fault.RECORDS_DAMAGED, String.valueOf(failure.getMessage()));
             return filled(empty, Long.MAX_VALUE, damaged);

@@ -30,7 +30,7 @@ final class ScanCalls {
     /** @param local reads the partitions that this node leads */
     ScanCalls(Platform platform, FetchService local, Executor threads) {
         this.platform = platform;
-        this.here = new LogScanner(local, platform.images());
+        this.here = new LogScanner(local::fetchReady, platform.images());
         this.threads = threads;
         this.afterPause = CompletableFuture.delayedExecutor(PAUSE_MS, TimeUnit.MILLISECONDS, threads);
         platform.net()

@@ -13,6 +13,8 @@ public final class Undelivered {
     /** So that other partitions are served while one is unavailable. */
     private static final int RETRY_MS = 1_000;
 
+    private static final int STORE_RETRY_MS = 5_000;
+
     private final long lockId;
     private final List<Ack> acks = new ArrayList<>(0);
 
@@ -30,7 +32,11 @@ public final class Undelivered {
         Ack.Builder ack = switch (found) {
             case QueueReader.Found.Unavailable(Fault fault, String detail) ->
                 ack(range, offset, last(range), Ack.Action.GIVE_BACK)
-                        .setDurationMs(RETRY_MS)
+                        .setDurationMs(fault == Fault.REMOTE_UNAVAILABLE ? STORE_RETRY_MS : RETRY_MS)
+                        .setProblem(
+                                fault == Fault.REMOTE_UNAVAILABLE
+                                        ? "A record waits for the object store. " + Deliveries.reason(detail)
+                                        : "")
                         .setReason(fault == Fault.RECORDS_DAMAGED ? Deliveries.reason(detail) : "");
             case QueueReader.Found.Expired _ -> ack(range, offset, offset, Ack.Action.EXPIRE);
             case QueueReader.Found.Undecodable(String why) ->

@@ -2,6 +2,7 @@ package io.jofka.node.queues.machine;
 
 import io.jofka.node.queues.proto.Ack;
 import io.jofka.node.queues.proto.AckResult;
+import io.jofka.node.queues.proto.Ending;
 import io.jofka.node.queues.proto.Exchange;
 import io.jofka.node.queues.proto.Partition;
 import io.jofka.node.queues.proto.State;
@@ -43,6 +44,7 @@ record Acknowledgements(QueueState queue, long nowMs) {
         return before.getAction() == Ack.Action.ACCEPT
                 && next.getAction() == Ack.Action.ACCEPT
                 && before.getLast() + 1 == next.getFirst()
+                && before.getFiltered() == next.getFiltered()
                 && before.getLockId() == next.getLockId()
                 && before.getPartition().equals(next.getPartition());
     }
@@ -120,7 +122,7 @@ record Acknowledgements(QueueState queue, long nowMs) {
                 ? OptionalLong.of(Math.max(ack.getDurationMs(), ack.getKeepsBackoff() ? backoffMs(run) : 0))
                 : OptionalLong.empty();
         switch (ack.getAction()) {
-            case ACCEPT -> queue.open.remove(run);
+            case ACCEPT -> accept(run, ack.getFiltered());
             case REJECT -> kill(run, ack.getReason().isEmpty() ? "A worker rejected the record." : ack.getReason());
             case RELEASE ->
                 release(run, durationMs, ack.getReason().isEmpty() ? "A worker released the record." : ack.getReason());
@@ -137,10 +139,19 @@ record Acknowledgements(QueueState queue, long nowMs) {
         return true;
     }
 
+    private void accept(Run run, boolean isFiltered) {
+        if (isFiltered) {
+            queue.rate.add(run.count);
+            queue.open.change(run, () -> run.deliveries--);
+        }
+        queue.finish(run, isFiltered ? Ending.Cause.FILTERED : Ending.Cause.DONE, nowMs);
+    }
+
     void expire(Run run) {
-        run.partition.expired += run.count;
+
+        run.partition.expired += run.isCopied ? 0 : run.count;
         queue.moved(run.partition);
-        queue.open.remove(run);
+        queue.finish(run, Ending.Cause.EXPIRED, nowMs);
     }
 
     /** Releases the locked records that match. */
@@ -199,7 +210,8 @@ record Acknowledgements(QueueState queue, long nowMs) {
         if (queue.settings().keepsDead()) {
             die(run, State.DEAD, reason);
         } else {
-            queue.open.remove(run);
+            queue.open.change(run, () -> run.reason = reason);
+            queue.finish(run, Ending.Cause.DISCARDED, nowMs);
         }
     }
 

@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Locks records for one request: those that were taken before, then new ones. Partitions take turns. */
 final class Acquisition {
+    private static final int MAX_MERGED_BYTES = 64 << 10;
+
     private final QueueState queue;
     private final Exchange request;
     private final @Nullable Set<Partition> wanted;
@@ -55,26 +57,42 @@ final class Acquisition {
         for (PartitionState partition : queue.turns) {
             if (partition.locked < queue.settings().maxLocks()
                     && (!partition.available.isEmpty() || (!partition.spans.isEmpty() && queue.hasRoom()))) {
-                return !queue.settings().paused();
+                return !queue.settings().paused() && queue.deliveriesLeft() > 0;
             }
         }
         return false;
     }
 
-    /** Opens the next records as long as they have to wait for their time or their key, so that they hold up no others. */
+    /** Opens the next records as long as they have to wait for their time or their key, so that they hold up no others, or as a request needs them. */
     static void setAside(QueueState queue, PartitionState partition, long nowMs) {
         for (Span span = partition.spans.peekFirst(); span != null; span = partition.spans.peekFirst()) {
             boolean delayed = span.getDueMs() > nowMs;
             boolean waits = delayed || (span.getKeyHash() != 0 && partition.firstWithKey(span.getKeyHash()) != null);
-            if (!waits || !queue.hasRoom()) {
+            if (!(waits || partition.firstOf(span) < partition.openUntil) || !queue.hasRoom()) {
                 return;
             }
             Run run = partition.take(partition.leftOf(span));
             run.state = delayed ? State.DELAYED : State.READY;
             run.timeMs = delayed ? span.getDueMs() : run.timeMs;
-            queue.open.add(run);
+            Run before = waits || partition.open.isEmpty() ? null : partition.open.last();
+            if (before != null
+                    && before.state == State.READY
+                    && before.lock.id() == 0
+                    && before.bytes < MAX_MERGED_BYTES
+                    && continues(before, run)) {
+                merge(queue, before, run);
+            } else {
+                queue.open.add(run);
+            }
             queue.moved(partition);
         }
+    }
+
+    private static void merge(QueueState queue, Run before, Run next) {
+        queue.open.change(before, () -> {
+            before.count += next.count;
+            before.bytes += next.bytes;
+        });
     }
 
     private void inTurns(Consumer<PartitionState> step) {
@@ -92,7 +110,7 @@ final class Acquisition {
     }
 
     private int locksLeft(PartitionState partition) {
-        return queue.settings().maxLocks() - partition.locked;
+        return Math.min(queue.deliveriesLeft(), queue.settings().maxLocks() - partition.locked);
     }
 
     private void lockOpen(PartitionState partition) {
@@ -122,10 +140,7 @@ final class Acquisition {
             lock(run);
             Run before = locked.isEmpty() ? null : locked.getLast();
             if (before != null && continues(before, run)) {
-                queue.open.change(before, () -> {
-                    before.count += run.count;
-                    before.bytes += run.bytes;
-                });
+                merge(queue, before, run);
             } else {
                 queue.open.add(run);
                 locked.add(run);
@@ -152,6 +167,7 @@ final class Acquisition {
                 + (request.getLockMs() > 0
                         ? request.getLockMs()
                         : queue.settings().lockMs());
+        queue.rate.take(run.count);
         recordsLeft -= run.count;
         bytesLeft -= run.bytes;
     }

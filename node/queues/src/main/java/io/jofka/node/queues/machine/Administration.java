@@ -3,28 +3,27 @@ package io.jofka.node.queues.machine;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.queues.proto.Description;
+import io.jofka.node.queues.proto.Hold;
 import io.jofka.node.queues.proto.Offset;
 import io.jofka.node.queues.proto.PartitionProgress;
 import io.jofka.node.queues.proto.Peek;
 import io.jofka.node.queues.proto.Range;
-import io.jofka.node.queues.proto.Redrive;
 import io.jofka.node.queues.proto.Reply;
 import io.jofka.node.queues.proto.Seek;
 import io.jofka.node.queues.proto.Span;
 import io.jofka.node.queues.proto.State;
-import java.util.ArrayList;
 import java.util.Collection;
+import java.util.EnumSet;
 import java.util.Iterator;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Describes and lists the records of a queue, redrives or discards dead ones, and resets it. */
+/** Describes and lists the records of a queue,  and resets it. */
 record Administration(QueueState queue, long nowMs) {
-    /** @param copyProblem why records cannot be copied to the dead-letter topic, or empty */
-    Description.Builder counts(String copyProblem) {
+    /** @param problem why records cannot be read, copied or scheduled, or empty */
+    Description.Builder counts(String problem) {
         OpenRecords open = queue.open;
         Description.Builder counts = Description.newBuilder()
                 .setReady(open.count(State.READY))
@@ -33,7 +32,8 @@ record Administration(QueueState queue, long nowMs) {
                 .setDying(open.count(State.DYING))
                 .setDead(open.count(State.DEAD))
                 .setOpen(open.count())
-                .setBlocked(queue.hasRoom() ? copyProblem : queue.whyFull());
+                .setExpired(queue.endings.expiredInRemovedTopics)
+                .setBlocked(queue.hasRoom() ? problem : queue.whyFull());
         long oldestMs = nowMs;
         for (PartitionState partition : queue.partitions.values()) {
             long delayed = partition.spans.stream()
@@ -42,6 +42,7 @@ record Administration(QueueState queue, long nowMs) {
                     .sum();
             counts.setReady(counts.getReady() + partition.backlog() - delayed)
                     .setDelayed(counts.getDelayed() + delayed)
+                    .setUnscanned(counts.getUnscanned() + partition.unscanned())
                     .setWaitingForKey(counts.getWaitingForKey() + partition.readyRuns - partition.available.size())
                     .setExpired(counts.getExpired() + partition.expired)
                     .setBlocked(counts.getBlocked().isEmpty() ? partition.problem : counts.getBlocked());
@@ -58,12 +59,15 @@ record Administration(QueueState queue, long nowMs) {
         return sinceMs > 0 ? sinceMs : nowMs;
     }
 
-    Description describe(String copyProblem) {
-        Description.Builder description = counts(copyProblem).addAllMembers(queue.members.all());
+    Description describe(String problem) {
+        Description.Builder description =
+                counts(problem).addAllSchedules(queue.schedules.statuses()).addAllMembers(queue.members.all());
         for (PartitionState partition : queue.partitions.values()) {
             description.addPartitions(PartitionProgress.newBuilder()
                     .setPartition(partition.message)
                     .setStart(partition.start())
+                    .setScanned(partition.scanOffset)
+                    .setUnscanned(partition.unscanned())
                     .setLag(partition.unfinished + partition.backlog())
                     .setEnd(Math.max(partition.end, partition.scanOffset)));
         }
@@ -71,9 +75,11 @@ record Administration(QueueState queue, long nowMs) {
     }
 
     /** Lists open records, and new ones as far as they are scanned. */
-    List<Range> peek(Peek request) {
-        List<Range> found = new ArrayList<>();
+    Reply.Builder peek(Peek request) {
+        Reply.Builder found = Reply.newBuilder();
         int left = request.getMaxRecords();
+        Set<State> states =
+                EnumSet.of(request.getState(), request.getStatesList().toArray(State[]::new));
         Collection<PartitionState> partitions = request.hasPartition()
                 ? queue.partitions.tailMap(Ids.of(request.getPartition())).values()
                 : queue.partitions.values();
@@ -81,106 +87,76 @@ record Administration(QueueState queue, long nowMs) {
             long from = partition.message.equals(request.getPartition()) ? request.getOffset() : 0;
             Iterator<Range> ranges = Stream.concat(
                             partition.from(from).stream()
-                                    .filter(run -> run.state == request.getState())
+                                    .filter(run -> states.contains(run.state))
                                     .map(Run::range),
                             partition.spans.stream().map(span -> range(partition, span)))
-                    .filter(range ->
-                            range.getState() == request.getState() && range.getFirst() + range.getCount() > from)
+                    .filter(range -> states.contains(range.getState()) && range.getFirst() + range.getCount() > from)
                     .limit(left)
                     .iterator();
             while (left > 0 && ranges.hasNext()) {
                 Range range = ranges.next();
                 long first = Math.max(from, range.getFirst());
                 int count = (int) Math.min(left, range.getFirst() + range.getCount() - first);
-                found.add(range.toBuilder().setFirst(first).setCount(count).build());
+                found.addRanges(
+                        range.toBuilder().setFirst(first).setCount(count).build());
                 left -= count;
+            }
+            if (request.getOnePartition()) {
+                return found.setNext(Ids.offset(partition.id, partition.scanOffset));
             }
         }
         return found;
     }
 
     private Range range(PartitionState partition, Span span) {
-        return Range.newBuilder()
-                .setPartition(partition.message)
+        return Ids.range(partition.message, span, nowMs)
                 .setFirst(partition.firstOf(span))
                 .setCount(partition.leftOf(span))
-                .setMaxEpoch(span.getEpoch())
-                .setState(span.getDueMs() > nowMs ? State.DELAYED : State.READY)
-                .setTimeMs(span.getDueMs() > nowMs ? span.getDueMs() : Math.max(span.getTimestampMs(), span.getDueMs()))
                 .build();
     }
 
-    /** Replies with the number of records. Changes nothing if a record that is listed is neither dead nor dying. */
-    Outcome<Reply.Builder> redrive(Redrive request) {
-        if (request.getAll()) {
-            return new Outcome.Ok<>(
-                    request.getDryRun()
-                            ? Reply.newBuilder().setRecords(queue.open.count(State.DEAD))
-                            : redriveAll(request));
+    /** Retention and compaction keep each partition from its first record that is still needed. */
+    Hold hold() {
+        long deadMs = queue.settings().holdDeadMs();
+        Hold.Builder hold = Hold.newBuilder()
+                .setQueue(queue.id)
+                .setRevision(queue.defined().definition().getRevision());
+        for (PartitionState partition : queue.partitions.values()) {
+            hold.addFrom(Ids.offset(
+                    partition.id,
+                    partition.open.stream()
+                            .filter(run -> run.state != State.DEAD
+                                    || (!run.isCopied && (deadMs < 0 || nowMs - run.timeMs < deadMs)))
+                            .mapToLong(run -> run.first)
+                            .findFirst()
+                            .orElse(partition.position)));
         }
-        for (int i = 0; i < request.getRecordsCount(); i++) {
-            if (find(request.getRecords(i), State.DEAD, State.DYING).isEmpty()) {
-                return Outcome.refused(Fault.INVALID_BODY, "The record at index " + i + " is neither dead nor dying.");
-            }
-        }
-        if (!request.getDryRun()) {
-            for (Offset record : request.getRecordsList()) {
-                single(record, State.DEAD, State.DYING).ifPresent(run -> redrive(run, request.getDiscards()));
-            }
-        }
-        return new Outcome.Ok<>(Reply.newBuilder()
-                .setRecords(Set.copyOf(request.getRecordsList()).size()));
+        return hold.build();
     }
 
-    /** One step, since the changes of a million runs would not fit into memory. */
-    private Reply.Builder redriveAll(Redrive request) {
-        Offset from = request.getFrom();
+    Outcome<Reply.Builder> lookUp(Offset record) {
+        PartitionState partition = queue.partitions.get(Ids.of(record.getPartition()));
+        if (partition == null) {
+            return Outcome.refused(Fault.UNKNOWN_TOPIC_OR_PARTITION, "The partition is not one of the queue.");
+        }
         Reply.Builder reply = Reply.newBuilder();
-        int left = QueueMachine.MAX_STEP_RUNS;
-        for (PartitionState partition : (request.hasFrom()
-                        ? queue.partitions.tailMap(Ids.of(from.getPartition()))
-                        : queue.partitions)
-                .values()) {
-            List<Run> dead =
-                    partition.from(partition.message.equals(from.getPartition()) ? from.getOffset() : 0).stream()
-                            .filter(run -> run.state == State.DEAD)
-                            .limit(left + 1L)
-                            .toList();
-            for (Run run : dead) {
-                if (left-- == 0) {
-                    return reply.setNext(Ids.offset(partition.id, run.first));
-                }
-                reply.setRecords(reply.getRecords() + run.count);
-                redrive(run, request.getDiscards());
-            }
+        OpenRecords.between(partition, record.getOffset(), record.getOffset())
+                .forEach(run -> reply.addRanges(run.range()));
+        if (record.getOffset() >= partition.position) {
+            reply.setNext(record);
+        } else if (reply.getRangesCount() == 0) {
+            queue.endings.find(partition, record.getOffset()).ifPresent(reply::setEnding);
         }
-        return reply;
+        return new Outcome.Ok<>(reply);
     }
 
-    private void redrive(Run run, boolean discards) {
-        if (discards) {
-            queue.open.remove(run);
-            return;
-        }
-        queue.open.change(run, () -> {
-            run.state = State.READY;
-            run.deliveries = 0;
-            run.lock = Run.Lock.NONE;
-            run.reason = "";
-            run.timeMs = nowMs;
-        });
-    }
-
-    private Optional<Run> find(Offset record, State... states) {
+    /** The record as a run of its own, if it is in this state. */
+    Optional<Run> single(Offset record, State state) {
         return Optional.ofNullable(queue.partitions.get(Ids.of(record.getPartition())))
                 .flatMap(partition -> OpenRecords.between(partition, record.getOffset(), record.getOffset()).stream()
-                        .filter(run -> List.of(states).contains(run.state))
-                        .findFirst());
-    }
-
-    /** The record as a run of its own, if it is in one of these states. */
-    Optional<Run> single(Offset record, State... states) {
-        return find(record, states).map(run -> queue.open.part(run, record.getOffset(), record.getOffset()));
+                        .filter(run -> run.state == state)
+                        .findFirst())
+                .map(run -> queue.open.part(run, record.getOffset(), record.getOffset()));
     }
 
     /** Returns the number of partitions. */

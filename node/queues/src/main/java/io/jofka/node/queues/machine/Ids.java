@@ -3,6 +3,9 @@ package io.jofka.node.queues.machine;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.queues.proto.Offset;
 import io.jofka.node.queues.proto.Partition;
+import io.jofka.node.queues.proto.Range;
+import io.jofka.node.queues.proto.Span;
+import io.jofka.node.queues.proto.State;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
@@ -51,5 +54,18 @@ public final class Ids {
     /** Stands for a member in its locks. */
     public static long holder(String member) {
         return hash(ByteBuffer.wrap(member.getBytes(StandardCharsets.UTF_8)));
+    }
+
+    /** Records that were never taken. */
+    public static Range.Builder range(Partition partition, Span span, long nowMs) {
+        boolean isDelayed = span.getDueMs() > nowMs;
+        return Range.newBuilder()
+                .setPartition(partition)
+                .setFirst(span.getFirst())
+                .setCount(span.getCount())
+                .setBytes(span.getBytes())
+                .setMaxEpoch(span.getEpoch())
+                .setState(isDelayed ? State.DELAYED : State.READY)
+                .setTimeMs(isDelayed ? span.getDueMs() : Math.max(span.getTimestampMs(), span.getDueMs()));
     }
 }

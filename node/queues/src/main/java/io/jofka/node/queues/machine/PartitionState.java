@@ -39,6 +39,10 @@ final class PartitionState {
     long expired;
     long since;
     boolean isStored;
+    /** See {@link Position#getHistoryStart}. */
+    long historyStart;
+    /** Records before this offset are opened without a worker, because a request needs one of them. */
+    long openUntil;
 
     /** The first one may begin below the position. */
     final ArrayDeque<Span> spans = new ArrayDeque<>();
@@ -72,6 +76,7 @@ final class PartitionState {
     /** Forgets what was scanned, and the scan in progress. */
     void scanAgain() {
         spans.clear();
+        openUntil = 0;
         spanRecords = 0;
         scanOffset = position;
         scanEpoch = epoch;
@@ -127,7 +132,11 @@ final class PartitionState {
 
     /** Records that were never taken. Those that were not scanned count by their offsets. */
     long backlog() {
-        return spanRecords + Math.max(0, end - scanOffset - skipped);
+        return spanRecords + unscanned();
+    }
+
+    long unscanned() {
+        return Math.max(0, end - scanOffset - skipped);
     }
 
     Position stored() {
@@ -136,6 +145,7 @@ final class PartitionState {
                 .setEpoch(epoch)
                 .setExpired(expired)
                 .setSince(since)
+                .setHistoryStart(historyStart)
                 .build();
     }
 
@@ -144,6 +154,7 @@ final class PartitionState {
         epoch = stored.getEpoch();
         expired = stored.getExpired();
         since = stored.getSince();
+        historyStart = stored.hasHistoryStart() ? stored.getHistoryStart() : position;
         scanAgain();
     }
 }

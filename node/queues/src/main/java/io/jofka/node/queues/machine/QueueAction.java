@@ -1,8 +1,11 @@
 package io.jofka.node.queues.machine;
 
 import io.jofka.node.queues.proto.Description;
+import io.jofka.node.queues.proto.Hold;
 import io.jofka.node.queues.proto.Range;
 import io.jofka.node.queues.proto.Scan;
+import io.jofka.node.queues.proto.Schedule;
+import io.jofka.node.queues.proto.ScheduleState;
 import io.jofka.node.shard.ShardAction;
 import java.util.List;
 
@@ -14,6 +17,12 @@ public sealed interface QueueAction extends ShardAction {
     /** Copies records to the dead-letter topic, and reports the result once. */
     record CopyDead(String name, long queue, List<Range> ranges) implements QueueAction {}
 
-    /** Publishes the metrics of a queue; repeated every {@link QueueMachine#TICK_MS}. */
-    record Report(String name, Description description) implements QueueAction {}
+    /** Reports back that locks under a rate limit are committed. */
+    record Confirm(String name, long queue, int records) implements QueueAction {}
+
+    /** Gets a producer id if the state has none, or else produces the pending record. Reports the result once. */
+    record Fire(String name, long queue, Schedule schedule, ScheduleState state) implements QueueAction {}
+
+    /** Publishes the hold and the metrics of a queue; repeated every {@link QueueMachine#TICK_MS}. */
+    record Report(String name, Description description, Hold hold) implements QueueAction {}
 }

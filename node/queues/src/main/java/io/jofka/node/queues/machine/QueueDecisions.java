@@ -2,6 +2,7 @@ package io.jofka.node.queues.machine;
 
 import io.jofka.api.fault.Fault;
 import io.jofka.node.common.Outcome;
+import io.jofka.node.queues.proto.Ack;
 import io.jofka.node.queues.proto.AckResult;
 import io.jofka.node.queues.proto.Copied;
 import io.jofka.node.queues.proto.Exchange;
@@ -26,6 +27,8 @@ import java.util.function.LongSupplier;
 /** Decides the requests about one queue, and does what is due. */
 final class QueueDecisions<T> {
     private static final int MAX_COPIES = 500;
+    /** How long a record that could not be read blocks the queue. */
+    private static final int READ_PROBLEM_TICKS = 4;
 
     final QueueState queue;
     final Receivers<T> receivers;
@@ -38,6 +41,8 @@ final class QueueDecisions<T> {
     private boolean isCopying;
     private boolean copiedSome;
     private String copyProblem = "";
+    private String readProblem = "";
+    private int readProblemTicks;
 
     QueueDecisions(QueueState queue, LongSupplier scanNumbers) {
         this.queue = queue;
@@ -50,6 +55,7 @@ final class QueueDecisions<T> {
         Acknowledgements acks = new Acknowledgements(queue, now.wallMs());
         Administration admin = new Administration(queue, now.wallMs());
         Reply.Builder reply = Reply.newBuilder();
+        queue.rate.refill(queue.settings().limits(), now.ms());
         if (request.getExchange().getCloses()) {
             receivers.cancel(
                     request.getExchange().getHolder(), request.getExchange().getNode(), replies);
@@ -59,9 +65,18 @@ final class QueueDecisions<T> {
         }
         Outcome<Reply.Builder> outcome = switch (request.getKindCase()) {
             case EXCHANGE -> new Outcome.Ok<>(reply.addAllResults(acknowledge(acks, request.getExchange())));
-            case DESCRIBE -> new Outcome.Ok<>(reply.setDescription(admin.describe(copyProblem)));
-            case PEEK -> new Outcome.Ok<>(reply.addAllRanges(admin.peek(request.getPeek())));
-            case REDRIVE -> admin.redrive(request.getRedrive());
+            case DESCRIBE -> new Outcome.Ok<>(reply.setDescription(admin.describe(problem())));
+            case PEEK -> new Outcome.Ok<>(admin.peek(request.getPeek()));
+            case REDRIVE -> new Redrives(queue, request.getRedrive(), now.wallMs()).apply();
+            case LOOK_UP -> admin.lookUp(request.getLookUp());
+            case CONFIRMED -> {
+                queue.rate.confirm(request.getConfirmed());
+                yield new Outcome.Ok<>(reply);
+            }
+            case FIRED -> {
+                queue.schedules.fired(request.getFired(), now.ms());
+                yield new Outcome.Ok<>(reply);
+            }
             case SEEK -> admin.seek(request.getSeek()).map(reply::setRecords);
             case SAVE_OPEN -> new OpenPages(queue).save(request.getSaveOpen());
             case RESTORE_OPEN -> new OpenPages(queue).restore(request.getRestoreOpen());
@@ -82,7 +97,17 @@ final class QueueDecisions<T> {
         replies.add(new Effects.Reply<>(ticket, outcome.map(Reply.Builder::build)));
     }
 
-    private static List<AckResult> acknowledge(Acknowledgements acks, Exchange request) {
+    private String problem() {
+        return !copyProblem.isEmpty() ? copyProblem : readProblemTicks > 0 ? readProblem : queue.schedules.problem();
+    }
+
+    private List<AckResult> acknowledge(Acknowledgements acks, Exchange request) {
+        for (Ack ack : request.getAcksList()) {
+            if (!ack.getProblem().isEmpty()) {
+                readProblem = ack.getProblem();
+                readProblemTicks = READ_PROBLEM_TICKS;
+            }
+        }
         List<AckResult> results = acks.apply(request);
         if (request.getHolder() != 0 && request.getCloses()) {
             acks.releaseAll(
@@ -105,6 +130,7 @@ final class QueueDecisions<T> {
         boolean ticks = now.ms() >= nextTickMs;
         if (ticks) {
             nextTickMs = now.ms() + QueueMachine.TICK_MS;
+            readProblemTicks = Math.max(0, readProblemTicks - 1);
             for (String member : queue.members.expire(now.ms(), queue.settings().sessionMs())) {
                 long holder = Ids.holder(member);
                 acks.releaseAll(run -> run.lock.holder() == holder, "The consumer sent no heartbeat.");
@@ -120,18 +146,25 @@ final class QueueDecisions<T> {
         }
         copyDead(acks, ticks, actions);
         queue.turns.forEach(partition -> Acquisition.setAside(queue, partition, now.wallMs()));
+        queue.rate.refill(queue.settings().limits(), now.ms());
         receivers.serve(now, replies);
         String name = queue.defined().name();
+        int limited = queue.rate.report();
+        if (limited > 0) {
+            actions.add(new QueueAction.Confirm(name, queue.id, limited));
+        }
+        long scheduleMs = queue.schedules.advance(
+                now, (schedule, state) -> actions.add(new QueueAction.Fire(name, queue.id, schedule, state)));
         Scans.next(queue, ticks, scanNumbers)
                 .ifPresent(scan -> actions.add(new QueueAction.ScanLogs(name, queue.id, scan)));
         if (ticks) {
-            actions.add(new QueueAction.Report(
-                    name,
-                    new Administration(queue, now.wallMs()).counts(copyProblem).build()));
+            Administration admin = new Administration(queue, now.wallMs());
+            actions.add(new QueueAction.Report(name, admin.counts(problem()).build(), admin.hold()));
         }
         long dueMs = Math.min(endOf(open.locks), endOf(open.delays));
         long dueInMs = Math.clamp(dueMs - now.wallMs(), 0, QueueMachine.TICK_MS);
         deadlineMs = Math.min(Math.min(nextTickMs, now.ms() + dueInMs), receivers.deadlineMs());
+        deadlineMs = Math.min(deadlineMs, Math.min(scheduleMs, queue.rate.nextTokenMs()));
     }
 
     private static long endOf(SortedSet<Run> byTime) {
@@ -144,7 +177,10 @@ final class QueueDecisions<T> {
         copyProblem = result.getProblem();
         copiedSome = result.getRecordsCount() > 0;
         for (Offset copied : result.getRecordsList()) {
-            admin.single(copied, State.DYING).ifPresent(run -> acks.bury(run, run.reason));
+            admin.single(copied, State.DYING).ifPresent(run -> {
+                run.isCopied = result.getWithValues();
+                acks.bury(run, run.reason);
+            });
         }
         for (Offset failed : result.getFailedList()) {
             admin.single(failed, State.DYING)

@@ -4,7 +4,11 @@ package io.jofka.node.queues.machine;
 public interface QueueLimits {
     int maxOpenRecords();
 
-    boolean hasMemory();
+    /** @param ownBytes what the open records of the queue take; one with few has a reserve */
+    boolean hasMemory(long ownBytes);
+
+    /** Whether queues may remember more finished records. */
+    boolean hasSpareMemory();
 
     /** @param bytes negative if memory was freed */
     void use(long bytes);

@@ -8,6 +8,7 @@ import java.util.List;
  * @param maxLocks of one partition
  * @param backoffMs the delay after each failed delivery; the last one repeats
  * @param deadLetterTopic empty if there is none
+ * @param holdDeadMs how long retention keeps a dead record; negative for ever
  */
 public record QueueSettings(
         boolean readCommitted,
@@ -20,7 +21,16 @@ public record QueueSettings(
         boolean orderedByKey,
         boolean paused,
         String deadLetterTopic,
-        int sessionMs) {
+        int sessionMs,
+        long holdDeadMs,
+        Limits limits) {
+    /** Across all workers; 0 stands for no limit. */
+    public record Limits(int concurrency, int rate, int periodMs) {
+        int burst() {
+            return Math.max(1, rate / 5);
+        }
+    }
+
     /** Whether records that were scanned with other settings need not be scanned again. */
     boolean scansLike(QueueSettings other) {
         return readCommitted == other.readCommitted && delays == other.delays && orderedByKey == other.orderedByKey;

@@ -1,6 +1,7 @@
 package io.jofka.node.queues.machine;
 
 import io.jofka.node.common.TopicPartition;
+import io.jofka.node.queues.proto.Ending;
 import io.jofka.node.queues.proto.OpenRun;
 import io.jofka.node.queues.proto.Position;
 import io.jofka.node.queues.proto.Source;
@@ -26,6 +27,9 @@ final class QueueState {
     final long id;
     final OpenRecords open = new OpenRecords();
     final Members members = new Members();
+    final Endings endings = new Endings(this);
+    final Schedules schedules = new Schedules();
+    final RateLimit rate = new RateLimit();
     final TreeMap<TopicPartition, PartitionState> partitions = new TreeMap<>(Ids.ORDER);
 
     /** The partitions, in the order of their next turns. */
@@ -46,7 +50,12 @@ final class QueueState {
     }
 
     void replay(StoredKey key, @Nullable StoredValue value) {
+        if (Endings.owns(key)) {
+            endings.replay(key.getPosition().getPartition(), value);
+            return;
+        }
         switch (key.getKindCase()) {
+            case SCHEDULE -> schedules.replay(key.getSchedule(), value);
             case POSITION -> {
                 PartitionState partition = partition(Ids.of(key.getPosition()));
                 partition.isStored = value != null;
@@ -92,6 +101,7 @@ final class QueueState {
         }
         rewinds.forEach((partition, offset) ->
                 seek(partition, partition.open.isEmpty() ? offset : Math.min(offset, partition.open.first().first)));
+        rate.startEmpty();
         open.replayed(replayed.size());
         replayed.clear();
         replayed.trimToSize();
@@ -119,6 +129,7 @@ final class QueueState {
     void define(QueueTopics.Defined next, QueueTopics topics) {
         boolean rescans = defined != null && !defined.settings().scansLike(next.settings());
         defined = next;
+        schedules.define(next.definition(), topics);
         Set<TopicPartition> wanted = new HashSet<>();
         for (Source source : next.definition().getSourcesList()) {
             topics.named(source.getTopic()).ifPresent(topic -> {
@@ -163,11 +174,32 @@ final class QueueState {
         List.copyOf(partition.open).forEach(open::remove);
         partition.position = start.getOffset();
         partition.epoch = start.getEpoch();
+        endings.restart(partition);
         partition.scanAgain();
         moved(partition);
     }
 
+    /** Removes open records, and remembers why. */
+    void finish(Run run, Ending.Cause cause, long nowMs) {
+        if (cause != Ending.Cause.DONE || run.deliveries != 1 || !run.reason.isEmpty()) {
+            endings.add(run, cause, nowMs, limits.hasSpareMemory());
+        }
+        open.remove(run);
+    }
+
+    /** How many more records its limits of rate and concurrency allow now. */
+    int deliveriesLeft() {
+        int concurrency = settings().limits().concurrency();
+        return concurrency == 0
+                ? rate.available()
+                : (int) Math.min(rate.available(), concurrency - open.count(State.LOCKED));
+    }
+
     private void forget(PartitionState partition) {
+        endings.setExpiredInRemovedTopics(endings.expiredInRemovedTopics
+                + partition.expired
+                + partition.backlog()
+                + partition.open.stream().mapToLong(run -> run.count).sum());
         seek(partition, 0);
         partitions.remove(partition.id);
     }
@@ -176,6 +208,8 @@ final class QueueState {
     void delete() {
         List.copyOf(partitions.values()).forEach(this::forget);
         members.removeAll();
+        schedules.removeIf(_ -> true);
+        endings.setExpiredInRemovedTopics(0);
     }
 
     /** The position of the partition has to be stored. */
@@ -185,7 +219,7 @@ final class QueueState {
 
     /** Whether the queue may take more records. */
     boolean hasRoom() {
-        return open.count() < limits.maxOpenRecords() && limits.hasMemory();
+        return open.count() < limits.maxOpenRecords() && limits.hasMemory(open.heapBytes());
     }
 
     /** Why the queue takes no records. */
@@ -216,8 +250,11 @@ final class QueueState {
         }
         moved.clear();
         members.store(id, into);
-        limits.use(open.heapBytes() - usedBytes);
-        usedBytes = open.heapBytes();
+        endings.store(into);
+        schedules.store(id, into);
+        long bytes = open.heapBytes() + endings.heapBytes();
+        limits.use(bytes - usedBytes);
+        usedBytes = bytes;
     }
 
     void freeMemory() {

@@ -1,8 +1,10 @@
 package io.jofka.node.queues.machine;
 
 import io.jofka.node.queues.proto.Definition;
+import io.jofka.node.queues.proto.Schedule;
 import io.jofka.node.shard.Topics;
 import java.util.Optional;
+import java.util.function.LongUnaryOperator;
 
 /** The topics and the queues of the cluster. Immutable. */
 public interface QueueTopics extends Topics {
@@ -13,4 +15,7 @@ public interface QueueTopics extends Topics {
     long revision();
 
     Optional<Defined> queue(long id);
+
+    /** Maps a time to the next due time of the schedule, or to {@link Long#MAX_VALUE}. */
+    LongUnaryOperator dueTimes(Schedule schedule);
 }

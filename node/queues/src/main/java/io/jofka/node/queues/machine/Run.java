@@ -39,6 +39,8 @@ final class Run {
 
     Lock lock = Lock.NONE;
     String reason = "";
+    /** Whether it is dead, and the dead-letter topic has its value. */
+    boolean isCopied;
     /** Its key in the log. */
     int slot;
 
@@ -55,6 +57,7 @@ final class Run {
         run.bytes = range.getBytes();
         run.deliveries = range.getDeliveries();
         run.state = range.getState();
+        run.isCopied = range.getCopied();
         run.timeMs = range.getTimeMs();
         run.reason = range.getReason().isEmpty() ? "" : range.getReason();
         if (stored.getLockId() != 0) {
@@ -83,6 +86,7 @@ final class Run {
         rest.bytes = (int) ((long) bytes * rest.count / count);
         rest.deliveries = deliveries;
         rest.state = state;
+        rest.isCopied = isCopied;
         rest.timeMs = timeMs;
         rest.lock = lock;
         rest.reason = reason;
@@ -104,6 +108,7 @@ final class Run {
                 .setDeliveries(deliveries)
                 .setTimeMs(timeMs)
                 .setBytes(bytes)
+                .setCopied(isCopied)
                 .setReason(reason);
     }
 

@@ -97,11 +97,13 @@ final class Scans {
             Span span = partition.spans.getFirst();
             int count = (int) Math.min(partition.leftOf(span), logStart - partition.firstOf(span));
             partition.expired += partition.take(count).count;
+            partition.historyStart = partition.position;
             queue.moved(partition);
         }
         if (partition.scanOffset < logStart) {
             partition.expired += logStart - partition.scanOffset - result.getSkippedBeforeStart();
             partition.scanOffset = logStart;
+            partition.historyStart = logStart;
             partition.scanEpoch = -1;
         }
     }
@@ -114,6 +116,7 @@ final class Scans {
             }
             partition.position = result.getNext();
             partition.epoch = result.getLastEpoch();
+            queue.endings.restart(partition);
             queue.moved(partition);
         }
         partition.scanAgain();

@@ -22,8 +22,10 @@ public final class Destinations {
 
     private static final int MAX_URL = 2_000;
     private static final int ANY_PORT = 0;
+    private static final String RANGE = "an address range such as 10.0.0.0/8";
+    private static final String URL_PREFIX = "the beginning of a URL such as https://hooks.example.com/";
     private static final Pattern RULE = Pattern.compile(
-            "(https?)://(\\*\\.)?([a-z0-9.-]+|\\[[0-9a-f:]+])(?::(\\*|[1-9]\\d{0,4}))?(/[^?#\\s]*)?",
+            "(https?)://(\\*\\.)?(\\*(?<=//\\*)|[a-z0-9.-]+|\\[[0-9a-f:]+])(?::(\\*|[1-9]\\d{0,4}))?(/[^?#\\s]*)?",
             Pattern.CASE_INSENSITIVE);
 
     /** Servers differ in how they read these, so a path with one may leave its prefix. */
@@ -54,9 +56,15 @@ public final class Destinations {
     record Endpoint(boolean secure, String host, int port, String pathAndQuery) {}
 
     private record Rule(boolean secure, boolean subdomains, String host, int port, String path) {
+        boolean isForAllHosts() {
+            return host.equals("*");
+        }
+
         boolean allows(Endpoint endpoint, String rawPath) {
             return secure == endpoint.secure
-                    && (subdomains ? endpoint.host.endsWith("." + host) : endpoint.host.equals(host))
+                    && (subdomains
+                            ? endpoint.host.endsWith("." + host)
+                            : (isForAllHosts() || endpoint.host.equals(host)))
                     && (port == ANY_PORT || port == endpoint.port)
                     && (rawPath.equals(path) || rawPath.startsWith(path.endsWith("/") ? path : path + "/"));
         }
@@ -75,9 +83,26 @@ public final class Destinations {
         return new Destinations(
                 entries(allow).map(Destinations::rule).toList(),
                 entries(networks)
-                        .map(text -> AddressRange.parse(text)
-                                .orElseThrow(() -> invalid(NETWORKS, text, "an address range such as 10.0.0.0/8")))
+                        .map(text -> AddressRange.parse(text).orElseThrow(() -> invalid(NETWORKS, text, RANGE)))
                         .toList());
+    }
+
+    public static Optional<String> allowFault(String list) {
+        return entries(list)
+                .filter(RULE.asMatchPredicate().negate())
+                .findFirst()
+                .map(entry -> fault(entry, URL_PREFIX));
+    }
+
+    public static Optional<String> networksFault(String list) {
+        return entries(list)
+                .filter(entry -> AddressRange.parse(entry).isEmpty())
+                .findFirst()
+                .map(entry -> fault(entry, RANGE));
+    }
+
+    private static String fault(String entry, String expected) {
+        return "contains '" + entry + "', which is not " + expected;
     }
 
     private static Stream<String> entries(String list) {
@@ -85,13 +110,13 @@ public final class Destinations {
     }
 
     private static Settings.BadSettings invalid(String key, String entry, String expected) {
-        return new Settings.BadSettings(List.of(key + " contains '" + entry + "', which is not " + expected));
+        return new Settings.BadSettings(List.of(key + " " + fault(entry, expected)));
     }
 
     private static Rule rule(String text) {
         Matcher parts = RULE.matcher(text);
         if (!parts.matches()) {
-            throw invalid(ALLOW, text, "the beginning of a URL such as https://hooks.example.com/");
+            throw invalid(ALLOW, text, URL_PREFIX);
         }
         boolean secure = parts.group(1).equalsIgnoreCase("https");
         String port = parts.group(4);
@@ -147,6 +172,14 @@ public final class Destinations {
 
     private static Outcome<Endpoint> refused(String detail) {
         return Outcome.refused(Fault.POLICY_VIOLATION, detail);
+    }
+
+    /** An endpoint that only a rule for all hosts allows must be public. */
+    Destinations of(Endpoint endpoint) {
+        String path = endpoint.pathAndQuery.split("\\?", 2)[0];
+        return rules.stream().anyMatch(rule -> !rule.isForAllHosts() && rule.allows(endpoint, path))
+                ? this
+                : new Destinations(rules, List.of());
     }
 
     /** Whether a push may connect to this address. */

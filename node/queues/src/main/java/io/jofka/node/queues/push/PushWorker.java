@@ -2,30 +2,26 @@ package io.jofka.node.queues.push;
 
 import io.jofka.node.access.AclOperation;
 import io.jofka.node.access.QuotaKey;
-import io.jofka.node.access.Resource;
 import io.jofka.node.access.ResourceType;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.metadata.config.QueueConfigs;
 import io.jofka.node.queues.coordinator.Deliveries;
+import io.jofka.node.queues.coordinator.Owner;
 import io.jofka.node.queues.coordinator.QueueAdmin;
 import io.jofka.node.queues.coordinator.QueueCoordination;
 import io.jofka.node.queues.coordinator.QueueRef;
+import io.jofka.node.queues.machine.Ids;
 import io.jofka.node.queues.proto.Ack;
+import io.jofka.node.queues.proto.Attempt;
 import io.jofka.node.queues.proto.Exchange;
 import io.jofka.node.queues.proto.PushTarget;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.data.schema.RecordDecoder;
-import io.jofka.node.security.AccessPolicy.Enforcement;
-import io.jofka.node.security.Authorizer;
 import io.jofka.node.security.ClientQuotas;
 import io.jofka.node.server.Platform;
-import java.io.IOException;
-import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Phaser;
@@ -37,18 +33,15 @@ import org.jspecify.annotations.Nullable;
 final class PushWorker {
     private static final System.Logger LOG = System.getLogger(PushWorker.class.getName());
     private static final int WAIT_MS = 1_000;
-    private static final int PAUSE_MS = 50;
+
     private static final int MAX_BYTES = 4 << 20;
-    private static final int GONE = 410;
-
-    /** Statuses of an endpoint that works, but not for this record. */
-    private static final Set<Integer> BAD_RECORD = Set.of(400, 409, 413, 415, 422);
-
+    /** Requests at the same time to an endpoint that keeps failing. */
+    private static final int MAX_PROBES = 2;
     /** For the wait for a slot of the node, and for the acknowledgement. */
     private static final int SLACK_MS = 5_000;
 
     final QueueRef queue;
-    final EndpointHealth health = new EndpointHealth();
+    final EndpointHealth health;
 
     /** Completes when its last request is acknowledged. */
     final CompletableFuture<Boolean> ended = new CompletableFuture<>();
@@ -59,18 +52,22 @@ final class PushWorker {
     private final PushTarget target;
     private final ClientQuotas quotas;
     private final String user;
+    private final Owner owner;
     private final Semaphore slots;
     private final Phaser acknowledging = new Phaser(1);
     private final CountDownLatch stopped = new CountDownLatch(1);
+    private @Nullable PushFilter filter;
 
-    PushWorker(PushWorkers.Shared node, QueueRef queue) {
+    PushWorker(PushWorkers.Shared node, QueueRef queue, List<Attempt> earlier) {
         this.node = node;
+        this.health = new EndpointHealth(node.platform().clock(), earlier);
         this.platform = node.platform();
         this.queues = node.admin().queues();
         this.queue = queue;
         this.target = queue.definition().getPush();
         this.quotas = platform.security().control().quotas();
         this.user = target.getPrincipals(0).substring(target.getPrincipals(0).indexOf(':') + 1);
+        this.owner = new Owner(platform, target.getPrincipalsList(), target.getClientAddress(), target.getUser());
         this.slots = new Semaphore(target.getConcurrency());
     }
 
@@ -114,25 +111,26 @@ final class PushWorker {
     private long step(WebhookClient client) throws InterruptedException {
         String obstacle = obstacle();
         health.stopped(obstacle);
-        long quotaNanos = quota(0);
-        if (!obstacle.isEmpty() || quotaNanos > 0) {
-            return obstacle.isEmpty() ? Math.clamp(TimeUnit.NANOSECONDS.toMillis(quotaNanos), 1, WAIT_MS) : WAIT_MS;
+        long pauseMs = Math.max(health.pauseMs(), Math.ceilDiv(quota(0), 1_000_000));
+        if (!obstacle.isEmpty() || pauseMs > 0) {
+            return obstacle.isEmpty() ? Math.min(pauseMs, WAIT_MS) : WAIT_MS;
         } else if (!slots.tryAcquire(WAIT_MS, TimeUnit.MILLISECONDS)) {
             return 0;
         }
         int free = 1 + slots.drainPermits();
         try {
-            boolean probes = health.status().getProbing();
-            if (probes && !health.isProbeDue(platform.clock().nanos())) {
-                return PAUSE_MS;
+            if (filter == null && !target.getWhere().isEmpty()) {
+                filter = PushFilter.of(target.getWhere());
             }
-            for (Deliveries.Delivery delivery : receive(probes ? 1 : free)) {
-                if (probes) {
-                    health.probed(platform.clock().nanos());
-                }
-                Thread.startVirtualThread(() -> deliver(client, delivery));
+            Round round = new Round(target.getConcurrency() - free);
+            round.receive(free);
+            for (Admitted one : round.taken) {
+                health.probed();
+                Thread.startVirtualThread(() -> deliver(client, one));
                 free--;
             }
+            // the end of a request may show that the endpoint responds
+            free += round.isHeldBack && slots.tryAcquire(WAIT_MS, TimeUnit.MILLISECONDS) ? 1 : 0;
             return 0;
         } catch (ProblemException unavailable) {
             return WAIT_MS;
@@ -146,26 +144,17 @@ final class PushWorker {
 
     /** Why the principal that has set the push may not read the queue; empty if it may. */
     private String obstacle() {
-        boolean permitted = permits(AclOperation.READ, ResourceType.GROUP, queue.name())
-                && queue.topics().stream().allMatch(topic -> permits(AclOperation.READ, ResourceType.TOPIC, topic));
-        boolean exists = target.getUser().isEmpty()
-                || !platform.images()
-                        .current()
-                        .users()
-                        .credentials(target.getUser())
-                        .isEmpty();
-        return permitted && exists
+        return (owner.permits(AclOperation.READ, ResourceType.GROUP, queue.name())
+                        && queue.topics().stream()
+                                .allMatch(topic -> owner.permits(AclOperation.READ, ResourceType.TOPIC, topic)))
                 ? ""
                 : target.getPrincipals(0) + " has set the push, and may no longer read the queue and its topics.";
     }
 
-    private boolean permits(AclOperation right, ResourceType type, String name) {
-        Authorizer authorizer = platform.security().control().authorizer();
-        return authorizer.enforcement() != Enforcement.ENFORCE
-                || authorizer
-                        .rules()
-                        .decide(target.getPrincipalsList(), target.getClientAddress(), right, new Resource(type, name))
-                        .allowed();
+    private RecordDecoder decoder() {
+        return platform.data()
+                .schemas()
+                .decoder(topic -> owner.permits(AclOperation.DESCRIBE, ResourceType.TOPIC, topic));
     }
 
     /** Counts bytes for the principal's quota, and returns how long it has to wait. */
@@ -173,52 +162,122 @@ final class PushWorker {
         return quotas.isActive() ? quotas.use(QuotaKey.CONSUMER_BYTE_RATE, user, "", bytes) : 0;
     }
 
-    private List<Deliveries.Delivery> receive(int maxRecords) {
-        List<Deliveries.Delivery> taken = new ArrayList<>();
-        int maxBytes = (int) Math.clamp(quotas.burst(QuotaKey.CONSUMER_BYTE_RATE, user, ""), 1, MAX_BYTES);
-        Exchange request = Exchange.newBuilder()
-                .setMaxRecords(maxRecords)
-                .setPrefersNew(health.prefersNew())
-                .setMaxBytes(maxBytes)
-                .setWaitMs(WAIT_MS)
-                .setLockMs(target.getTimeoutMs() + 2 * SLACK_MS)
-                .build();
-        var _ = new Deliveries(platform, queues).receive(queue, request, new Deliveries.Receiver() {
-            private long bytes;
+    /** @param unresponsiveSlots what it has of the node's slots for endpoints without a recent response */
+    private record Admitted(Deliveries.Delivery delivery, int unresponsiveSlots) {}
 
-            @Override
-            public boolean take(Deliveries.Delivery delivery) {
-                bytes += delivery.sizeBytes();
-                if (bytes > maxBytes && !taken.isEmpty()) {
+    /** One receive. */
+    private final class Round implements Deliveries.Receiver {
+        final List<Admitted> taken = new ArrayList<>();
+        boolean isHeldBack;
+
+        private final int running;
+        private final int maxBytes =
+                (int) Math.clamp(quotas.burst(QuotaKey.CONSUMER_BYTE_RATE, user, ""), 1, MAX_BYTES);
+        private final Exchange.Builder skipped = Exchange.newBuilder();
+        private long bytes;
+
+        Round(int running) {
+            this.running = running;
+        }
+
+        void receive(int free) {
+            boolean probes = health.isProbing();
+            isHeldBack = (probes && running >= MAX_PROBES)
+                    || (isLimited() && node.unresponsive().availablePermits() == 0);
+            if (isHeldBack) {
+                return;
+            }
+            try {
+                var _ = new Deliveries(platform, queues)
+                        .receive(
+                                queue,
+                                Exchange.newBuilder()
+                                        .setMaxRecords(probes ? 1 : free)
+                                        .setPrefersNew(health.prefersNew())
+                                        .setMaxBytes(maxBytes)
+                                        .setWaitMs(WAIT_MS)
+                                        .setLockMs(target.getTimeoutMs() + 2 * SLACK_MS)
+                                        .build(),
+                                this);
+            } catch (RuntimeException failure) {
+                taken.forEach(one -> node.unresponsive().release(one.unresponsiveSlots));
+                throw failure;
+            }
+            if (skipped.getAcksCount() > 0) {
+                acknowledge(skipped);
+            }
+        }
+
+        /** An idle endpoint gets one request to show that it responds. */
+        private boolean isLimited() {
+            return health.isSilent()
+                    || (running + taken.size() > 0 && !health.hasRespondedWithin(target.getTimeoutMs()));
+        }
+
+        @Override
+        public boolean take(Deliveries.Delivery delivery) {
+            bytes += delivery.sizeBytes();
+            if (bytes > maxBytes && !taken.isEmpty()) {
+                return false;
+            }
+            Ack.Builder ack = ack(delivery);
+            if (filter != null && !filter.passes(delivery, decoder(), ack)) {
+                skipped.addAcks(ack);
+            } else {
+                int weight = isLimited()
+                        ? Math.min(PushWorkers.weight(delivery.sizeBytes()), PushWorkers.UNRESPONSIVE_SLOTS)
+                        : 0;
+                isHeldBack = !node.unresponsive().tryAcquire(weight);
+                if (isHeldBack) {
                     return false;
                 }
-                long _ = quota(delivery.sizeBytes());
-                return taken.add(PushWorkers.copyOf(delivery));
+                taken.add(new Admitted(PushWorkers.copyOf(delivery), weight));
             }
+            long _ = quota(delivery.sizeBytes());
+            return true;
+        }
 
-            @Override
-            public boolean isWaiting(boolean waitedLong) {
-                return stopped.getCount() > 0 && isCurrent() && obstacle().isEmpty();
-            }
-        });
-        return taken;
+        @Override
+        public boolean isWaiting(boolean waitedLong) {
+            return stopped.getCount() > 0
+                    && !isHeldBack
+                    && health.throttledMs() == 0
+                    && isCurrent()
+                    && obstacle().isEmpty();
+        }
     }
 
-    /** False once the queue or its push has been changed or deleted. */
+    /** Whether this definition of its queue has the same topics and push. */
+    boolean serves(QueueRef other) {
+        return other.definition().getId() == queue.definition().getId()
+                && other.definition().getPush().equals(target)
+                && other.topics().equals(queue.topics());
+    }
+
     private boolean isCurrent() {
-        return queues.catalog().known(queue.name()).equals(Optional.of(queue));
+        return queues.catalog().known(queue.name()).filter(this::serves).isPresent();
     }
 
-    private void deliver(WebhookClient client, Deliveries.Delivery delivery) {
-        Ack.Builder ack = Ack.newBuilder()
+    private static Ack.Builder ack(Deliveries.Delivery delivery) {
+        return Ack.newBuilder()
                 .setPartition(delivery.range().getPartition())
                 .setFirst(delivery.record().offset())
                 .setLast(delivery.record().offset())
                 .setLockId(delivery.lockId())
                 .setAction(Ack.Action.GIVE_BACK);
+    }
+
+    private void acknowledge(Exchange.Builder acks) {
+        acknowledging.register();
+        var _ = queues.begin(queue.request().setExchange(acks))
+                .whenComplete((_, _) -> acknowledging.arriveAndDeregister());
+    }
+
+    private void deliver(WebhookClient client, Admitted admitted) {
+        Deliveries.Delivery delivery = admitted.delivery;
+        Ack.Builder ack = ack(delivery);
         int weight = PushWorkers.weight(delivery.sizeBytes());
-        RecordDecoder decoder =
-                platform.data().schemas().decoder(topic -> permits(AclOperation.DESCRIBE, ResourceType.TOPIC, topic));
+        RecordDecoder decoder = decoder();
         try {
             while (node.requests().tryAcquire(weight, SLACK_MS, TimeUnit.MILLISECONDS)) {
                 int held = weight;
@@ -228,7 +287,10 @@ final class PushWorker {
                     // JSON can need more memory than the stored record. It is not kept while waiting for that.
                     weight = PushWorkers.weight(message.body().remaining());
                     if (weight <= held) {
-                        post(client, message, ack);
+                        judge(
+                                WebhookCall.post(client, message, target.getTimeoutMs(), platform.clock()),
+                                delivery,
+                                ack);
                         break;
                     }
                 } finally {
@@ -240,61 +302,39 @@ final class PushWorker {
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
         } finally {
-            acknowledging.register();
-            var _ = queues.begin(
-                            queue.request().setExchange(Exchange.newBuilder().addAcks(ack)))
-                    .whenComplete((_, _) -> acknowledging.arriveAndDeregister());
+            node.unresponsive().release(admitted.unresponsiveSlots);
+            acknowledge(Exchange.newBuilder().addAcks(ack));
             slots.release();
         }
     }
 
-    private void post(WebhookClient client, WebhookMessage message, Ack.Builder ack) {
-        try {
-            WebhookResponse response = client.post(message.headers(), message.body(), target.getTimeoutMs());
-            if (response.status() / 100 == 2) {
-                node.succeeded().increment();
-                health.succeeded(platform.clock().wallMs());
-                ack.setAction(Ack.Action.ACCEPT);
-            } else if (response.status() == GONE) {
-                pause();
-                ack.setDurationMs(WAIT_MS);
-            } else if (BAD_RECORD.contains(response.status())) {
-                node.failed().increment();
-                ack.setAction(Ack.Action.RELEASE)
-                        .setReason("The endpoint rejected the record with status " + response.status() + ".");
-                health.rejected(ack.getReason());
-            } else {
-                fail(ack, "The endpoint responded with status " + response.status() + ".");
-            }
-            if (ack.getAction() == Ack.Action.RELEASE && response.retryAfterMs() > 0) {
-                ack.setDurationMs(response.retryAfterMs()).setKeepsBackoff(true);
-            }
-        } catch (UnknownHostException unknown) {
-            fail(ack, "The host of the endpoint is unknown.");
-        } catch (IOException failure) {
-            fail(ack, "The request failed: " + failure.getMessage());
-        }
-    }
-
-    private void fail(Ack.Builder ack, String error) {
-        node.failed().increment();
-        ack.setAction(Ack.Action.RELEASE).setReason(Deliveries.reason(error));
-        if (health.failed(ack.getReason(), platform.clock().nanos())) {
-            platform.node()
-                    .events()
-                    .publish(
-                            "queue.push-failing",
-                            "The endpoint of queue " + queue.name() + " keeps failing. " + ack.getReason(),
-                            Map.of("queue", queue.name()));
+    private void judge(WebhookCall call, Deliveries.Delivery delivery, Ack.Builder ack) {
+        String error = call.attempt().getError();
+        health.record(
+                call.attempt().toBuilder()
+                        .setRecord(Ids.offset(
+                                delivery.partition(), delivery.record().offset()))
+                        .setDeliveries(delivery.range().getDeliveries())
+                        .build(),
+                node.maxAttempts().getAsInt());
+        (error.isEmpty() ? node.succeeded() : node.failed()).increment();
+        ack.setReason(error);
+        if (error.isEmpty()) {
+            ack.setAction(Ack.Action.ACCEPT);
+        } else if (call.isGone()) {
+            pause();
+            ack.setDurationMs(WAIT_MS);
+        } else if (call.asksToSlowDown()) {
+            // others go first, in case this record is the cause
+            ack.setDurationMs(health.throttle(call.retryAfterMs()) + WAIT_MS);
+        } else {
+            health.failed(!call.isBadRecord());
+            ack.setAction(Ack.Action.RELEASE).setDurationMs(call.retryAfterMs()).setKeepsBackoff(true);
         }
     }
 
     /** The endpoint wants no more requests. The record keeps its attempt. */
     private void pause() {
-        node.failed().increment();
-        var _ = health.failed(
-                "The endpoint responded with status 410, which pauses the queue.",
-                platform.clock().nanos());
         if (isCurrent() && !queues.catalog().settings(queue.name()).paused()) {
             var _ = QueueCoordination.attempt(() -> {
                 node.admin().configure(queue.name(), List.of(QueueAdmin.set(QueueConfigs.PAUSED, "true")), false);

@@ -6,6 +6,7 @@ import io.jofka.node.queues.coordinator.Deliveries;
 import io.jofka.node.queues.coordinator.QueueAdmin;
 import io.jofka.node.queues.coordinator.QueueCoordination;
 import io.jofka.node.queues.coordinator.QueueRef;
+import io.jofka.node.queues.proto.Attempt;
 import io.jofka.node.server.Platform;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.HashMap;
@@ -17,12 +18,20 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.IntSupplier;
 
 /** Runs a worker for each queue with a webhook that this node coordinates. Thread-safe. */
 public final class PushWorkers implements AutoCloseable {
     /** Slots for the requests in progress on a node. */
     private static final int SLOTS = 2_000;
 
+    /** Of these, endpoints without a recent response get so many, so that they hold up no others. */
+    static final int UNRESPONSIVE_SLOTS = SLOTS / 2;
+
+    /** Recent attempts that one push keeps, and all of a node. */
+    private static final int ATTEMPTS = 100;
+
+    private static final int ALL_ATTEMPTS = 20_000;
     private static final int CLOSE_SECONDS = 5;
 
     /** A large record takes several slots, which limits the memory of all requests. */
@@ -34,6 +43,8 @@ public final class PushWorkers implements AutoCloseable {
             QueueAdmin admin,
             Destinations destinations,
             Semaphore requests,
+            Semaphore unresponsive,
+            IntSupplier maxAttempts,
             LongAdder succeeded,
             LongAdder failed) {}
 
@@ -54,6 +65,8 @@ public final class PushWorkers implements AutoCloseable {
                 admin,
                 destinations,
                 new Semaphore(SLOTS, true),
+                new Semaphore(UNRESPONSIVE_SLOTS),
+                () -> Math.min(ATTEMPTS, ALL_ATTEMPTS / (1 + workers.size())),
                 Meters.counter(metrics, "jofka.push.accepted", "Requests to webhooks that succeeded"),
                 Meters.counter(metrics, "jofka.push.failed", "Requests to webhooks that failed"));
         this.queues = admin.queues();
@@ -85,16 +98,24 @@ public final class PushWorkers implements AutoCloseable {
         all.stream()
                 .filter(queue -> queue.definition().hasPush() && queues.isHere(queue.name()))
                 .forEach(queue -> wanted.put(queue.name(), queue));
+        Map<Long, List<Attempt>> attempts = new HashMap<>();
         ending.values().removeIf(CompletableFuture::isDone);
         for (PushWorker worker : List.copyOf(workers.values())) {
-            if (!wanted.remove(worker.queue.name(), worker.queue)) {
+            QueueRef next = wanted.get(worker.queue.name());
+            if (next != null && worker.serves(next)) {
+                wanted.remove(next.name());
+            } else {
+                attempts.put(
+                        worker.queue.definition().getId(),
+                        worker.health.status().getAttemptsList());
                 worker.stop();
                 ending.put(worker.queue.name(), worker.ended);
                 workers.remove(worker.queue.name());
             }
         }
         wanted.forEach((name, queue) -> {
-            PushWorker worker = new PushWorker(shared, queue);
+            PushWorker worker = new PushWorker(
+                    shared, queue, attempts.getOrDefault(queue.definition().getId(), List.of()));
             workers.put(name, worker);
             CompletableFuture<Boolean> previous = ending.get(name);
             Thread.ofVirtual().name("jofka-push-" + queue.definition().getId()).start(() -> worker.runAfter(previous));

@@ -1,6 +1,7 @@
 package io.jofka.node.queues.push;
 
 import com.google.protobuf.ByteString;
+import io.jofka.node.queues.proto.OldSecret;
 import io.jofka.node.queues.proto.PushTarget;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -8,6 +9,7 @@ import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
@@ -25,17 +27,30 @@ public final class Signatures {
         return ByteString.copyFrom(secret);
     }
 
+    /** Empty unless it has 16 to 128 bytes in Base64. */
+    public static Optional<ByteString> parse(String text) {
+        try {
+            return Optional.of(ByteString.copyFrom(Base64.getDecoder().decode(text.replaceFirst("^whsec_", ""))))
+                    .filter(secret -> secret.size() >= 16 && secret.size() <= 128);
+        } catch (IllegalArgumentException notBase64) {
+            return Optional.empty();
+        }
+    }
+
     /** As receivers configure it. */
     public static String text(ByteString secret) {
         return "whsec_" + Base64.getEncoder().encodeToString(secret.toByteArray());
     }
 
-    /** The headers of one attempt. After a rotation, both secrets sign for a while. */
+    /** The headers of one attempt. After a rotation, the old secrets also sign for a while. */
     static Map<String, String> headers(PushTarget target, String id, long nowMs, ByteBuffer body) {
         String seconds = Long.toString(TimeUnit.MILLISECONDS.toSeconds(nowMs));
         String signature = sign(target.getSecret(), id + "." + seconds + ".", body);
         if (!target.getPreviousSecret().isEmpty() && nowMs < target.getPreviousUntilMs()) {
             signature += " " + sign(target.getPreviousSecret(), id + "." + seconds + ".", body);
+        }
+        for (OldSecret old : target.getOlderSecretsList()) {
+            signature += nowMs < old.getUntilMs() ? " " + sign(old.getSecret(), id + "." + seconds + ".", body) : "";
         }
         return Map.of("webhook-id", id, "webhook-timestamp", seconds, "webhook-signature", signature);
     }

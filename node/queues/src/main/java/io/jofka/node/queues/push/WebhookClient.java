@@ -58,7 +58,16 @@ final class WebhookClient implements AutoCloseable {
     }
 
     /** @param wire the socket below TLS, which closes without blocking */
-    private record Connection(Socket wire, InputStream in, OutputStream out, long idleSinceNanos) {}
+    private record Connection(Socket wire, InputStream in, OutputStream out, long idleSinceNanos) {
+        /** Bytes that follow a response must not be taken for the next one. */
+        boolean isDrained() {
+            try {
+                return in.available() == 0 && wire.getInputStream().available() == 0;
+            } catch (IOException broken) {
+                return false;
+            }
+        }
+    }
 
     private final Destinations destinations;
     private final Destinations.Endpoint endpoint;
@@ -69,7 +78,7 @@ final class WebhookClient implements AutoCloseable {
     private final Deque<Connection> idle = new ConcurrentLinkedDeque<>();
 
     WebhookClient(Destinations destinations, Destinations.Endpoint endpoint, Dialer dialer, Clock clock) {
-        this.destinations = destinations;
+        this.destinations = destinations.of(endpoint);
         this.endpoint = endpoint;
         this.dialer = dialer;
         this.clock = clock;
@@ -80,7 +89,9 @@ final class WebhookClient implements AutoCloseable {
         long deadlineNanos = clock.nanos() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
         closeIdle();
         Connection used = idle.pollFirst();
-        if (used != null) {
+        if (used != null && !used.isDrained()) {
+            close(used.wire);
+        } else if (used != null) {
             try {
                 return exchange(used, headers, body, deadlineNanos);
             } catch (EOFException | SocketException | SSLException closedMeanwhile) {
@@ -137,8 +148,9 @@ final class WebhookClient implements AutoCloseable {
             body.get(body.position(), bytes);
             connection.out.write(bytes);
             connection.out.flush();
-            WebhookResponse response = WebhookResponse.read(connection.in, clock.wallMs());
-            reusable = response.keepsConnection();
+            WebhookResponse response =
+                    WebhookResponse.read(connection.in, clock.wallMs(), connection.idleSinceNanos != 0);
+            reusable = response.keepsConnection() && connection.isDrained();
             return response;
         } catch (IOException failure) {
             throw clock.nanos() - deadlineNanos >= 0 ? new SocketTimeoutException("no response in time") : failure;
@@ -158,7 +170,7 @@ final class WebhookClient implements AutoCloseable {
                 .append(" HTTP/1.1\r\nHost: ")
                 .append(endpoint.host())
                 .append(usualPort ? "" : ":" + endpoint.port())
-                .append("\r\nUser-Agent: Jofka\r\nContent-Length: ")
+                .append("\r\nContent-Length: ")
                 .append(length)
                 .append("\r\n");
         headers.forEach(

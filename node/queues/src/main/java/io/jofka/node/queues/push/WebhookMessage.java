@@ -20,9 +20,12 @@ import io.jofka.node.rest.data.schema.RecordDecoder;
 import io.jofka.node.rest.data.schema.RecordPart;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +36,8 @@ record WebhookMessage(Map<String, String> headers, ByteBuffer body) {
     private static final int MAX_MEDIA_TYPE = 200;
     private static final int ID_DIGITS = 32;
     private static final int MAX_DEPTH = 64;
+    private static final Pattern ATTRIBUTE = Pattern.compile("ce_[a-z0-9]+");
+    private static final Set<String> TRACE = Set.of("traceparent", "tracestate");
     private static final RecordFormat FORMAT =
             new RecordFormat(RecordFormat.Style.AUTO, RecordFormat.Style.AUTO, JsonView.PLAIN, -1, false);
 
@@ -57,10 +62,49 @@ record WebhookMessage(Map<String, String> headers, ByteBuffer body) {
             body = ByteBuffer.wrap(out.array(), 0, out.length());
         }
         String id = id(queue.name(), delivery.topic(), partition.partition(), record);
-        Map<String, String> headers = new TreeMap<>(Signatures.headers(target, id, nowMs, body));
-        headers.put("Content-Type", isJson ? MediaTypes.JSON : mediaType(record, body));
-        headers.put("Jofka-Delivery-Count", Integer.toString(delivery.range().getDeliveries()));
+        WebhookMessage message =
+                signed(target, id, body, nowMs, delivery.range().getDeliveries());
+        message.headers.putIfAbsent("Content-Type", isJson ? MediaTypes.JSON : mediaType(record, body));
+        record.headers().reversed().forEach(header -> message.forward(header, !target.getWholeRecord()));
+        return message;
+    }
+
+    static WebhookMessage test(PushTarget target, UUID id, long nowMs) {
+        WebhookMessage message = signed(
+                target,
+                "msg_" + id.toString().replace("-", ""),
+                StandardCharsets.UTF_8.encode("{\"type\":\"jofka.test\"}"),
+                nowMs,
+                1);
+        message.headers.putIfAbsent("Content-Type", MediaTypes.JSON);
+        return message;
+    }
+
+    private static WebhookMessage signed(PushTarget target, String id, ByteBuffer body, long nowMs, int deliveries) {
+        Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        headers.put("User-Agent", "Jofka");
+        headers.putAll(target.getHeadersMap());
+        headers.putAll(Signatures.headers(target, id, nowMs, body));
+        headers.put("Jofka-Delivery-Count", Integer.toString(deliveries));
         return new WebhookMessage(headers, body);
+    }
+
+    /** Passes on the trace and, beside its data, the attributes of a CloudEvent. */
+    private void forward(RecordHeader header, boolean isBodyTheValue) {
+        ByteBuffer value = header.value();
+        boolean isAttribute = isBodyTheValue && ATTRIBUTE.matcher(header.name()).matches();
+        if (value != null && (isAttribute || TRACE.contains(header.name()))) {
+            StringBuilder text = new StringBuilder();
+            for (int i = value.position(); i < value.limit(); i++) {
+                byte next = value.get(i);
+                boolean isPlain = next >= ' ' && next <= '~' && !(isAttribute && " \"%".indexOf(next) >= 0);
+                text.append(
+                        isPlain
+                                ? String.valueOf((char) next)
+                                : "%" + HexFormat.of().withUpperCase().toHexDigits(next));
+            }
+            headers.putIfAbsent(header.name().replace('_', '-'), text.toString());
+        }
     }
 
     /** Made of what a restore keeps. It includes the content, since another record may then get the offset. */

@@ -1,11 +1,10 @@
 package io.jofka.node.queues.push;
 
+import io.helidon.http.DateTime;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.DateTimeException;
-import java.time.Instant;
-import java.time.format.DateTimeFormatter;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -26,10 +25,14 @@ record WebhookResponse(int status, long retryAfterMs, boolean keepsConnection) {
     private static final int MAX_SKIPPED_BYTES = 64 << 10;
     private static final long MAX_RETRY_MS = TimeUnit.DAYS.toMillis(1);
 
-    static WebhookResponse read(InputStream in, long nowMs) throws IOException {
+    /** @param followsAnother whether stray bytes of an earlier response may have arrived late */
+    static WebhookResponse read(InputStream in, long nowMs, boolean followsAnother) throws IOException {
         while (true) {
             Matcher line = STATUS.matcher(line(in));
-            if (!line.matches()) {
+            for (int i = 0; followsAnother && i < MAX_HEADERS && !line.find(0); i++) {
+                line = STATUS.matcher(line(in));
+            }
+            if (!(followsAnother ? line.find(0) : line.matches())) {
                 throw new IOException("the response is not HTTP/1.1");
             }
             int status = Integer.parseInt(line.group(2));
@@ -39,7 +42,11 @@ record WebhookResponse(int status, long retryAfterMs, boolean keepsConnection) {
                         && !headers.getOrDefault("connection", "")
                                 .toLowerCase(Locale.ROOT)
                                 .contains("close")
-                        && (status == 204 || status == 304 || skipBody(in, headers));
+                        && ((status == 204 || status == 304)
+                                ? (!headers.containsKey("transfer-encoding")
+                                        && headers.getOrDefault("content-length", "0")
+                                                .equals("0"))
+                                : skipBody(in, headers));
                 return new WebhookResponse(
                         status, retryAfterMs(headers.getOrDefault("retry-after", "0"), nowMs), keeps);
             }
@@ -105,10 +112,7 @@ record WebhookResponse(int status, long retryAfterMs, boolean keepsConnection) {
         try {
             long ms = text.matches("\\d{1,12}")
                     ? TimeUnit.SECONDS.toMillis(Long.parseLong(text))
-                    : DateTimeFormatter.RFC_1123_DATE_TIME
-                                    .parse(text, Instant::from)
-                                    .toEpochMilli()
-                            - nowMs;
+                    : DateTime.parse(text).toInstant().toEpochMilli() - nowMs;
             return Math.clamp(ms, 0, MAX_RETRY_MS);
         } catch (DateTimeException unreadable) {
             return 0;

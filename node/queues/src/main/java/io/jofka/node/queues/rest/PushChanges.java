@@ -4,18 +4,21 @@ import com.google.protobuf.ByteString;
 import io.jofka.api.fault.Fault;
 import io.jofka.api.model.Push;
 import io.jofka.api.model.PushSpec;
-import io.jofka.node.access.Caller;
 import io.jofka.node.controller.TopicAdmin;
 import io.jofka.node.metadata.config.QueueConfigs;
+import io.jofka.node.queues.coordinator.Owner;
 import io.jofka.node.queues.coordinator.QueueAdmin;
 import io.jofka.node.queues.coordinator.QueueCoordination;
 import io.jofka.node.queues.coordinator.QueueRef;
+import io.jofka.node.queues.proto.Attempt;
 import io.jofka.node.queues.proto.Definition;
+import io.jofka.node.queues.proto.OldSecret;
 import io.jofka.node.queues.proto.PushStatus;
 import io.jofka.node.queues.proto.PushTarget;
 import io.jofka.node.queues.push.Destinations;
+import io.jofka.node.queues.push.PushFilter;
 import io.jofka.node.queues.push.Signatures;
-import io.jofka.node.rest.CallerAccess;
+import io.jofka.node.queues.push.WebhookCall;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.body.BodyFields;
 import io.jofka.node.server.Platform;
@@ -23,7 +26,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 
 /** Checks and applies changes of the webhook of a queue. Thread-safe; throws problems. */
 record PushChanges(Platform platform, QueueAdmin admin, Destinations destinations) {
@@ -33,12 +39,21 @@ record PushChanges(Platform platform, QueueAdmin admin, Destinations destination
     private static final PushTarget DEFAULTS =
             PushTarget.newBuilder().setConcurrency(16).setTimeoutMs(15_000).build();
     private static final String ATTEMPTS = "10";
+    private static final int MAX_OLD_SECRETS = 10;
+    private static final int MAX_HEADER_BYTES = 8 << 10;
+    private static final Pattern HEADER_NAME = Pattern.compile(
+            "(?!(host|content-length|transfer-encoding|connection|upgrade|expect|te|trailer|webhook-(id|timestamp|signature)|jofka-delivery-count)$)[\\w!#$%&'*+.^`|~-]+",
+            Pattern.CASE_INSENSITIVE);
     private static final long BOTH_SECRETS_MS = TimeUnit.DAYS.toMillis(1);
 
     Push put(QueueRef queue, PushSpec spec) {
         PushTarget.Builder target =
                 target(spec, queue.definition().hasPush() ? queue.definition().getPush() : DEFAULTS);
-        ByteString secret = Signatures.newSecret();
+        ByteString secret = secret(spec);
+        boolean replacesSecret = spec.secret() != null || Boolean.TRUE.equals(spec.rotateSecret());
+        if (target.getHeadersCount() > 0 || !target.getWhere().isEmpty()) {
+            admin.requireUpgradedNodes();
+        }
         String details = "origin=" + Destinations.origin(target.getUrl());
         QueueRef changed = QueueCoordination.value(admin.audited("setQueuePush", queue.name(), details, () -> {
                     if (!queue.definition().hasPush()) {
@@ -47,11 +62,11 @@ record PushChanges(Platform platform, QueueAdmin admin, Destinations destination
                     return admin.change(
                             queue.name(),
                             false,
-                            next -> next.setPush(
-                                    withSecrets(target, next, secret, Boolean.TRUE.equals(spec.rotateSecret()))));
+                            next -> next.setPush(withSecrets(target, next, secret, replacesSecret)));
                 })
                 .join());
-        boolean isNew = changed.definition().getPush().getSecret().equals(secret);
+        boolean isNew = spec.secret() == null
+                && changed.definition().getPush().getSecret().equals(secret);
         return QueueViews.push(changed, PushStatus.getDefaultInstance(), isNew ? Signatures.text(secret) : null);
     }
 
@@ -63,10 +78,16 @@ record PushChanges(Platform platform, QueueAdmin admin, Destinations destination
         destinations.problem(url).ifPresent(problem -> {
             throw BodyFields.invalid("/url", problem);
         });
-        Caller caller = CallerAccess.current().caller();
-        String user = caller.login().principal().name();
+        Owner caller = Owner.caller(platform);
+        String where =
+                Objects.requireNonNullElse(spec.where(), before.getWhere()).strip();
+        if (!where.isEmpty()) {
+            var _ = PushFilter.of(where);
+        }
         return PushTarget.newBuilder()
                 .setUrl(url)
+                .setWhere(where)
+                .putAllHeaders(headers(spec, url, before))
                 .setConcurrency(BodyFields.whole("concurrency", spec.concurrency(), 1, 256, before.getConcurrency()))
                 .setTimeoutMs(BodyFields.whole("timeoutMs", spec.timeoutMs(), 100, 120_000, before.getTimeoutMs()))
                 .setWholeRecord(
@@ -76,15 +97,74 @@ record PushChanges(Platform platform, QueueAdmin admin, Destinations destination
                                         .equals("record"))
                 .addAllPrincipals(caller.principals())
                 .setClientAddress(caller.address())
-                .setUser(platform.images().current().users().credentials(user).isEmpty() ? "" : user);
+                .setUser(caller.user());
     }
 
+    private static ByteString secret(PushSpec spec) {
+        String own = spec.secret();
+        if (own != null && Boolean.TRUE.equals(spec.rotateSecret())) {
+            throw BodyFields.invalid("/secret", "Give either a secret or rotateSecret.");
+        }
+        return own == null
+                ? Signatures.newSecret()
+                : Signatures.parse(own)
+                        .orElseThrow(() ->
+                                BodyFields.invalid("/secret", "A secret is whsec_ and 16 to 128 bytes in Base64."));
+    }
+
+    /** No message repeats a name or value, since either may be a misplaced token. */
+    private static Map<String, String> headers(PushSpec spec, String url, PushTarget before) {
+        Map<String, String> given = spec.headers();
+        if (given == null) {
+            if (before.getHeadersCount() > 0 && !url.equals(before.getUrl())) {
+                throw BodyFields.invalid(
+                        "/headers", "Stored headers are not sent to another URL. Give them again, or {} for none.");
+            }
+            return before.getHeadersMap();
+        }
+        Set<String> names = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+        given.forEach((name, value) -> {
+            if (!HEADER_NAME.matcher(name).matches() || !names.add(name) || !value.matches("[ -~]*")) {
+                throw BodyFields.invalid(
+                        "/headers",
+                        "Each header needs a valid name of its own that the push does not set itself, and a value of printable ASCII.");
+            }
+        });
+        if (given.toString().length() > MAX_HEADER_BYTES) {
+            throw BodyFields.invalid("/headers", "The headers can have at most " + MAX_HEADER_BYTES + " bytes.");
+        }
+        return given;
+    }
+
+    /** Each replaced secret signs for its day, since the endpoint may never have got the next one. */
     private PushTarget withSecrets(
-            PushTarget.Builder target, Definition.Builder before, ByteString fresh, boolean rotates) {
+            PushTarget.Builder target, Definition.Builder before, ByteString fresh, boolean replaces) {
         PushTarget old = before.getPush();
-        return target.setSecret(rotates || !before.hasPush() ? fresh : old.getSecret())
-                .setPreviousSecret(rotates ? old.getSecret() : old.getPreviousSecret())
-                .setPreviousUntilMs(rotates ? platform.clock().wallMs() + BOTH_SECRETS_MS : old.getPreviousUntilMs())
+        long nowMs = platform.clock().wallMs();
+        ByteString secret = (replaces || !before.hasPush()) ? fresh : old.getSecret();
+        List<OldSecret> signing = new ArrayList<>(old.getOlderSecretsList());
+        signing.add(OldSecret.newBuilder()
+                .setSecret(old.getPreviousSecret())
+                .setUntilMs(old.getPreviousUntilMs())
+                .build());
+        signing.add(OldSecret.newBuilder()
+                .setSecret(old.getSecret())
+                .setUntilMs(nowMs + BOTH_SECRETS_MS)
+                .build());
+        signing.removeIf(one -> one.getUntilMs() <= nowMs
+                || one.getSecret().isEmpty()
+                || one.getSecret().equals(secret));
+        if (signing.size() > MAX_OLD_SECRETS) {
+            throw new ProblemException(
+                    Fault.POLICY_VIOLATION, "A secret can be replaced at most " + MAX_OLD_SECRETS + " times a day.");
+        }
+        OldSecret previous = signing.isEmpty() ? OldSecret.getDefaultInstance() : signing.removeLast();
+        return target.clone()
+                .setRevision(before.getRevision())
+                .setSecret(secret)
+                .setPreviousSecret(previous.getSecret())
+                .setPreviousUntilMs(previous.getUntilMs())
+                .addAllOlderSecrets(signing)
                 .build();
     }
 
@@ -102,10 +182,25 @@ record PushChanges(Platform platform, QueueAdmin admin, Destinations destination
         return ops;
     }
 
-    void delete(QueueRef queue) {
+    Attempt test(QueueRef queue) {
+        requirePush(queue);
+        return QueueCoordination.value(admin.audited(
+                        "testQueuePush",
+                        queue.name(),
+                        "",
+                        () -> WebhookCall.test(
+                                platform, destinations, queue.definition().getPush()))
+                .join());
+    }
+
+    static void requirePush(QueueRef queue) {
         if (!queue.definition().hasPush()) {
             throw new ProblemException(Fault.NOT_FOUND, "Queue '" + queue.name() + "' has no push.");
         }
+    }
+
+    void delete(QueueRef queue) {
+        requirePush(queue);
         var _ = QueueCoordination.value(admin.audited(
                         "deleteQueuePush",
                         queue.name(),

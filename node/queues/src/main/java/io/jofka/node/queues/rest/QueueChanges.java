@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Checks and applies a {@code PUT} of a queue. Thread-safe; throws problems. */
@@ -40,7 +41,9 @@ record QueueChanges(Platform platform, QueueAdmin admin) {
         List<String> topics = topics(spec, before, known);
         QueueAccess.requireRead(known);
         Map<String, @Nullable Object> given = new TreeMap<>();
-        if (before.isEmpty()) {
+        // a share consumer may have created the queue a moment earlier
+        if (spec.topics() != null
+                && before.filter(queue -> queue.definition().getFixedTopics()).isEmpty()) {
             DEFAULTS.forEach((key, value) -> given.put(key.name(), value));
             given.keySet().removeAll(admin.queues().catalog().ownConfigs(name).keySet());
         }
@@ -56,7 +59,21 @@ record QueueChanges(Platform platform, QueueAdmin admin) {
         List<TopicAdmin.ConfigOp> ops = ConfigText.ops(given);
         checkDeadLetterTopic(name, next(ops, QueueConfigs.DEAD_LETTER_TOPIC), topics, !known.containsAll(topics));
         before.ifPresent(queue -> next(ops, QueueConfigs.ORDER).ifPresent(order -> checkOrder(queue, order)));
+        before.stream()
+                .flatMap(queue -> queue.definition().getSchedulesList().stream())
+                .filter(schedule -> !topics.contains(schedule.getTopic()) && known.contains(schedule.getTopic()))
+                .findFirst()
+                .ifPresent(schedule -> {
+                    throw BodyFields.invalid(
+                            "/topics",
+                            "Schedule " + schedule.getName() + " writes to topic " + schedule.getTopic()
+                                    + ". Delete it first.");
+                });
         admin.configure(name, ops, true);
+        if (Stream.of(QueueConfigs.RATE, QueueConfigs.CONCURRENCY)
+                .anyMatch(key -> !next(ops, key).orElse("0").equals("0"))) {
+            admin.requireUpgradedNodes();
+        }
         return QueueCoordination.value(admin.audited(
                         before.isEmpty() ? "createQueue" : "updateQueue", name, "topics=" + topics, () -> {
                             if (before.isEmpty()) {

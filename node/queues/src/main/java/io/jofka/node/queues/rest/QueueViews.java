@@ -1,8 +1,10 @@
 package io.jofka.node.queues.rest;
 
 import io.jofka.api.model.Push;
+import io.jofka.api.model.PushAttempt;
 import io.jofka.api.model.QueueInfo;
 import io.jofka.api.model.QueuePartition;
+import io.jofka.api.model.RecordAddress;
 import io.jofka.node.access.AclOperation;
 import io.jofka.node.access.ResourceType;
 import io.jofka.node.common.TopicPartition;
@@ -10,13 +12,16 @@ import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.metadata.config.QueueConfigs;
 import io.jofka.node.queues.coordinator.QueueCoordination;
+import io.jofka.node.queues.coordinator.QueueRecords;
 import io.jofka.node.queues.coordinator.QueueRef;
 import io.jofka.node.queues.machine.Ids;
+import io.jofka.node.queues.proto.Attempt;
 import io.jofka.node.queues.proto.Description;
 import io.jofka.node.queues.proto.PartitionProgress;
 import io.jofka.node.queues.proto.PushStatus;
 import io.jofka.node.queues.proto.PushTarget;
 import io.jofka.node.queues.push.Destinations;
+import io.jofka.node.records.produce.RecordReader;
 import io.jofka.node.rest.CallerAccess;
 import io.jofka.node.server.Platform;
 import java.time.Instant;
@@ -37,10 +42,10 @@ record QueueViews(Platform platform, QueueCoordination queues) {
         boolean committed = queues.catalog().settings(queue.name()).readCommitted();
         ClusterImage image = platform.images().current();
         List<QueuePartition> partitions = new ArrayList<>();
+        Recount recount = new Recount(new QueueRecords(platform, queues, queue), known);
         for (PartitionProgress progress : known.getPartitionsList()) {
             TopicPartition partition = Ids.of(progress.getPartition());
-            long unseen = queues.unseen(progress, committed);
-            known.setReady(known.getReady() + unseen);
+            long unseen = recount.add(progress, queues.unseen(progress, committed));
             image.topic(partition.topicId())
                     .map(TopicImage::name)
                     .filter(QueueViews::isShown)
@@ -75,7 +80,8 @@ record QueueViews(Platform platform, QueueCoordination queues) {
                 queues.coordinator(queue.name()),
                 configs,
                 partitions,
-                queue.definition().hasPush() ? push(queue, known.getPush(), null) : null);
+                queue.definition().hasPush() ? push(queue, known.getPush(), null) : null,
+                known.getUnscanned() > 0 ? Boolean.TRUE : null);
     }
 
     /** Paths and queries often contain a token, so only those who may change the URL see them. */
@@ -89,9 +95,49 @@ record QueueViews(Platform platform, QueueCoordination queues) {
                 target.getTimeoutMs(),
                 target.getWholeRecord() ? "record" : "value",
                 secret,
-                !status.getStopped().isEmpty() ? "stopped" : status.getProbing() ? "probing" : "active",
+                state(status),
                 status.getFailures(),
                 error.isEmpty() ? null : error,
-                status.getLastSuccessMs() == 0 ? null : Instant.ofEpochMilli(status.getLastSuccessMs()));
+                time(status.getLastSuccessMs()),
+                time(status.getThrottledUntilMs()),
+                target.getHeadersCount() == 0
+                        ? null
+                        : target.getHeadersMap().keySet().stream().sorted().toList(),
+                text(target.getWhere()));
+    }
+
+    private static String state(PushStatus status) {
+        if (!status.getStopped().isEmpty()) {
+            return "stopped";
+        } else if (status.getThrottledUntilMs() > 0) {
+            return "throttled";
+        }
+        return status.getProbing() ? "probing" : status.getFailing() ? "failing" : "active";
+    }
+
+    PushAttempt attempt(Attempt attempt) {
+        TopicPartition partition = Ids.of(attempt.getRecord().getPartition());
+        return new PushAttempt(
+                Instant.ofEpochMilli(attempt.getTimeMs()),
+                platform.images()
+                        .current()
+                        .topic(partition.topicId())
+                        .map(topic -> new RecordAddress(
+                                topic.name(),
+                                partition.partition(),
+                                attempt.getRecord().getOffset()))
+                        .orElse(null),
+                attempt.getDeliveries(),
+                attempt.getStatus() == 0 ? null : attempt.getStatus(),
+                attempt.getDurationMs(),
+                text(attempt.getError()));
+    }
+
+    static @Nullable Instant time(long ms) {
+        return ms <= 0 ? null : Instant.ofEpochMilli(Math.min(ms, RecordReader.MAX_TIMESTAMP_MS));
+    }
+
+    static @Nullable String text(String text) {
+        return text.isEmpty() ? null : text;
     }
 }

@@ -3,8 +3,11 @@ package io.jofka.node.queues.rest;
 import com.google.protobuf.ByteString;
 import io.jofka.api.fault.Fault;
 import io.jofka.api.model.DeadRecords;
+import io.jofka.api.model.JobStatus;
 import io.jofka.api.model.OpenRecordsPage;
 import io.jofka.api.model.Push;
+import io.jofka.api.model.PushAttempt;
+import io.jofka.api.model.PushAttemptList;
 import io.jofka.api.model.PushSpec;
 import io.jofka.api.model.QueueInfo;
 import io.jofka.api.model.QueuePage;
@@ -12,6 +15,9 @@ import io.jofka.api.model.QueueReset;
 import io.jofka.api.model.QueueSpec;
 import io.jofka.api.model.RecordAddress;
 import io.jofka.api.model.RecordCount;
+import io.jofka.api.model.ScheduleInfo;
+import io.jofka.api.model.ScheduleList;
+import io.jofka.api.model.ScheduleSpec;
 import io.jofka.node.access.AclOperation;
 import io.jofka.node.access.ResourceType;
 import io.jofka.node.common.Outcome;
@@ -22,16 +28,20 @@ import io.jofka.node.queues.coordinator.QueueBackups;
 import io.jofka.node.queues.coordinator.QueueCoordination;
 import io.jofka.node.queues.coordinator.QueueRef;
 import io.jofka.node.queues.machine.Ids;
+import io.jofka.node.queues.proto.Describe;
 import io.jofka.node.queues.proto.Description;
 import io.jofka.node.queues.proto.Offset;
+import io.jofka.node.queues.proto.Range;
 import io.jofka.node.queues.proto.Redrive;
-import io.jofka.node.queues.proto.Reply;
 import io.jofka.node.queues.proto.Seek;
+import io.jofka.node.queues.proto.State;
 import io.jofka.node.queues.push.Destinations;
 import io.jofka.node.records.read.OffsetSpec;
 import io.jofka.node.rest.CallerAccess;
 import io.jofka.node.rest.Paging;
 import io.jofka.node.rest.Parameters;
+import io.jofka.node.rest.ProblemException;
+import io.jofka.node.rest.TopicLookup;
 import io.jofka.node.rest.body.BodyFields;
 import io.jofka.node.server.Platform;
 import jakarta.ws.rs.Consumes;
@@ -49,9 +59,14 @@ import jakarta.ws.rs.core.UriInfo;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** Creates, describes and administers queues. */
 @Path("/queues")
@@ -149,26 +164,55 @@ public final class QueuesResource {
         QueueRef queue = QueueAccess.readable(queues.catalog(), name);
         change.setAll(Boolean.TRUE.equals(dead.all()))
                 .addAllRecords(offsets(queue, "records", BodyFields.list("records", dead.records(), MAX_LISTED)));
-        if (change.getAll() == (dead.records() != null)) {
-            throw BodyFields.invalid("", "Give either \"all\":true or a list of records.");
+        String key = dead.key();
+        boolean isSelection = key != null || dead.state() != null;
+        if (Stream.of(change.getAll(), dead.records() != null, isSelection)
+                        .filter(given -> given)
+                        .count()
+                != 1) {
+            throw BodyFields.invalid(
+                    "", "Give either \"all\":true for all dead records, a list of records, or a state or key.");
         }
-        Supplier<RecordCount> ask = () -> inSteps(queue, change);
-        String details = change.getAll() ? "all" : "records=" + change.getRecordsCount();
+        Set<State> states = dead.state() == null
+                ? Set.of(State.READY, State.DELAYED, State.LOCKED)
+                : Set.of(State.valueOf(
+                        BodyFields.choice("state", dead.state(), List.of("ready", "delayed", "dying", "dead"))
+                                .toUpperCase(Locale.ROOT)));
+        UnaryOperator<List<Range>> filter = key == null
+                ? UnaryOperator.identity()
+                : new KeyMatcher(platform, queues, BodyFields.text("/key", key, KeyMatcher.MAX_KEY))::select;
+        JobControl jobs = new JobControl(platform, admin, queue);
+        Supplier<RecordCount> ask =
+                () -> isSelection ? jobs.change(change.build(), states, filter) : jobs.change(change);
+        String details = isSelection
+                ? "state=" + Objects.requireNonNullElse(dead.state(), "waiting") + " byKey=" + (key != null)
+                : change.getAll() ? "all" : "records=" + change.getRecordsCount();
         return change.getDryRun()
                 ? ask.get()
                 : QueueCoordination.value(
                         admin.audited(operation, name, details, ask).join());
     }
 
-    private RecordCount inSteps(QueueRef queue, Redrive.Builder change) {
-        long records = 0;
-        Reply reply;
-        do {
-            reply = queues.ask(queue.request().setRedrive(change));
-            records += reply.getRecords();
-            change.setFrom(reply.getNext());
-        } while (reply.hasNext());
-        return new RecordCount(records);
+    @GET
+    @Path("/{queue}/jobs/{topic}/{partition}/{offset}")
+    public JobStatus job(
+            @PathParam("queue") String name,
+            @PathParam("topic") String topic,
+            @PathParam("partition") String partition,
+            @PathParam("offset") String offset,
+            @Context UriInfo uri) {
+        new Parameters(uri.getQueryParameters());
+        QueueRef queue = QueueAccess.readable(queues.catalog(), name);
+        if (!partition.matches("\\d{1,9}")
+                || !offset.matches("\\d{1,18}")
+                || !queue.topics().contains(topic)) {
+            throw new ProblemException(Fault.NOT_FOUND, "The queue has no such topic, partition and offset.");
+        }
+        return new JobControl(platform, admin, queue)
+                .lookUp(Ids.offset(
+                        new TopicPartition(
+                                TopicLookup.find(platform.images(), topic).id(), Integer.parseInt(partition)),
+                        Long.parseLong(offset)));
     }
 
     private List<Offset> offsets(QueueRef queue, String member, List<RecordAddress> given) {
@@ -265,6 +309,58 @@ public final class QueuesResource {
     public Response deletePush(@PathParam("queue") String name, @Context UriInfo uri) {
         new Parameters(uri.getQueryParameters());
         pushes.delete(queues.catalog().get(name));
+        return Response.noContent().build();
+    }
+
+    @GET
+    @Path("/{queue}/push/attempts")
+    public PushAttemptList attempts(@PathParam("queue") String name, @Context UriInfo uri) {
+        new Parameters(uri.getQueryParameters());
+        QueueRef queue = QueueAccess.readable(queues.catalog(), name);
+        PushChanges.requirePush(queue);
+        return new PushAttemptList(queues
+                .ask(queue.request().setDescribe(Describe.newBuilder().setAttempts(true)))
+                .getDescription()
+                .getPush()
+                .getAttemptsList()
+                .stream()
+                .map(views::attempt)
+                .toList());
+    }
+
+    @POST
+    @Path("/{queue}/push/test")
+    public PushAttempt testPush(@PathParam("queue") String name, @Context UriInfo uri) {
+        new Parameters(uri.getQueryParameters());
+        return views.attempt(pushes.test(queues.catalog().get(name)));
+    }
+
+    @GET
+    @Path("/{queue}/schedules")
+    public ScheduleList schedules(@PathParam("queue") String name, @Context UriInfo uri) {
+        new Parameters(uri.getQueryParameters());
+        return new ScheduleList(
+                new ScheduleChanges(platform, admin).list(QueueAccess.readable(queues.catalog(), name)));
+    }
+
+    @PUT
+    @Path("/{queue}/schedules/{schedule}")
+    @Consumes(MediaType.APPLICATION_JSON)
+    public ScheduleInfo setSchedule(
+            @PathParam("queue") String name,
+            @PathParam("schedule") String schedule,
+            ScheduleSpec spec,
+            @Context UriInfo uri) {
+        new Parameters(uri.getQueryParameters());
+        return new ScheduleChanges(platform, admin).put(queues.catalog().get(name), schedule, spec);
+    }
+
+    @DELETE
+    @Path("/{queue}/schedules/{schedule}")
+    public Response deleteSchedule(
+            @PathParam("queue") String name, @PathParam("schedule") String schedule, @Context UriInfo uri) {
+        new Parameters(uri.getQueryParameters());
+        new ScheduleChanges(platform, admin).delete(queues.catalog().get(name), schedule);
         return Response.noContent().build();
     }
 }

@@ -9,10 +9,11 @@ import io.jofka.node.common.UuidBytes;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.queues.coordinator.QueueCoordination;
 import io.jofka.node.queues.coordinator.QueueReader;
+import io.jofka.node.queues.coordinator.QueueRecords;
 import io.jofka.node.queues.coordinator.QueueRef;
 import io.jofka.node.queues.coordinator.Undelivered;
 import io.jofka.node.queues.machine.Ids;
-import io.jofka.node.queues.proto.Peek;
+import io.jofka.node.queues.proto.Offset;
 import io.jofka.node.queues.proto.Range;
 import io.jofka.node.queues.proto.State;
 import io.jofka.node.records.produce.RecordReader;
@@ -28,10 +29,12 @@ import io.jofka.node.rest.data.json.JsonOut;
 import io.jofka.node.server.Platform;
 import java.nio.ByteBuffer;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -40,8 +43,9 @@ public record RecordListing(Platform platform, QueueCoordination queues) {
     private static final byte TOKEN_KIND = 6;
     private static final int TOKEN_BYTES = 40;
     private static final int DEFAULT_LIMIT = 100;
+    private static final int MAX_READS = 20;
     private static final Set<String> PARAMETERS = Stream.concat(
-                    RecordFormat.PARAMETERS.stream(), Stream.of("state", "limit", "pageToken"))
+                    RecordFormat.PARAMETERS.stream(), Stream.of("state", "key", "limit", "pageToken"))
             .collect(Collectors.toUnmodifiableSet());
 
     public void serve(ServerRequest request, ServerResponse response, DataAddress address) {
@@ -50,25 +54,54 @@ public record RecordListing(Platform platform, QueueCoordination queues) {
         String state = parameters.choice("state", "ready", "ready", "locked", "delayed", "dying", "dead");
         int limit = parameters.whole("limit", 1, Paging.MAX_LIMIT, DEFAULT_LIMIT);
         RecordFormat format = RecordFormat.of(parameters, false);
-        Peek.Builder peek = parameters
-                .text("pageToken")
-                .map(RecordListing::parseToken)
-                .orElseGet(Peek::newBuilder)
-                .setState(State.valueOf(state.toUpperCase(Locale.ROOT)))
-                .setMaxRecords(limit + 1);
+        Optional<Offset> from = parameters.text("pageToken").map(RecordListing::parseToken);
+        UnaryOperator<List<Range>> filter = parameters
+                .text("key", KeyMatcher.MAX_KEY)
+                .<UnaryOperator<List<Range>>>map(key -> new KeyMatcher(platform, queues, key)::select)
+                .orElse(UnaryOperator.identity());
         QueueRef queue = QueueAccess.readable(queues.catalog(), address.get("{queue}"));
         int maxBytes = QueueAccess.paceRead();
         DataContext context = platform.data();
         context.admission().requests().admit(() -> {
             try (RecordArray records = new RecordArray(context, format, maxBytes)) {
+                Found found = find(
+                        new QueueRecords(platform, queues, queue),
+                        State.valueOf(state.toUpperCase(Locale.ROOT)),
+                        from,
+                        filter,
+                        limit);
                 Optional<String> next =
-                        write(queue, queues.ask(queue.request().setPeek(peek)).getRangesList(), limit, records);
+                        write(queue, found.ranges, limit, records).or(found::token);
                 JsonOut out = records.end(context);
                 next.ifPresent(token -> out.ascii(",\"nextPageToken\":").string(token));
                 out.raw('}');
                 records.send(context, response);
             }
         });
+    }
+
+    /** @param token present if the search has stopped before it had enough */
+    private record Found(List<Range> ranges, Optional<String> token) {}
+
+    private static Found find(
+            QueueRecords records, State state, Optional<Offset> from, UnaryOperator<List<Range>> filter, int limit) {
+        List<Range> found = new ArrayList<>();
+        int readsLeft = MAX_READS;
+        for (TopicPartition partition : records.partitions()) {
+            int order = from.map(first -> Ids.ORDER.compare(partition, Ids.of(first.getPartition())))
+                    .orElse(1);
+            long next = order == 0 ? from.orElseThrow().getOffset() : 0;
+            for (boolean isLast = order < 0; !isLast; ) {
+                QueueRecords.Page page = records.page(partition, Set.of(state), next, Paging.MAX_LIMIT + 1);
+                found.addAll(filter.apply(page.ranges()));
+                next = page.next();
+                isLast = page.isLast();
+                if (found.stream().mapToLong(Range::getCount).sum() > limit || (!isLast && --readsLeft == 0)) {
+                    return new Found(found, Optional.of(token(partition, next)));
+                }
+            }
+        }
+        return new Found(found, Optional.empty());
     }
 
     /** Returns the token of the next page, if there is one. */
@@ -133,13 +166,14 @@ public record RecordListing(Platform platform, QueueCoordination queues) {
         return TokenCodec.text(out);
     }
 
-    private static Peek.Builder parseToken(String text) {
+    private static Offset parseToken(String text) {
         return TokenCodec.read(
                         text,
                         TOKEN_KIND,
-                        in -> Peek.newBuilder()
+                        in -> Offset.newBuilder()
                                 .setPartition(Ids.message(UuidBytes.get(in), TokenCodec.count(in)))
-                                .setOffset(TokenCodec.number(in)))
+                                .setOffset(TokenCodec.number(in))
+                                .build())
                 .orElseThrow(() ->
                         ProblemException.parameter("pageToken", "'pageToken' is not a token that this list returned."));
     }

@@ -51,6 +51,9 @@ final class QueueLedger {
     private final Set<StoredKey> allSlots = new HashSet<>();
     private final Map<Address, Granted> locks = new HashMap<>();
     private final Set<Address> accepted = new HashSet<>();
+    /** The records that an operator has run before their time. */
+    private final Set<Long> hurried = new HashSet<>();
+
     private final Set<Long> usedLocks = new HashSet<>();
     private Map<Address, OpenRun> open = new HashMap<>();
     private long[] positions = new long[SimulatedTopic.PARTITIONS];
@@ -67,13 +70,31 @@ final class QueueLedger {
                 .count();
     }
 
+    /** Whether the record still waits, runs, or is dead without a copy. */
+    boolean needs(int partition, long offset) {
+        Address address = new Address(partition, offset);
+        return open.containsKey(address)
+                ? !open.get(address).getRange().getCopied()
+                : (offset >= positions[partition] && !isGone(address));
+    }
+
+    /** Whether the step cancels or redrives this very record. */
+    static boolean selects(Step step, int partition, long offset) {
+        return step.request.getRedrive().getRecordsList().stream()
+                        .anyMatch(one -> one.getPartition().getPartition() == partition && one.getOffset() == offset)
+                && step.effects.replies().stream()
+                        .anyMatch(reply -> reply.ticket().hasRedrive() && reply.outcome() instanceof Outcome.Ok<?>);
+    }
+
     long position(int partition) {
         return positions[partition];
     }
 
     void commit(Step step) {
         latestMs = Math.max(latestMs, step.wallMs);
-        step.effects.records().forEach(record -> stored.compute(record.key(), (_, _) -> record.value()));
+        step.effects.records().stream()
+                .filter(record -> !Endings.owns(record.key()) && !record.key().hasSchedule())
+                .forEach(record -> stored.compute(record.key(), (_, _) -> record.value()));
         Map<Address, OpenRun> before = open;
         long[] positionsBefore = positions;
         readStored(step);
@@ -159,13 +180,25 @@ final class QueueLedger {
 
     private void checkChange(Step step, Address address, @Nullable OpenRun before, boolean wasNew) {
         OpenRun after = open.get(address);
+        if (selects(step, address.partition, address.offset)) {
+            assertThat(
+                    "11: changed under a lock " + address,
+                    before != null && before.getRange().getState() == State.LOCKED,
+                    is(false));
+            assertThat(
+                    "11: cancelled " + address,
+                    after == null,
+                    is(step.request.getRedrive().getDiscards()));
+            hurried.add(topic.at(address.partition, address.offset).id());
+            return;
+        }
         if (before == null) {
             assertThat("1: done and open again " + address, after == null || wasNew, is(true));
             assertThat("2: skipped " + address, after != null || !wasNew || isGone(address), is(true));
             return;
         }
         State was = before.getRange().getState();
-        boolean redrives = step.request.hasRedrive() && was == State.DEAD;
+        boolean redrives = step.request.getRedrive().getAll() && was == State.DEAD;
         boolean copied = step.settings.deadLetterTopic().isEmpty()
                 || step.request
                         .getCopied()
@@ -270,9 +303,12 @@ final class QueueLedger {
         assertThat("1: accepted and delivered " + address, accepted.contains(address), is(false));
         assertThat("3: locked twice " + address, locks.get(address), nullValue());
         assertThat("4: deliveries", range.getDeliveries(), lessThanOrEqualTo(step.settings.maxDeliveries()));
-        assertThat("5: early " + address, entry.dueMs(), lessThanOrEqualTo(latestMs));
+        assertThat(
+                "5: early " + address, hurried.contains(entry.id()) ? 0 : entry.dueMs(), lessThanOrEqualTo(latestMs));
         assertThat("5: aborted or paused", entry.aborted() || step.settings.paused(), is(false));
-        if (earlier != null && earlier.getRange().getState() == State.DELAYED) {
+        if (earlier != null
+                && earlier.getRange().getState() == State.DELAYED
+                && !selects(step, address.partition, address.offset)) {
             assertThat(
                     "5: before its back-off " + address, earlier.getRange().getTimeMs(), lessThanOrEqualTo(latestMs));
         }

@@ -5,6 +5,7 @@ import io.jofka.node.queues.proto.Partition;
 import io.jofka.node.queues.proto.PartitionScan;
 import io.jofka.node.queues.proto.Scan;
 import io.jofka.node.queues.proto.ScanPosition;
+import io.jofka.node.queues.proto.Schedule;
 import io.jofka.node.queues.proto.Seek;
 import io.jofka.node.queues.proto.Source;
 import io.jofka.node.queues.proto.Span;
@@ -18,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.UUID;
+import java.util.function.LongUnaryOperator;
 
 /** The topic and the metadata of {@link QueueSim}: records with keys, due times and transactions, which can be deleted. */
 final class SimulatedTopic {
@@ -39,6 +41,9 @@ final class SimulatedTopic {
     int unstable;
 
     QueueSettings settings;
+    QueueSettings.Limits limits = new QueueSettings.Limits(0, 0, 1_000);
+    /** Their expression is a period in milliseconds. */
+    List<Schedule> schedules = List.of();
 
     SimulatedTopic(QueueSettings settings) {
         this.settings = settings;
@@ -53,10 +58,33 @@ final class SimulatedTopic {
         Definition definition = Definition.newBuilder()
                 .setId(QUEUE)
                 .setRevision(1)
+                .addAllSchedules(schedules)
                 .addSources(Source.newBuilder().setTopic("jobs").setSince(1))
                 .build();
-        QueueTopics.Defined defined = new QueueTopics.Defined("work", definition, settings);
+        QueueTopics.Defined defined = new QueueTopics.Defined(
+                "work",
+                definition,
+                new QueueSettings(
+                        settings.readCommitted(),
+                        settings.lockMs(),
+                        settings.maxDeliveries(),
+                        settings.maxLocks(),
+                        settings.backoffMs(),
+                        settings.delays(),
+                        settings.keepsDead(),
+                        settings.orderedByKey(),
+                        settings.paused(),
+                        settings.deadLetterTopic(),
+                        settings.sessionMs(),
+                        settings.holdDeadMs(),
+                        limits));
         return new QueueTopics() {
+            @Override
+            public LongUnaryOperator dueTimes(Schedule schedule) {
+                long period = Long.parseLong(schedule.getCron());
+                return after -> (after / period + 1) * period;
+            }
+
             @Override
             public long revision() {
                 return 1;

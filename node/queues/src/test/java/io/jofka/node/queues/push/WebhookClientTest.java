@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** The resolver and the connector are fakes: no connection is opened. */
@@ -59,7 +60,7 @@ class WebhookClientTest implements WebhookClient.Dialer {
 
     private static WebhookResponse read(String response) throws IOException {
         return WebhookResponse.read(
-                new ByteArrayInputStream(response.replace("|", "\r\n").getBytes(StandardCharsets.US_ASCII)), 0);
+                new ByteArrayInputStream(response.replace("|", "\r\n").getBytes(StandardCharsets.US_ASCII)), 0, true);
     }
 
     @Test
@@ -77,5 +78,29 @@ class WebhookClientTest implements WebhookClient.Dialer {
         assertThat(
                 assertThrows(IOException.class, () -> read("SSH-2.0-private|")).getMessage(),
                 not(containsString("private")));
+    }
+
+    @Test
+    void strayBytesAndOlderDatesAreUnderstood() throws IOException {
+        assertThat(read("HTTP/1.1 204 No|Content-Length: 4||null"), is(new WebhookResponse(204, 0, false)));
+        assertThat(read("|nullHTTP/1.1 204 No||"), is(new WebhookResponse(204, 0, true)));
+        for (String date : List.of("Friday, 01-Jan-27 00:01:00 GMT", "Fri Jan  1 00:01:00 2027")) {
+            assertThat(read("HTTP/1.1 503 No|Retry-After: " + date + "||").retryAfterMs(), is(86_400_000L));
+        }
+    }
+
+    @Test
+    void aRuleForAllHostsReachesNoPrivateNetwork() {
+        resolutions.add(List.of("10.0.0.1", "203.0.113.9"));
+        Destinations destinations = Destinations.of("https://*,https://inner.example.com", "10.0.0.0/8");
+        assertThat(destinations.problem("https://hooks.example.com/"), is(Optional.empty()));
+        try (WebhookClient client = new WebhookClient(
+                destinations,
+                new Destinations.Endpoint(true, "hooks.example.com", 443, "/"),
+                this,
+                new SystemClock())) {
+            assertThat(failure(client), is("refused"));
+        }
+        assertThat(dialed, contains("203.0.113.9:443"));
     }
 }

@@ -89,6 +89,9 @@ final class BodyBinding {
             }
             return values(at, value);
         }
+        if (type == Object.class) {
+            return value;
+        }
         if (type == String.class) {
             return expect(at, value, value instanceof String, "a string");
         }

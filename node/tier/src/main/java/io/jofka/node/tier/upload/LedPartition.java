@@ -78,13 +78,19 @@ final class LedPartition {
         long wallMs = context.node.clock().wallMs();
         plan = new TierPlan(
                 context.settings, leader.topic(), log, offsets, backlog.measure(log.remoteEnd(), wallMs), wallMs);
-        expiredTo = Math.max(expiredTo, plan.logStart());
+        expireTo(plan.logStart());
         if (uploading.problem().isPresent() && !hasData() && !needsManifest()) {
             uploading.clearProblem();
         }
         if (!plan.mayHaveExpiredObjects()) {
             expiring.clearProblem();
         }
+    }
+
+    private void expireTo(long offset) {
+        expiredTo = Math.max(
+                expiredTo,
+                Math.min(offset, Math.max(leader.heldFrom(), plan.offsets().logStartOffset())));
     }
 
     /** Adds the commits that no image has confirmed yet. */
@@ -107,7 +113,7 @@ final class LedPartition {
                 .thenAcceptAsync(
                         manifest -> {
                             if (asked.topic().equals(plan.topic())) {
-                                expiredTo = Math.max(expiredTo, asked.logStart(manifest));
+                                expireTo(asked.logStart(manifest));
                             }
                             expiring.waitMs(context.settings.retryMs(1));
                         },

@@ -100,7 +100,9 @@ final class TierWorld implements ReplicaFeature {
                 settings,
                 new Uploader.Cluster(
                         broker::current,
-                        () -> leaders.tiered().stream().map(bug::plant).toList(),
+                        () -> leaders.tiered(_ -> Long.MAX_VALUE).stream()
+                                .map(bug::plant)
+                                .toList(),
                         commits,
                         commits),
                 store,

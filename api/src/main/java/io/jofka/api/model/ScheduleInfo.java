@@ -1,0 +1,17 @@
+package io.jofka.api.model;
+
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A schedule of a queue.
+ *
+ * @param lastTime the due time of its last record
+ * @param error why it cannot produce the next one
+ */
+public record ScheduleInfo(
+        String name,
+        ScheduleSpec spec,
+        @Nullable Instant lastTime,
+        @Nullable Instant nextTime,
+        @Nullable String error) {}

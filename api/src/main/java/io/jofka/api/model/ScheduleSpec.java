@@ -1,0 +1,26 @@
+package io.jofka.api.model;
+
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A record that is produced at each time of a cron expression.
+ *
+ * @param cron five fields, or six with the seconds first
+ * @param timeZone such as {@code Europe/Berlin}; UTC by default
+ * @param missed {@code all} by default, or {@code latest} to produce only one record for the times of an outage
+ * @param topic required if the queue has several
+ * @param value text, or other JSON as maps and lists
+ */
+public record ScheduleSpec(
+        String cron,
+        @Nullable String timeZone,
+        @Nullable String missed,
+        @Nullable String topic,
+        @Nullable String key,
+        @Nullable Object value,
+        @Nullable Map<String, String> headers) {
+    public static ScheduleSpec of(String cron, String timeZone, Object value) {
+        return new ScheduleSpec(cron, timeZone, null, null, null, value, null);
+    }
+}

@@ -1,0 +1,146 @@
+package io.jofka.node.queues.machine;
+
+import io.jofka.api.fault.Fault;
+import io.jofka.node.common.Outcome;
+import io.jofka.node.queues.proto.Ending;
+import io.jofka.node.queues.proto.Offset;
+import io.jofka.node.queues.proto.Range;
+import io.jofka.node.queues.proto.Redrive;
+import io.jofka.node.queues.proto.Reply;
+import io.jofka.node.queues.proto.State;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/** Delivers dead or delayed records now, or removes records that no worker has. Replies with their number. */
+record Redrives(QueueState queue, Redrive request, long nowMs) {
+    Outcome<Reply.Builder> apply() {
+        if (request.getAll()) {
+            return new Outcome.Ok<>(
+                    request.getDryRun() ? Reply.newBuilder().setRecords(queue.open.count(State.DEAD)) : redriveAll());
+        }
+        List<Range> ranges = Stream.concat(
+                        request.getSelectedList().stream(),
+                        request.getRecordsList().stream()
+                                .map(one -> Range.newBuilder()
+                                        .setPartition(one.getPartition())
+                                        .setFirst(one.getOffset())
+                                        .setCount(1)
+                                        .build()))
+                .toList();
+        if (!ranges.stream().allMatch(range -> queue.partitions.containsKey(Ids.of(range.getPartition())))) {
+            return Outcome.refused(Fault.UNKNOWN_TOPIC_OR_PARTITION, "A partition is not one of the queue.");
+        }
+        if (!open(ranges)) {
+            if (!queue.hasRoom()) {
+                ranges.forEach(range -> partition(range).openUntil = 0);
+            }
+            return queue.hasRoom()
+                    ? Outcome.refused(
+                            Fault.COORDINATOR_LOAD_IN_PROGRESS, "The queue has not read up to these records yet.")
+                    : Outcome.refused(
+                            Fault.PRECONDITION_FAILED, "Too many records wait before these. " + queue.whyFull());
+        }
+        for (int i = 0; i < request.getRecordsCount(); i++) {
+            String obstacle = obstacle(ranges.get(i));
+            if (!obstacle.isEmpty()) {
+                return Outcome.refused(Fault.INVALID_BODY, "The record at index " + i + obstacle);
+            }
+        }
+        Reply.Builder reply = Reply.newBuilder();
+        ranges.stream().distinct().forEach(range -> apply(range, reply));
+        return new Outcome.Ok<>(reply);
+    }
+
+    private PartitionState partition(Range range) {
+        return Objects.requireNonNull(queue.partitions.get(Ids.of(range.getPartition())));
+    }
+
+    /** Only records below the position have a state of their own. Returns false while some are not scanned, or have no room. */
+    private boolean open(List<Range> ranges) {
+        boolean isComplete = true;
+        for (Range range : ranges) {
+            PartitionState partition = partition(range);
+            long end = range.getFirst() + range.getCount();
+            partition.openUntil = Math.max(partition.openUntil, end);
+            Acquisition.setAside(queue, partition, nowMs);
+            isComplete &= end
+                    <= (partition.spans.isEmpty() ? partition.position : partition.firstOf(partition.spans.getFirst()));
+        }
+        return isComplete;
+    }
+
+    /** Why a listed record rejects the request, or empty. A cancellation can be repeated. */
+    private String obstacle(Range record) {
+        List<Run> open = OpenRecords.between(partition(record), record.getFirst(), record.getFirst());
+        if (!open.isEmpty()) {
+            return open.getFirst().state == State.LOCKED ? " is locked: a worker has it." : "";
+        }
+        return request.getDiscards()
+                        && queue.endings
+                                .find(partition(record), record.getFirst())
+                                .filter(ending -> ending.getCause() == Ending.Cause.CANCELLED)
+                                .isPresent()
+                ? ""
+                : " is neither waiting nor dead.";
+    }
+
+    private void apply(Range range, Reply.Builder reply) {
+        long last = range.getFirst() + range.getCount() - 1;
+        boolean wasWaiting = range.getState() != State.DEAD && range.getState() != State.DYING;
+        for (Run run : OpenRecords.between(partition(range), range.getFirst(), last)) {
+            long count = Math.min(last + 1, run.end()) - Math.max(range.getFirst(), run.first);
+            if (run.state == State.LOCKED) {
+                reply.setLocked(reply.getLocked() + count);
+            } else if (request.getRecordsCount() > 0 || run.isUnfinished() == wasWaiting) {
+                reply.setRecords(reply.getRecords() + count);
+                if (!request.getDryRun()) {
+                    redrive(queue.open.part(run, range.getFirst(), last));
+                }
+            }
+        }
+    }
+
+    /** One step, since the changes of a million runs would not fit into memory. */
+    private Reply.Builder redriveAll() {
+        Offset from = request.getFrom();
+        Reply.Builder reply = Reply.newBuilder();
+        int left = QueueMachine.MAX_STEP_RUNS;
+        for (PartitionState partition : (request.hasFrom()
+                        ? queue.partitions.tailMap(Ids.of(from.getPartition()))
+                        : queue.partitions)
+                .values()) {
+            List<Run> dead =
+                    partition.from(partition.message.equals(from.getPartition()) ? from.getOffset() : 0).stream()
+                            .filter(run -> run.state == State.DEAD)
+                            .limit(left + 1L)
+                            .toList();
+            for (Run run : dead) {
+                if (left-- == 0) {
+                    return reply.setNext(Ids.offset(partition.id, run.first));
+                }
+                reply.setRecords(reply.getRecords() + run.count);
+                redrive(run);
+            }
+        }
+        return reply;
+    }
+
+    /** A record that waits keeps its attempts. */
+    private void redrive(Run run) {
+        if (request.getDiscards()) {
+            queue.finish(run, run.isUnfinished() ? Ending.Cause.CANCELLED : Ending.Cause.DISCARDED, nowMs);
+        } else if (run.state != State.READY) {
+            queue.open.change(run, () -> {
+                if (!run.isUnfinished()) {
+                    run.deliveries = 0;
+                    run.lock = Run.Lock.NONE;
+                    run.reason = "";
+                    run.isCopied = false;
+                }
+                run.state = State.READY;
+                run.timeMs = nowMs;
+            });
+        }
+    }
+}

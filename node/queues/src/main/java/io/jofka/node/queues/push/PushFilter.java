@@ -1,0 +1,56 @@
+package io.jofka.node.queues.push;
+
+import io.jofka.api.batch.LogRecord;
+import io.jofka.node.queues.coordinator.Deliveries;
+import io.jofka.node.queues.proto.Ack;
+import io.jofka.node.records.expression.ExpressionFailure;
+import io.jofka.node.records.expression.WhereExpression;
+import io.jofka.node.rest.ProblemException;
+import io.jofka.node.rest.body.BodyFields;
+import io.jofka.node.rest.data.json.JsonOut;
+import io.jofka.node.rest.data.schema.InvalidValue;
+import io.jofka.node.rest.data.schema.RecordDecoder;
+import io.jofka.node.rest.data.schema.RecordPart;
+import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
+
+/** The condition of a push. A class of its own, so that other pushes load no class of CEL. Thread-safe. */
+public record PushFilter(WhereExpression expression) {
+    /** Throws a problem if the text is no condition. */
+    public static PushFilter of(String where) {
+        try {
+            return new PushFilter(WhereExpression.compile(where));
+        } catch (ProblemException invalid) {
+            throw BodyFields.invalid("/where", invalid.problem().detail());
+        }
+    }
+
+    /** Returns false after setting the acknowledgement of a record that is not posted. One without a result dies, so that it is not lost. */
+    boolean passes(Deliveries.Delivery delivery, RecordDecoder decoder, Ack.Builder ack) {
+        try {
+            if (expression.matches(
+                    delivery.partition().partition(),
+                    delivery.record(),
+                    decoded(RecordPart.KEY, delivery, decoder),
+                    decoded(RecordPart.VALUE, delivery, decoder))) {
+                return true;
+            }
+            ack.setAction(Ack.Action.ACCEPT).setFiltered(true);
+        } catch (ExpressionFailure | InvalidValue failure) {
+            ack.setAction(Ack.Action.REJECT)
+                    .setReason(Deliveries.reason("The filter has no result. " + failure.getMessage()));
+        }
+        return false;
+    }
+
+    private @Nullable ByteBuffer decoded(RecordPart part, Deliveries.Delivery delivery, RecordDecoder decoder) {
+        JsonOut json = new JsonOut(0);
+        LogRecord record = delivery.record();
+        return (!expression.uses(part)
+                        || (part == RecordPart.KEY ? record.key() : record.value()) == null
+                        || decoder.decode(delivery.topic(), part, record, false, expression.view(part), json)
+                                == RecordDecoder.NO_SCHEMA)
+                ? null
+                : ByteBuffer.wrap(json.array(), 0, json.length());
+    }
+}

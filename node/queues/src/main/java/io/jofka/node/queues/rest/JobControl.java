@@ -1,0 +1,142 @@
+package io.jofka.node.queues.rest;
+
+import io.jofka.api.fault.Fault;
+import io.jofka.api.model.JobStatus;
+import io.jofka.api.model.RecordCount;
+import io.jofka.node.common.TopicPartition;
+import io.jofka.node.metadata.MetadataLevel;
+import io.jofka.node.metadata.MetadataRecord;
+import io.jofka.node.queues.coordinator.QueueAdmin;
+import io.jofka.node.queues.coordinator.QueueRecords;
+import io.jofka.node.queues.coordinator.QueueRef;
+import io.jofka.node.queues.machine.Ids;
+import io.jofka.node.queues.proto.Ending;
+import io.jofka.node.queues.proto.Offset;
+import io.jofka.node.queues.proto.Range;
+import io.jofka.node.queues.proto.Redrive;
+import io.jofka.node.queues.proto.Reply;
+import io.jofka.node.queues.proto.State;
+import io.jofka.node.records.read.OffsetSpec;
+import io.jofka.node.rest.ProblemException;
+import io.jofka.node.rest.body.BodyFields;
+import io.jofka.node.server.Platform;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Gatherers;
+
+/** Looks up, cancels and redrives records of one queue. Blocks, and throws problems. */
+record JobControl(Platform platform, QueueAdmin admin, QueueRef queue) {
+    private static final int PAGE = 1_000;
+
+    private QueueRecords records() {
+        return new QueueRecords(platform, admin.queues(), queue);
+    }
+
+    private long end(TopicPartition partition) {
+        return admin.offset(queue.name(), partition, new OffsetSpec.FromEnd(0));
+    }
+
+    JobStatus lookUp(Offset record) {
+        Reply reply = admin.queues().ask(queue.request().setLookUp(record));
+        if (reply.getRangesCount() > 0) {
+            return status(reply.getRanges(0).getState(), reply.getRanges(0));
+        }
+        if (reply.getEnding().getRange().hasPartition()) {
+            return status(reply.getEnding().getCause(), reply.getEnding().getRange());
+        }
+        // the queue also passes offsets that have no record for it
+        TopicPartition partition = Ids.of(record.getPartition());
+        if (record.getOffset() < admin.offset(queue.name(), partition, new OffsetSpec.Earliest())) {
+            return reply.hasEnding()
+                    ? status(Ending.Cause.DONE, reply.getEnding().getRange())
+                    : new JobStatus(reply.hasNext() ? "expired" : "finished", null, null, null);
+        }
+        Range stored = records().unscanned(partition, record.getOffset(), true).ranges().stream()
+                .findFirst()
+                .filter(range -> range.getFirst() == record.getOffset())
+                .orElseThrow(() -> new ProblemException(
+                        Fault.NOT_FOUND,
+                        "Offset " + record.getOffset()
+                                + " has no record for the queue: it is not written or committed, or was compacted."));
+        if (reply.hasNext()) {
+            return status(stored.getState(), stored);
+        }
+        return reply.hasEnding()
+                ? status(Ending.Cause.DONE, reply.getEnding().getRange())
+                : new JobStatus("finished", null, null, null);
+    }
+
+    private static JobStatus status(Enum<?> state, Range range) {
+        return new JobStatus(
+                state.name().toLowerCase(Locale.ROOT),
+                range.getDeliveries(),
+                QueueViews.text(range.getReason()),
+                QueueViews.time(range.getTimeMs()));
+    }
+
+    /** For all dead records, or those that are listed. */
+    RecordCount change(Redrive.Builder change) {
+        Map<TopicPartition, Long> ends = new HashMap<>();
+        for (int i = 0; i < change.getRecordsCount(); i++) {
+            if (change.getRecords(i).getOffset()
+                    >= ends.computeIfAbsent(Ids.of(change.getRecords(i).getPartition()), this::end)) {
+                throw BodyFields.invalid(
+                        "/records/" + i + "/offset", "The partition has no committed record at this offset yet.");
+            }
+        }
+        long records = 0;
+        Reply reply;
+        do {
+            reply = admin.queues().ask(queue.request().setRedrive(change));
+            records += reply.getRecords();
+            change.setFrom(reply.getNext());
+        } while (reply.hasNext());
+        return new RecordCount(records);
+    }
+
+    /** For the records in these states that were stored before the call. */
+    RecordCount change(Redrive change, Set<State> states, UnaryOperator<List<Range>> filter) {
+        MetadataLevel.obstacle(platform.images().current(), MetadataRecord.Feature.SCHEDULES_LEVEL)
+                .ifPresent(why -> {
+                    throw new ProblemException(Fault.FEATURE_OFF, why + ".");
+                });
+        Map<TopicPartition, Long> ends = new LinkedHashMap<>();
+        records().partitions().forEach(partition -> ends.put(partition, end(partition)));
+        Reply.Builder total = Reply.newBuilder();
+        ends.forEach((partition, end) -> {
+            for (long next = 0; next < end; ) {
+                QueueRecords.Page page = records().page(partition, states, next, PAGE);
+                List<Range> selected = filter.apply(page.ranges().stream()
+                        .filter(range -> range.getFirst() < end)
+                        .toList());
+                selected.stream().gather(Gatherers.windowFixed(PAGE)).forEach(some -> {
+                    Reply reply = change.getDryRun()
+                            ? planned(some)
+                            : admin.queues()
+                                    .ask(queue.request()
+                                            .setRedrive(change.toBuilder().addAllSelected(some)));
+                    total.setRecords(total.getRecords() + reply.getRecords())
+                            .setLocked(total.getLocked() + reply.getLocked());
+                });
+                next = page.isLast() ? end : page.next();
+            }
+        });
+        return new RecordCount(total.getRecords(), total.getLocked() == 0 ? null : total.getLocked());
+    }
+
+    private static Reply planned(List<Range> selected) {
+        long locked = selected.stream()
+                .filter(range -> range.getState() == State.LOCKED)
+                .mapToLong(Range::getCount)
+                .sum();
+        return Reply.newBuilder()
+                .setRecords(selected.stream().mapToLong(Range::getCount).sum() - locked)
+                .setLocked(locked)
+                .build();
+    }
+}

@@ -1,0 +1,82 @@
+package io.jofka.node.queues.rest;
+
+import io.jofka.api.batch.LogRecord;
+import io.jofka.api.fault.Fault;
+import io.jofka.node.access.AclOperation;
+import io.jofka.node.access.ResourceType;
+import io.jofka.node.common.TopicPartition;
+import io.jofka.node.metadata.TopicImage;
+import io.jofka.node.queues.coordinator.QueueCoordination;
+import io.jofka.node.queues.coordinator.QueueReader;
+import io.jofka.node.queues.coordinator.Undelivered;
+import io.jofka.node.queues.machine.Ids;
+import io.jofka.node.queues.proto.Range;
+import io.jofka.node.rest.CallerAccess;
+import io.jofka.node.rest.ProblemException;
+import io.jofka.node.rest.data.json.JsonOut;
+import io.jofka.node.rest.data.json.JsonPath;
+import io.jofka.node.rest.data.schema.InvalidValue;
+import io.jofka.node.rest.data.schema.JsonView;
+import io.jofka.node.rest.data.schema.RecordDecoder;
+import io.jofka.node.rest.data.schema.RecordPart;
+import io.jofka.node.server.Platform;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.stream.LongStream;
+
+/** Selects the records with one key: its stored text, or the value that its schema decodes. For one request; blocks, and throws problems. */
+final class KeyMatcher {
+    static final int MAX_KEY = 4_096;
+
+    private final Platform platform;
+    private final QueueReader.Cursor cursor;
+    private final RecordDecoder decoder;
+    private final byte[] key;
+    private final JsonPath whole;
+
+    KeyMatcher(Platform platform, QueueCoordination queues, String key) {
+        CallerAccess caller = CallerAccess.current();
+        this.platform = platform;
+        this.cursor = queues.reader().cursor();
+        this.decoder = platform.data()
+                .schemas()
+                .decoder(topic -> caller.shows(AclOperation.DESCRIBE, ResourceType.TOPIC, topic));
+        this.key = key.getBytes(StandardCharsets.UTF_8);
+        this.whole = JsonPath.parse("", platform.data().limits().maxJsonDepth()).orElseThrow();
+    }
+
+    List<Range> select(List<Range> ranges) {
+        return ranges.stream()
+                .flatMap(range -> LongStream.rangeClosed(range.getFirst(), Undelivered.last(range))
+                        .filter(offset -> matches(range, offset))
+                        .mapToObj(offset ->
+                                range.toBuilder().setFirst(offset).setCount(1).build()))
+                .toList();
+    }
+
+    private boolean matches(Range range, long offset) {
+        TopicPartition partition = Ids.of(range.getPartition());
+        QueueReader.Found found = cursor.read(partition, range, offset);
+        if (found instanceof QueueReader.Found.Unavailable(Fault fault, String detail)) {
+            throw new ProblemException(fault, detail);
+        }
+        if (!(found instanceof QueueReader.Found.Present(LogRecord record, int _)) || record.key() == null) {
+            return false;
+        }
+        String topic = platform.images()
+                .current()
+                .topic(partition.topicId())
+                .map(TopicImage::name)
+                .orElse("");
+        JsonOut json = new JsonOut(0);
+        try {
+            return ByteBuffer.wrap(key).equals(record.key())
+                    || (decoder.decode(topic, RecordPart.KEY, record, false, JsonView.PLAIN, json)
+                                    != RecordDecoder.NO_SCHEMA
+                            && whole.matches(ByteBuffer.wrap(json.array(), 0, json.length()), key));
+        } catch (InvalidValue undecodable) {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,211 @@
+package io.jofka.node.queues.rest;
+
+import com.google.protobuf.ByteString;
+import io.jofka.api.batch.BatchReader;
+import io.jofka.api.batch.InflationLimits;
+import io.jofka.api.batch.Murmur2;
+import io.jofka.api.fault.Fault;
+import io.jofka.api.model.ScheduleInfo;
+import io.jofka.api.model.ScheduleSpec;
+import io.jofka.node.access.AclOperation;
+import io.jofka.node.access.ResourceType;
+import io.jofka.node.queues.coordinator.CronTimes;
+import io.jofka.node.queues.coordinator.Owner;
+import io.jofka.node.queues.coordinator.QueueAdmin;
+import io.jofka.node.queues.coordinator.QueueCoordination;
+import io.jofka.node.queues.coordinator.QueueRef;
+import io.jofka.node.queues.proto.Definition;
+import io.jofka.node.queues.proto.Schedule;
+import io.jofka.node.queues.proto.ScheduleStatus;
+import io.jofka.node.records.produce.SingleRecord;
+import io.jofka.node.records.produce.TopicTarget;
+import io.jofka.node.records.produce.TopicTargets;
+import io.jofka.node.rest.CallerAccess;
+import io.jofka.node.rest.Parameters;
+import io.jofka.node.rest.ProblemException;
+import io.jofka.node.rest.body.BodyFields;
+import io.jofka.node.rest.body.JsonBodies;
+import io.jofka.node.server.Platform;
+import jakarta.json.bind.Jsonb;
+import jakarta.json.bind.JsonbBuilder;
+import jakarta.json.bind.JsonbConfig;
+import java.nio.ByteBuffer;
+import java.time.ZoneId;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Lists, checks and changes the schedules of a queue. Thread-safe; throws problems. */
+record ScheduleChanges(Platform platform, QueueAdmin admin) {
+    private static final int MAX_SCHEDULES = 1_000;
+    private static final int MAX_BYTES = 512 << 10;
+    private static final int MAX_CRON = 500;
+    private static final Jsonb JSON = JsonbBuilder.create(new JsonbConfig().withNullValues(true));
+
+    List<ScheduleInfo> list(QueueRef queue) {
+        Map<Long, ScheduleStatus> statuses =
+                QueueCoordination.value(admin.queues().describe(queue).join()).getSchedulesList().stream()
+                        .collect(Collectors.toMap(ScheduleStatus::getId, one -> one));
+        return queue.definition().getSchedulesList().stream()
+                .sorted(Comparator.comparing(Schedule::getName))
+                .map(schedule -> {
+                    ScheduleStatus status =
+                            statuses.getOrDefault(schedule.getId(), ScheduleStatus.getDefaultInstance());
+                    byte[] json = schedule.getJsonBytes().toByteArray();
+                    return new ScheduleInfo(
+                            schedule.getName(),
+                            new JsonBodies().read(ScheduleSpec.class, json, json.length),
+                            QueueViews.time(status.getLastMs()),
+                            QueueViews.time(status.getNextMs()),
+                            QueueViews.text(status.getProblem()));
+                })
+                .toList();
+    }
+
+    ScheduleInfo put(QueueRef queue, String name, ScheduleSpec given) {
+        if (!name.matches("[\\w-][\\w.:-]{0,248}")) {
+            throw new ProblemException(
+                    Fault.INVALID_PARAMETER,
+                    "The name of a schedule has 1 to 249 letters, digits, '_', '-', '.' and ':', and begins with neither of the last two.");
+        }
+        Schedule wanted = checked(queue, name, given);
+        admin.requireUpgradedNodes();
+        QueueRef changed = QueueCoordination.value(admin.audited(
+                        "setSchedule",
+                        queue.name(),
+                        "schedule=" + name,
+                        () -> admin.change(queue.name(), false, next -> add(next, wanted)))
+                .join());
+        return list(changed).stream()
+                .filter(one -> one.name().equals(name))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private Schedule checked(QueueRef queue, String name, ScheduleSpec given) {
+        String topic = Objects.requireNonNullElse(
+                given.topic(), queue.topics().size() == 1 ? queue.topics().getFirst() : "");
+        if (!queue.topics().contains(topic)) {
+            throw BodyFields.invalid("/topic", "Name one of the topics of the queue.");
+        }
+        CallerAccess.current().require(AclOperation.WRITE, ResourceType.TOPIC, topic);
+        String zone = Objects.requireNonNullElse(given.timeZone(), "UTC");
+        checkTimes(BodyFields.text("/cron", given.cron(), MAX_CRON), zone);
+        String missed = BodyFields.choice(
+                "missed", Objects.requireNonNullElse(given.missed(), "all"), List.of("all", "latest"));
+        ByteBuffer batch = batch(topic, given);
+        ByteBuffer key = BatchReader.of(batch, batch.position(), InflationLimits.defaults())
+                .toList()
+                .getFirst()
+                .key();
+        Owner owner = Owner.caller(platform);
+        return Schedule.newBuilder()
+                .setName(name)
+                .setCron(given.cron())
+                .setZone(zone)
+                .setSkipsMissed(missed.equals("latest"))
+                .setSinceMs(platform.clock().wallMs())
+                .setTopic(topic)
+                .setKeyHash(Murmur2.hash(
+                                (key == null ? ByteString.copyFromUtf8(name) : ByteString.copyFrom(key.duplicate()))
+                                        .toByteArray())
+                        & Integer.MAX_VALUE)
+                .setBatch(ByteString.copyFrom(batch))
+                .setJson(JSON.toJson(new ScheduleSpec(
+                        given.cron(), zone, missed, topic, given.key(), given.value(), given.headers())))
+                .addAllPrincipals(owner.principals())
+                .setClientAddress(owner.address())
+                .setUser(owner.user())
+                .build();
+    }
+
+    private ByteBuffer batch(String topic, ScheduleSpec given) {
+        Map<String, @Nullable Object> record = new HashMap<>();
+        record.put("key", given.key());
+        record.put("value", given.value());
+        record.put(
+                "headers",
+                Objects.requireNonNullElse(given.headers(), Map.<String, String>of()).entrySet().stream()
+                        .map(one -> Map.of("name", one.getKey(), "value", one.getValue()))
+                        .toList());
+        TopicTarget target =
+                new TopicTargets(platform.images(), platform.metadata().configs()).find(topic);
+        if (given.key() == null
+                && platform.metadata()
+                        .configs()
+                        .settings(platform.images().current(), target.topic().configs())
+                        .compact()) {
+            throw BodyFields.invalid("/key", "A compacted topic needs a key.");
+        }
+        return SingleRecord.batch(platform.data(), target, JSON.toJson(record));
+    }
+
+    private void checkTimes(String cron, String zone) {
+        if (!ZoneId.getAvailableZoneIds().contains(zone)) {
+            throw BodyFields.invalid("/timeZone", "The time zone must be a name such as Europe/Berlin or UTC.");
+        }
+        long nextMs;
+        try {
+            nextMs = new CronTimes(cron, ZoneId.of(zone))
+                    .applyAsLong(platform.clock().wallMs());
+        } catch (RuntimeException invalid) {
+            throw BodyFields.invalid(
+                    "/cron", "This is no cron expression such as '30 2 * * MON-FRI'. " + invalid.getMessage());
+        }
+        if (nextMs == Long.MAX_VALUE) {
+            throw BodyFields.invalid("/cron", "The cron expression is never due.");
+        }
+    }
+
+    /** A schedule that keeps its times also keeps those that it has missed. */
+    private static void add(Definition.Builder queue, Schedule wanted) {
+        Schedule.Builder next = wanted.toBuilder().setId(queue.getRevision());
+        remove(queue, wanted.getName()).ifPresent(old -> {
+            if (!old.getTopic().equals(wanted.getTopic())) {
+                throw BodyFields.invalid("/topic", "A schedule keeps its topic. For another one, delete it first.");
+            }
+            boolean keepsTimes =
+                    old.getCron().equals(wanted.getCron()) && old.getZone().equals(wanted.getZone());
+            next.setId(old.getId()).setSinceMs((keepsTimes ? old : wanted).getSinceMs());
+        });
+        queue.addSchedules(next);
+        if (queue.getSchedulesCount() > MAX_SCHEDULES
+                || queue.getSchedulesList().stream()
+                                .mapToLong(Schedule::getSerializedSize)
+                                .sum()
+                        > MAX_BYTES) {
+            throw new ProblemException(
+                    Fault.POLICY_VIOLATION,
+                    "A queue can have at most " + MAX_SCHEDULES + " schedules with " + MAX_BYTES
+                            + " bytes, in which each record counts twice.");
+        }
+    }
+
+    private static Optional<Schedule> remove(Definition.Builder queue, String name) {
+        Optional<Schedule> old = queue.getSchedulesList().stream()
+                .filter(one -> one.getName().equals(name))
+                .findFirst();
+        old.ifPresent(found -> queue.removeSchedules(queue.getSchedulesList().indexOf(found)));
+        return old;
+    }
+
+    /** Returns when the coordinator knows it, so no later time fires. */
+    void delete(QueueRef queue, String name) {
+        var _ = list(QueueCoordination.value(admin.audited(
+                        "deleteSchedule",
+                        queue.name(),
+                        "schedule=" + Parameters.shown(name),
+                        () -> admin.change(queue.name(), false, next -> {
+                            if (remove(next, name).isEmpty()) {
+                                throw new ProblemException(
+                                        Fault.NOT_FOUND, "The queue has no schedule '" + Parameters.shown(name) + "'.");
+                            }
+                        }))
+                .join()));
+    }
+}

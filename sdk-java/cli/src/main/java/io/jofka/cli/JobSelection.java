@@ -1,0 +1,57 @@
+package io.jofka.cli;
+
+import io.jofka.api.model.DeadRecords;
+import io.jofka.api.model.RecordAddress;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The arguments that select records of a queue. */
+final class JobSelection {
+    static final String RECORD = "TOPIC:PARTITION:OFFSET";
+    private static final Pattern ADDRESS = Pattern.compile("([^:]+):(\\d{1,9}):(\\d{1,18})");
+
+    @Parameters(index = "0", paramLabel = "QUEUE")
+    String queue = "";
+
+    @Option(names = "--dry-run", description = "Only count them.")
+    boolean isDryRun;
+
+    @Parameters(index = "1..*", paramLabel = RECORD, arity = "0..*")
+    private List<String> listed = List.of();
+
+    @Option(names = "--all", description = "All dead records.")
+    private boolean isAll;
+
+    @Option(names = "--state", paramLabel = "STATE", description = "All that are ready, delayed, dying or dead.")
+    private @Nullable String state;
+
+    @Option(names = "--key", paramLabel = "TEXT", description = "All with this key; without --state, those that wait.")
+    private @Nullable String key;
+
+    DeadRecords records() {
+        Usage.reject(
+                Stream.of(isAll, !listed.isEmpty(), state != null || key != null)
+                                .filter(given -> given)
+                                .count()
+                        != 1,
+                "name either --all or records as " + RECORD + ", or select them with --state or --key");
+        return new DeadRecords(
+                isAll ? Boolean.TRUE : null,
+                listed.isEmpty()
+                        ? null
+                        : listed.stream().map(JobSelection::address).toList(),
+                state,
+                key);
+    }
+
+    static RecordAddress address(String text) {
+        Matcher parts = ADDRESS.matcher(text);
+        Usage.reject(!parts.matches(), "'" + text + "' is not " + RECORD);
+        return new RecordAddress(parts.group(1), Integer.parseInt(parts.group(2)), Long.parseLong(parts.group(3)));
+    }
+}

@@ -1,0 +1,237 @@
+package io.jofka.tests.queues;
+
+import static org.hamcrest.MatcherAssert.assertThat;
+import static org.hamcrest.Matchers.allOf;
+import static org.hamcrest.Matchers.contains;
+import static org.hamcrest.Matchers.containsString;
+import static org.hamcrest.Matchers.is;
+import static org.hamcrest.Matchers.not;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.jofka.cli.EmbeddedCli;
+import io.jofka.tests.harness.Await;
+import io.jofka.tests.harness.NodeOptions;
+import io.jofka.tests.harness.TestNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** No job is lost to retention, single jobs can be controlled, and schedules produce them. */
+class JobsIT {
+    @SuppressWarnings("NullAway.Init")
+    private static TestNode node;
+
+    @SuppressWarnings("NullAway.Init")
+    @TempDir
+    private static Path folder;
+
+    @BeforeAll
+    static void start() throws IOException {
+        node = TestNode.start(Receiver.allowed(NodeOptions.fresh("jobs"))
+                .withProperty("jofka.groups.partitions", "1")
+                .withProperty("jofka.log.retention-interval", "100ms")
+                .withProperty("jofka.log.compaction-interval", "100ms")
+                .withProperty("jofka.tier.url", "file:" + Files.createDirectory(folder.resolve("store")))
+                .withProperty("jofka.tier.interval", "100ms")
+                .withProperty("jofka.backup.interval", "0s"));
+    }
+
+    @AfterAll
+    static void stop() {
+        node.close();
+    }
+
+    private static String cli(String line) {
+        return new EmbeddedCli(node.rest(), folder).run(line).ok();
+    }
+
+    private static List<String> stored(String topic) {
+        return node.api()
+                .get("/topics/" + topic + "/records?from=earliest")
+                .json()
+                .findValuesAsText("offset");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "local, retention.ms=1",
+        "tiered, retention.ms=1 remote.storage.enable=true",
+        "compacted, cleanup.policy=compact min.cleanable.dirty.ratio=0.01"
+    })
+    void cleanupDeletesOnlyFinishedJobs(String name, String configs) {
+        TestQueue queue = TestQueue.create(node.api(), name, 1, "'share.record.lock.duration.ms':600000");
+        cli("config set --topic " + name + " segment.ms=1 " + configs);
+        IntStream.range(0, 5)
+                .forEach(i ->
+                        queue.produce(1, _ -> "{'key':'k','value':'" + i + "','timestampMs':" + (1 + i) * 1_000 + "}"));
+        List.of("", "", ",'action':'reject'")
+                .forEach(action -> queue.acknowledge(queue.receive(1), action).orFail());
+        Await.until(
+                TestQueue.DEADLINE, "the first is deleted", () -> !stored(name).contains("0"));
+        assertThat(TestQueue.valuesOf(queue.peek("dead")), contains("2"));
+        assertThat(TestQueue.valuesOf(queue.peek("ready")), contains("3", "4"));
+        assertThat(queue.describe().path("expired").asInt(), is(0));
+        cli("topic delete " + name);
+        queue.awaitCount("expired", 3);
+    }
+
+    @Test
+    void jobsFarBehindTheNextAreCountedListedCancelledAndRunNow() {
+        TestQueue queue = TestQueue.create(
+                node.api(), "single", 1, "'queue.backoff.ms':'1d','share.record.lock.duration.ms':600000");
+        queue.produce(
+                3_002,
+                i -> "{'key':'k" + i % 1_000 + "','value':'" + i + "'"
+                        + (i < 2 ? "}" : ",'delayMs':" + (3_600_000 + i) + "}"));
+        assertThat(
+                queue.describe().toString(),
+                allOf(
+                        containsString("\"delayed\":3000"),
+                        containsString("\"ready\":2,"),
+                        not(containsString("estimated"))));
+        assertThat(cli("queue peek single --state delayed --max 5000").lines().count(), is(3_001L));
+        assertThat(cli("queue peek single --state delayed --key k7").lines().count(), is(4L));
+        assertThat(queue.job(2_500), is("delayed 0"));
+        List<JsonNode> running = queue.receive(1);
+        assertThat(
+                queue.post("/discard", "{'records':[{'topic':'single','partition':0,'offset':0}]}")
+                        .text(),
+                containsString("is locked"));
+        assertThat(
+                List.of(cli("queue discard single single:0:2500"), cli("queue discard single single:0:2500")),
+                contains("Discarded 1 record.\n", "Discarded 0 records.\n"));
+        assertThat(cli("queue discard single --key k0"), is("Discarded 3 records, but not 1 that workers have.\n"));
+        queue.acknowledge(running, ",'action':'release','reason':'outage'").orFail();
+        cli("queue redrive single single:0:0 single:0:3001");
+        List<JsonNode> hurried = queue.receive(10);
+        assertThat(TestQueue.valuesOf(hurried), contains("0", "1", "3001"));
+        queue.acknowledge(hurried, "").orFail();
+        assertThat(List.of(queue.job(0), queue.job(1), queue.job(2_500)), contains("done 2", "done 1", "cancelled 0"));
+        assertThat(cli("queue job single single:0:0"), containsString("outage"));
+        assertThat(cli("queue discard single --state delayed"), is("Discarded 2,995 records.\n"));
+        assertThat("forgotten, and not taken for done", queue.job(2), is("finished ?"));
+        assertThat(node.api().get("/queues/single/jobs/single/0/9999").status(), is(404));
+    }
+
+    @Test
+    void aLongBacklogIsAnEstimateAndTheConcurrencyIsLimited() {
+        TestQueue queue = TestQueue.create(
+                node.api(), "backlog", 2, "'queue.concurrency.limit':3,'share.record.lock.duration.ms':600000");
+        IntStream.range(0, 3)
+                .forEach(_ -> queue.produce(
+                        5_000,
+                        i -> "{'partition':" + i % 2 + ",'deliverAt':'" + Instant.ofEpochSecond(1_000L + i) + "'}"));
+        assertThat(queue.describe().path("estimated").asBoolean(), is(true));
+        List<JsonNode> running = queue.receive(10);
+        assertThat(List.of(running.size(), queue.receive(10, 0).size()), contains(3, 0));
+        queue.acknowledge(running.subList(0, 1), "").orFail();
+        assertThat(queue.receive(10).size(), is(1));
+    }
+
+    @Test
+    void aRecordThatFitsOnlyCompressedGetsItsDeadLetter() {
+        node.api()
+                .createTopic(
+                        "small", 1, Map.of("errors.deadletterqueue.group.enable", "true", "max.message.bytes", "1000"));
+        TestQueue queue = TestQueue.create(node.api(), "large", 1, "'errors.deadletterqueue.topic.name':'small'");
+        queue.produce(1, _ -> "{'value':'" + "a".repeat(50_000) + "'}");
+        queue.acknowledge(queue.receive(1), ",'action':'reject'").orFail();
+        queue.awaitCount("dead", 1);
+        assertThat(cli("consume small --end --format value").length(), is(50_001));
+    }
+
+    @Test
+    void theFirstPutSetsTheSafeDefaultsAfterAShareConsumer() {
+        node.api().createTopic("early", 1, Map.of());
+        try (var consumer = ShareConsumerIT.consumer(node.kafka(), "early")) {
+            Await.until(
+                    TestQueue.DEADLINE,
+                    "it has joined",
+                    () -> consumer.poll(Duration.ofMillis(100)).isEmpty()
+                            && node.api().get("/queues/early").status() == 200);
+        }
+        assertThat(
+                new TestQueue(node.api(), "early")
+                        .put("", "{'topics':['early']}")
+                        .json()
+                        .at("/configs/queue.keep.dead")
+                        .asText(),
+                is("true"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"folder, backup DIR/saved --topic folder, DIR/saved", "store, backup, file:DIR/store --topic store"})
+    void aScheduleWritesToATypedTopicAndIsRestored(String name, String backup, String source) {
+        TestQueue queue = TestQueue.create(node.api(), name, 1, "");
+        node.api()
+                .post(
+                        "//subjects/" + name + "-value/versions",
+                        "{\"schemaType\":\"JSON\",\"schema\":\"{\\\"required\\\":[\\\"task\\\"]}\"}")
+                .orFail();
+        cli("config set --topic " + name + " schema.value=full");
+        for (String bad : List.of(
+                "'* * * * *','value':{}",
+                "'0 0 30 2 *'",
+                "'often'",
+                "'@daily','timeZone':'Berlin'",
+                "'@daily','topic':'other'",
+                "'@daily','missed':'none'")) {
+            assertThat(bad, queue.put("/schedules/tick", "{'cron':" + bad + "}").status(), is(422));
+        }
+        queue.put("/schedules/tick", "{'cron':'* * * * * *','missed':'latest','value':{'task':'digest','to':null}}")
+                .orFail();
+        assertThat(queue.receive(1).getFirst().at("/value/task").asText(), is("digest"));
+        List.of(backup, "queue delete " + name, "topic delete " + name, "restore " + source)
+                .forEach(JobsIT::cli);
+        Await.until(
+                TestQueue.DEADLINE,
+                "it fires again",
+                () -> Long.parseLong(stored(name).getLast()) > 1_000_000_000);
+        assertThat(node.api().get("/queues/" + name + "/schedules").text(), containsString("\"to\":null"));
+        cli("schedule delete " + name + " tick");
+    }
+
+    @Test
+    void theCommandLineSetsSchedulesAndEndpoints() throws IOException {
+        TestQueue queue = TestQueue.create(node.api(), "typed", 1, "");
+        cli(
+                "schedule set typed nightly @daily {} --json-value --zone Asia/Tokyo --missed latest --topic typed --key k --header a=b");
+        assertThat(
+                node.api()
+                        .get("/queues/typed/schedules")
+                        .json()
+                        .at("/items/0/spec")
+                        .toString()
+                        .replace('"', '\''),
+                is(
+                        "{'cron':'@daily','headers':{'a':'b'},'key':'k','missed':'latest','timeZone':'Asia/Tokyo','topic':'typed','value':{}}"));
+        assertThat(cli("schedule list typed"), containsString("T15:00:00Z"));
+        Files.writeString(folder.resolve("secret"), "whsec_" + "abcd".repeat(8) + "\r\n");
+        Files.writeString(folder.resolve("headers"), "\uFEFFAuthorization: Bearer a:b\r\n\r\n");
+        try (Receiver receiver =
+                new Receiver(post -> "Bearer a:b".equals(post.headers().get("authorization")) ? 202 : 401)) {
+            assertThat(
+                    cli("queue push typed " + receiver.url()
+                            + " --secret-file DIR/secret --headers-file DIR/headers --where offset>0"),
+                    not(containsString("whsec_")));
+            assertThat(cli("queue test-push typed"), containsString(" 202 "));
+            queue.produce(2);
+            Await.until(
+                    TestQueue.DEADLINE,
+                    "the attempt",
+                    () -> cli("queue attempts typed").contains("typed:0:1"));
+            assertThat(cli("queue attempts typed"), not(containsString("typed:0:0")));
+        }
+    }
+}

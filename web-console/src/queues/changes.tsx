@@ -1,0 +1,57 @@
+import { api, type Schema } from '../api/client';
+import { Action } from '../ui/Action';
+import { plural } from '../ui/numbers';
+import { PlanDialog } from '../ui/PlanDialog';
+
+export interface Change {
+  verb: 'redrive' | 'discard';
+  name: string;
+  state: string;
+  body: Schema['DeadRecords'];
+}
+
+const ofDead = [
+  ['redrive', 'Redrive'],
+  ['discard', 'Discard'],
+] as const;
+
+const changesByState: Record<string, readonly (readonly [Change['verb'], string])[]> = {
+  ready: [['discard', 'Cancel']],
+  delayed: [
+    ['redrive', 'Run'],
+    ['discard', 'Cancel'],
+  ],
+  dying: ofDead,
+  dead: ofDead,
+};
+
+/** Offers what can be done with records in this state. */
+export function ChangeButtons({ queue, state, body, begin }: { queue: string; state: string; body: Change['body']; begin: (change: Change) => void }) {
+  return (
+    <span className="bar" style={{ flexWrap: 'nowrap' }}>
+      {changesByState[state]?.map(([verb, name]) => (
+        <Action key={verb} needs={['read', 'group', queue]} danger={verb === 'discard' && !body.records} onClick={() => begin({ verb, name, state, body })}>
+          {`${name}${body.records ? '' : ' all'}${name === 'Run' ? ' now' : ''}…`}
+        </Action>
+      ))}
+    </span>
+  );
+}
+
+export function ChangeDialog({ queue, change: { verb, name, state, body }, close }: { queue: string; change: Change; close: () => void }) {
+  const discards = verb === 'discard';
+  return (
+    <PlanDialog<Schema['RecordCount']>
+      title={`${name} ${state} records of ${queue}${body.key ? ` with the key ${body.key}` : ''}`}
+      action={name === 'Cancel' ? 'Remove from the queue' : name}
+      confirm={discards && !body.records ? queue : undefined}
+      close={close}
+      call={(dryRun) => (fetch) => api.POST(`/api/v1/queues/{queue}/${verb}`, { params: { path: { queue }, query: { dryRun: dryRun || undefined } }, body, fetch })}
+      plan={({ records }) => (
+        <div className={`notice${discards ? ' down' : ''}`}>
+          {discards ? `The queue forgets ${plural(records, 'record')}. The topic keeps them.` : `Workers get ${plural(records, 'record')} ${name === 'Run' ? 'now' : 'again'}.`}
+        </div>
+      )}
+    />
+  );
+}
