@@ -1000,7 +1000,7 @@ paths:
       tags: [Queues]
       summary: Continue at other offsets
       description: |
-        Forgets the delayed, released and dead records of the partitions. The queue must have no share consumers and no locked records.
+        Forgets the delayed, released and dead records of the partitions; going back to a time keeps those before it. The queue must have no share consumers and no locked records.
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/QueueReset'}}}}
       responses:
         '200': {description: "The queue", content: {application/json: {schema: {$ref: '#/components/schemas/QueueInfo'}}}}
@@ -1359,10 +1359,10 @@ paths:
       x-right: alter cluster
       tags: [Tiering]
       summary: Restore the idempotency keys of a cut
-      description: "Send the topics first, and then the batches. In a cluster with keys of its own, the topics need their gaps first."
+      description: "Send `nextProducerId` first. With the `restore` that it returns, send the batches, and then the topics."
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/BackupKeys'}}}}
       responses:
-        '204': {description: Done}
+        '200': {description: The number of the restore, content: {application/json: {schema: {$ref: '#/components/schemas/BackupKeys'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /api/v1/backups/used-offsets:
     get:
@@ -3694,7 +3694,8 @@ components:
         all: {type: boolean, description: "All dead records"}
         records: {type: array, maxItems: 1000, items: {$ref: '#/components/schemas/RecordAddress'}, description: "These records instead. If one is locked or done, nothing changes"}
         state: {type: string, description: "All in this state instead: ready, delayed, dying or dead"}
-        key: {type: string, maxLength: 4096, description: "All with this key instead. Without a state, those that are ready or delayed"}
+        key: {type: string, maxLength: 4096, description: "All with this key instead. Without a state, those that wait, and for a discard also the dead ones"}
+        resend: {type: boolean, description: "A redrive also delivers listed records again that are done"}
       example: {all: true}
     JobStatus:
       type: object
@@ -3951,9 +3952,10 @@ components:
       properties:
         topicIds: {$ref: '#/components/schemas/StringValues'}
         nextProducerId: {type: integer, format: int64, description: "From the cut. The cluster then assigns none that the other may have used"}
+        restore: {type: integer, format: int64, description: "From the response to the first request"}
         batches: {type: string, description: "Of one partition of `__idempotency`, in Base64"}
         stableOffset: {type: integer, format: int64, description: "Of that partition in the cut"}
-      example: {topicIds: {orders: 5b1f3c1e-8a47-4c0d-9d52-7e6a0b9f4c21}}
+      example: {nextProducerId: 1000}
     CutGap:
       type: object
       description: Offsets that a restore or recovery has skipped

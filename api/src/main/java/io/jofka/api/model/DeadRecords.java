@@ -7,15 +7,17 @@ import org.jspecify.annotations.Nullable;
  * Selects records of a queue: all dead ones, those listed, or those with a state or key.
  *
  * @param state {@code ready}, {@code delayed}, {@code dying} or {@code dead}
- * @param key without a state, it selects the records that wait
+ * @param key without a state, it selects the records that wait, and for a discard also the dead ones
+ * @param resend whether a redrive also delivers listed records again that are done
  */
 public record DeadRecords(
         @Nullable Boolean all,
         @Nullable List<RecordAddress> records,
         @Nullable String state,
-        @Nullable String key) {
+        @Nullable String key,
+        @Nullable Boolean resend) {
     public DeadRecords(@Nullable Boolean all, @Nullable List<RecordAddress> records) {
-        this(all, records, null, null);
+        this(all, records, null, null, null);
     }
 
     public static DeadRecords of(RecordAddress... records) {
@@ -23,6 +25,6 @@ public record DeadRecords(
     }
 
     public static DeadRecords matching(@Nullable String state, @Nullable String key) {
-        return new DeadRecords(null, null, state, key);
+        return new DeadRecords(null, null, state, key, null);
     }
 }

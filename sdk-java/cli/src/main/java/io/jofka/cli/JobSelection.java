@@ -30,10 +30,13 @@ final class JobSelection {
     @Option(names = "--state", paramLabel = "STATE", description = "All that are ready, delayed, dying or dead.")
     private @Nullable String state;
 
-    @Option(names = "--key", paramLabel = "TEXT", description = "All with this key; without --state, those that wait.")
+    @Option(
+            names = "--key",
+            paramLabel = "TEXT",
+            description = "All with this key; without --state, all that wait, and for discard the dead ones.")
     private @Nullable String key;
 
-    DeadRecords records() {
+    DeadRecords records(boolean resends) {
         Usage.reject(
                 Stream.of(isAll, !listed.isEmpty(), state != null || key != null)
                                 .filter(given -> given)
@@ -46,7 +49,8 @@ final class JobSelection {
                         ? null
                         : listed.stream().map(JobSelection::address).toList(),
                 state,
-                key);
+                key,
+                resends ? Boolean.TRUE : null);
     }
 
     static RecordAddress address(String text) {

@@ -192,12 +192,15 @@ final class QueueCommands {
     }
 
     @Command(description = "Deliver dead records again, or delayed ones now.")
-    void redrive(@Mixin JobSelection jobs) {
+    void redrive(
+            @Mixin JobSelection jobs,
+            @Option(names = "--resend", description = "Also deliver the named records again if they are done.")
+                    boolean resends) {
         report(
                 new RecordCount(
                         jobs.isDryRun
-                                ? queues().planRedrive(jobs.queue, jobs.records())
-                                : queues().redrive(jobs.queue, jobs.records())),
+                                ? queues().planRedrive(jobs.queue, jobs.records(resends))
+                                : queues().redrive(jobs.queue, jobs.records(resends))),
                 jobs.isDryRun ? "Would redrive " : "Redrove ");
     }
 
@@ -205,8 +208,8 @@ final class QueueCommands {
     void discard(@Mixin JobSelection jobs) {
         report(
                 jobs.isDryRun
-                        ? new RecordCount(queues().planRedrive(jobs.queue, jobs.records()))
-                        : queues().cancel(jobs.queue, jobs.records()),
+                        ? queues().planCancel(jobs.queue, jobs.records(false))
+                        : queues().cancel(jobs.queue, jobs.records(false)),
                 jobs.isDryRun ? "Would discard " : "Discarded ");
     }
 

@@ -14,6 +14,7 @@ import io.jofka.api.model.OpenRecordsPage;
 import io.jofka.api.model.RestoreReport;
 import io.jofka.api.model.UsedOffsets;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Backups in the cluster's object store, and cuts for backups by clients. See {@link Admin} for what all calls have in common. */
@@ -73,8 +74,10 @@ public final class BackupAdmin {
         calls.change("POST", "/backups/details", details);
     }
 
-    public void restoreKeys(BackupKeys keys) {
-        calls.change("POST", "/backups/keys", keys);
+    /** Returns the number of the restore. */
+    public long restoreKeys(BackupKeys keys) {
+        return Objects.requireNonNull(calls.repeatable(BackupKeys.class, "POST", "/backups/keys", keys)
+                .restore());
     }
 
     public UsedOffsets usedOffsets() {

@@ -88,7 +88,7 @@ public final class QueueAdmin {
         return change("/queues/{}/redrive", queue, records);
     }
 
-    /** Returns how many records {@link #redrive} or {@link #discard} would affect. */
+    /** Returns how many records {@link #redrive} would affect. */
     public long planRedrive(String queue, DeadRecords records) {
         return change("/queues/{}/redrive?dryRun=true", queue, records);
     }
@@ -120,6 +120,10 @@ public final class QueueAdmin {
     /** Like {@link #discard}, and also counts the selected records that workers have. */
     public RecordCount cancel(String queue, DeadRecords records) {
         return calls.change(RecordCount.class, "POST", path("/queues/{}/discard", queue), records);
+    }
+
+    public RecordCount planCancel(String queue, DeadRecords records) {
+        return calls.change(RecordCount.class, "POST", path("/queues/{}/discard?dryRun=true", queue), records);
     }
 
     public JobStatus job(String queue, RecordAddress record) {

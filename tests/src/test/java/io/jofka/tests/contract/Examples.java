@@ -186,7 +186,7 @@ final class Examples {
                 "restoreDetails",
                 "",
                 "{'gaps':[],'offsets':[{'name':'restored','topic':'box','partition':0,'offset':0,'open':[],'metadata':'m'}],'groups':[]}");
-        send("restoreKeys", "", "{'batches':'','stableOffset':0}");
+        send("restoreKeys", "", "{'nextProducerId':0}");
         send("createBackup", "", "");
         send("verifyBackup", "", "{}");
         send("restoreBackup", "", "{'topics':['box'],'newName':'restored-box'}");

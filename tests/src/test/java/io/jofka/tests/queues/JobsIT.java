@@ -234,4 +234,24 @@ class JobsIT {
             assertThat(cli("queue attempts typed"), not(containsString("typed:0:0")));
         }
     }
+
+    @Test
+    void aResendOrAReplayKeepsTheJobsThatWait() {
+        TestQueue queue = TestQueue.create(node.api(), "again", 1, "");
+        cli("config set --topic again retention.ms=-1");
+        queue.produce(
+                3,
+                i -> "{'key':'k" + i + "','value':'" + i + "','timestampMs':" + (1 + i) * 1_000
+                        + (i == 0 ? ",'delayMs':3600000}" : "}"));
+        List.of(",'action':'reject'", "")
+                .forEach(action -> queue.acknowledge(queue.receive(1), action).orFail());
+        for (String line : List.of("redrive again again:0:2 --resend", "reset again --to 1970-01-01T00:00:03Z")) {
+            cli("queue " + line);
+            List<JsonNode> repeated = queue.receive(10);
+            assertThat(TestQueue.valuesOf(repeated), contains("2"));
+            queue.acknowledge(repeated, "").orFail();
+        }
+        cli("queue discard again --key k1");
+        assertThat(List.of(queue.job(0), queue.job(1)), contains("delayed 0", "discarded 1"));
+    }
 }

@@ -324,4 +324,29 @@ class PushIT {
             assertThat(queue.describe().at("/push/state").asText(), is("failing"));
         }
     }
+
+    @Test
+    void skippedRecordsDoNotCountForTheRate() throws IOException {
+        TestQueue queue =
+                TestQueue.create(node.api(), "rare", 1, "'queue.rate.limit':1,'queue.rate.period.ms':3600000");
+        queue.produce(2_000);
+        try (Receiver receiver = receiver()) {
+            queue.put("/push", "{'url':'" + receiver.url() + "','where':'offset >= 1990'}")
+                    .orFail();
+            assertThat(awaitPost(0).body(), is("1990"));
+            assertThat(Await.within(Duration.ofMillis(500), () -> posts.size() > 1), is(false));
+        }
+    }
+
+    @Test
+    void recordsThatAlwaysAskForAPauseLetNewOnesPass() throws IOException {
+        TestQueue queue = TestQueue.create(node.api(), "pausing", 1, "");
+        queue.produce(3);
+        try (Receiver receiver = new Receiver(post -> post.body().equals("2") && posts.add(post) ? 200 : 429)) {
+            queue.put("/push", "{'url':'" + receiver.url() + "','concurrency':1}")
+                    .orFail();
+            assertThat(awaitPost(0).body(), is("2"));
+            node.api().delete("/queues/pausing").orFail();
+        }
+    }
 }

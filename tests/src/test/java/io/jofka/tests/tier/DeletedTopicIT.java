@@ -4,9 +4,11 @@ import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.greaterThan;
 import static org.hamcrest.Matchers.is;
+import static org.hamcrest.Matchers.startsWith;
 
 import io.jofka.cli.EmbeddedCli;
 import io.jofka.tests.harness.NodeOptions;
+import io.jofka.tests.harness.Rest;
 import io.jofka.tests.harness.TestNode;
 import java.io.IOException;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -14,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -61,6 +64,16 @@ class DeletedTopicIT {
             other.api().delete("/topics/orders").orFail();
             new EmbeddedCli(other.rest(), folder).run(restore).ok();
             assertThat(send(other, "saved"), is(0L));
+            assertThat(send(other, "lost"), is(1_000_000_001L));
+            new EmbeddedCli(other.rest(), folder)
+                    .run("backup DIR/back --topic orders")
+                    .ok();
+            List.of("topic delete orders", "restore DIR/back")
+                    .forEach(line -> cli.run(line).ok());
+            assertThat(
+                    "back in the first cluster",
+                    List.of(send(node, "saved"), send(node, "lost")),
+                    contains(0L, 1_000_000_001L));
             assertThat(
                     other.api().post("/producers", "").json().path("producerId").asLong(), greaterThan(1_000_000_000L));
         }
@@ -80,6 +93,55 @@ class DeletedTopicIT {
             assertThat(
                     node.api().get("/topics/stock").json().path("configs").toString(),
                     is("{\"cleanup.policy\":\"compact\"}"));
+        }
+    }
+
+    private static Rest.Answer pay(TestNode node, String key) {
+        return node.api()
+                .send(
+                        "POST",
+                        "/transactions",
+                        BodyPublishers.ofString("{\"records\":[{\"topic\":\"debit\"},{\"topic\":\"credit\"}]}"),
+                        Map.of("Content-Type", "application/json", "Idempotency-Key", key));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"backup, file:DIR/store", "backup DIR/saved, DIR/saved"})
+    void aTransactionThatIsRetriedDuringARestoreIsStoredOnce(String backup, String source, @TempDir Path folder)
+            throws IOException {
+        try (TestNode node = TestNode.start(NodeOptions.fresh("payments")
+                .withProperty("jofka.tier.url", "file:" + Files.createDirectory(folder.resolve("store")))
+                .withProperty("jofka.backup.interval", "0s"))) {
+            EmbeddedCli cli = new EmbeddedCli(node.rest(), folder);
+            List.of("debit", "credit").forEach(topic -> node.api().createTopic(topic, 1, Map.of()));
+            String first = pay(node, "saved").orFail().text();
+            cli.run(backup).ok();
+            pay(node, "lost").orFail();
+            for (String topic : List.of("debit", "credit")) {
+                cli.run("topic delete " + topic).ok();
+                var restore = CompletableFuture.supplyAsync(
+                        () -> cli.run("restore " + source + " --topic " + topic).ok());
+                while (!restore.isDone()) {
+                    Rest.Answer answer = pay(node, "saved");
+                    assertThat(
+                            answer.text(),
+                            answer.text().equals(first) || answer.status() == 404 || answer.status() == 503,
+                            is(true));
+                }
+                assertThat(restore.join(), startsWith("Restored"));
+                assertThat(pay(node, "saved").text(), is(first));
+                assertThat(
+                        "once both topics have lost it",
+                        pay(node, "lost").status(),
+                        is(topic.equals("debit") ? 409 : 200));
+            }
+            assertThat(
+                    node.api()
+                            .get("/topics/credit/records?from=earliest")
+                            .json()
+                            .path("records")
+                            .size(),
+                    is(2));
         }
     }
 }

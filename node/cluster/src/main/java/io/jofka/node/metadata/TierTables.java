@@ -68,30 +68,29 @@ public final class TierTables {
 
     /** The id that a topic had before any restore of its whole cluster. */
     public static String firstId(ClusterImage image, UUID topic) {
-        ByteString first = image.table(RESTORE).rows().get(FIRST_ID + topic);
-        return first == null ? topic.toString() : first.toStringUtf8();
+        return lineage(image, topic).split(" ", 2)[0];
     }
 
-    /** The rows of {@link #RESTORE} by which a restored topic continues the idempotency keys of a lost one. */
-    public static Map<String, Optional<ByteString>> succession(UUID topic, String firstId, long nowMs) {
-        return Map.of(
-                FIRST_ID + topic,
-                Optional.of(ByteString.copyFromUtf8(firstId)),
-                FIRST_ID + topic + "/since",
-                Optional.of(ByteString.copyFromUtf8(Long.toString(nowMs))));
+    /** The first id of a topic and, after a space each, the numbers of the restores that led to it. */
+    public static String lineage(ClusterImage image, UUID topic) {
+        ByteString known = image.table(RESTORE).rows().get(FIRST_ID + topic);
+        return known == null ? topic.toString() : known.toStringUtf8();
     }
 
-    /** When a topic was restored in the place of another; 0 if it was not. */
-    public static long restoredAtMs(ClusterImage image, UUID topic) {
-        ByteString since = image.table(RESTORE).rows().get(FIRST_ID + topic + "/since");
-        return since == null ? 0 : Long.parseLong(since.toStringUtf8());
+    /**
+     * The row of {@link #RESTORE} by which a restored topic continues the idempotency keys of its backup.
+     *
+     * @param restore a revision of that table, so later restores have higher numbers
+     */
+    public static Map<String, Optional<ByteString>> succession(UUID topic, String savedLineage, long restore) {
+        return Map.of(FIRST_ID + topic, Optional.of(ByteString.copyFromUtf8(savedLineage + " " + restore)));
     }
 
     /** By the first id of topics that were restored here and deleted again: the end of the last gap in their first partition. */
     public static Map<String, Long> endsOfDeletedGaps(ClusterImage image) {
         Map<String, Long> ends = new HashMap<>();
         image.table(RESTORE).rows().keySet().stream()
-                .filter(key -> key.startsWith(FIRST_ID) && !key.endsWith("/since"))
+                .filter(key -> key.startsWith(FIRST_ID))
                 .map(key -> UUID.fromString(key.substring(FIRST_ID.length())))
                 .filter(id -> image.topic(id).isEmpty())
                 .forEach(id -> OffsetGaps.of(image, new TopicPartition(id, 0))

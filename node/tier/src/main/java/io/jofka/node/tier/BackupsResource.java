@@ -128,10 +128,9 @@ public final class BackupsResource {
     @POST
     @Path("/keys")
     @Consumes(MediaType.APPLICATION_JSON)
-    public Response restoreKeys(BackupKeys keys, @Context UriInfo uri) {
+    public BackupKeys restoreKeys(BackupKeys keys, @Context UriInfo uri) {
         new Parameters(uri.getQueryParameters());
-        var _ = audited("restoreKeys", "", attempt(() -> clients.restore(keys)));
-        return Response.noContent().build();
+        return audited("restoreKeys", "", attempt(() -> clients.restore(keys)));
     }
 
     @GET

@@ -64,9 +64,12 @@ public final class ClusterBackup {
         for (TopicBackup topic : topics) {
             batches.awaitReadable(topic.topic().name());
         }
-        BackupCut cut = copy(Stream.concat(topics.stream(), selection.isAll() ? keys(listed, files) : Stream.empty())
-                .toList());
+        BackupCut cut = copy(Stream.concat(topics.stream(), keys(listed, files)).toList());
         files.writeDetails(SavedDetails.of(cut));
+        if (SavedDetails.of(cut).lacksKeys()) {
+            notes.add("Idempotency keys are not saved, because this user may not read the topic " + BackupKeys.TOPIC
+                    + ".");
+        }
         List<Manifest.SavedQueue> queues = QueueRestore.save(admin, cut.queues(), notes);
         boolean hasOpenRecords = queues.stream().anyMatch(queue -> queue.open() != null);
         List<Manifest.SavedTopic> copied =
@@ -104,8 +107,6 @@ public final class ClusterBackup {
                         if (!e.is(Fault.FORBIDDEN) && !e.is(Fault.UNAUTHENTICATED)) {
                             throw e;
                         }
-                        notes.add(
-                                "Idempotency keys are not saved: " + e.problem().detail());
                         return Stream.empty();
                     }
                 });

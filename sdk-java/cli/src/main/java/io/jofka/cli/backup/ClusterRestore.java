@@ -1,7 +1,6 @@
 package io.jofka.cli.backup;
 
 import io.jofka.api.fault.Fault;
-import io.jofka.api.model.BackupKeys;
 import io.jofka.api.model.Quota;
 import io.jofka.api.model.Topic;
 import io.jofka.api.model.TopicSpec;
@@ -20,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.LongFunction;
@@ -99,11 +99,11 @@ public final class ClusterRestore {
             restoreSchemas(schemas.get(), options.isDryRun());
         }
         if (!options.isDryRun()) {
-            details.reserveProducerIds(notes);
+            OptionalLong restore = details.begin(notes);
             copy(topics, progress.apply(backup.records()));
             groups.forEach(group -> group.run(details.saved().details().offsets(), options.prefix()));
             details.restoreSettings(possible, notes);
-            finish(topics, queues, details);
+            finish(topics, queues, details, restore);
             access.ifPresent(missing -> missing.restore(admin));
         }
         if (backup.format() == 1) {
@@ -117,7 +117,8 @@ public final class ClusterRestore {
     }
 
     /** The topics are finished late: until then, a repeated restore can tell that it has created them. */
-    private void finish(List<TopicRestore> topics, List<QueueRestore> queues, DetailsRestore details)
+    private void finish(
+            List<TopicRestore> topics, List<QueueRestore> queues, DetailsRestore details, OptionalLong restore)
             throws IOException {
         List<SavedTopic> written = topics.stream()
                 .filter(TopicRestore::getsGap)
@@ -125,12 +126,9 @@ public final class ClusterRestore {
                 .toList();
         if (!written.isEmpty()) {
             details.restoreGaps(written);
-            details.restoreKeys(
-                    written,
-                    admin.topics().list(BackupKeys.TOPIC).stream()
-                            .map(topic -> String.valueOf(topic.id()))
-                            .collect(Collectors.toSet()),
-                    notes);
+            if (restore.isPresent()) {
+                details.restoreKeys(restore.getAsLong(), written);
+            }
         }
         queues.forEach(queue -> queue.restoreOffsets(notes));
         long pinned = topics.stream().filter(TopicRestore::finish).count();

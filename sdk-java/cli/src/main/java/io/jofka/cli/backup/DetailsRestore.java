@@ -20,6 +20,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -66,21 +67,24 @@ record DetailsRestore(BackupAdmin backups, BackupFolder files, SavedDetails save
             }
         }
         long ahead = backup.topics().stream()
-                .mapToLong(topic -> used.getOrDefault(saved.topicIds().get(topic.name()), 0L)
+                .mapToLong(topic -> used.getOrDefault(
+                                saved.topicIds().getOrDefault(topic.name(), "").split(" ", 2)[0], 0L)
                         - topic.partitions().getFirst().endOffset())
                 .reduce(0, Math::max);
         return DEFAULT_GAP * (1 + (ahead + DEFAULT_GAP / 2) / DEFAULT_GAP);
     }
 
-    /** Call before the first record: producers of the lost cluster may still run. */
-    void reserveProducerIds(List<String> notes) {
+    /** Reserves the producer ids of the lost cluster, so call it before the first record. Returns the number under which keys are restored, if they are. */
+    OptionalLong begin(List<String> notes) {
         try {
             if (options.prefix().isEmpty() && !saved.equals(SavedDetails.NONE)) {
-                backups.restoreKeys(new BackupKeys(null, saved.nextProducerId(), null, null));
+                return OptionalLong.of(
+                        backups.restoreKeys(new BackupKeys(null, null, saved.nextProducerId(), null, null)));
             }
         } catch (ProblemException e) {
-            notes.add(omission("Producer ids", e) + " Restart all producers of the topics.");
+            notes.add(omission("Producer ids and idempotency keys", e) + " Restart all producers of the topics.");
         }
+        return OptionalLong.empty();
     }
 
     /** Call when the topics have all their records, and before any can expire. */
@@ -123,33 +127,24 @@ record DetailsRestore(BackupAdmin backups, BackupFolder files, SavedDetails save
                 });
     }
 
-    /** @param ownIds of the topics that the cluster has */
-    void restoreKeys(List<SavedTopic> topics, Set<String> ownIds, List<String> notes) throws IOException {
-        if (saved.equals(SavedDetails.NONE) || !options.prefix().isEmpty()) {
-            return;
+    /** If the user could not save the keys, the topics continue none: a repeated request is then rejected by a cluster that knows it. */
+    void restoreKeys(long restore, List<SavedTopic> topics) throws IOException {
+        for (CutPartition partition : saved.keys()) {
+            restoreKeys(restore, partition);
         }
-        try {
-            pages(topics)
-                    .forEach(some -> backups.restoreKeys(new BackupKeys(
-                            some.stream()
-                                    .collect(Collectors.toMap(
-                                            SavedTopic::name,
-                                            topic -> saved.topicIds().getOrDefault(topic.name(), ""))),
-                            null,
-                            null,
-                            null)));
-        } catch (ProblemException e) {
-            notes.add(omission("Idempotency keys", e));
-            return;
-        }
-        for (CutPartition partition : ownIds.contains(saved.topicIds().getOrDefault(BackupKeys.TOPIC, ""))
-                ? List.<CutPartition>of()
-                : saved.keys()) {
-            restoreKeys(partition);
-        }
+        pages(saved.lacksKeys() ? List.<SavedTopic>of() : topics)
+                .forEach(some -> backups.restoreKeys(new BackupKeys(
+                        restore,
+                        some.stream()
+                                .collect(Collectors.toMap(
+                                        SavedTopic::name,
+                                        topic -> saved.topicIds().getOrDefault(topic.name(), ""))),
+                        null,
+                        null,
+                        null)));
     }
 
-    private void restoreKeys(CutPartition partition) throws IOException {
+    private void restoreKeys(long restore, CutPartition partition) throws IOException {
         ByteArrayOutputStream page = new ByteArrayOutputStream();
         try (SavedLog log = files.readLog(partition.topic(), partition.partition())) {
             for (BatchReader batch = log.next(); batch != null; ) {
@@ -159,6 +154,7 @@ record DetailsRestore(BackupAdmin backups, BackupFolder files, SavedDetails save
                 batch = log.next();
                 if (batch == null || page.size() >= KEY_BYTES_AT_ONCE) {
                     backups.restoreKeys(new BackupKeys(
+                            restore,
                             null,
                             null,
                             Base64.getEncoder().encodeToString(page.toByteArray()),

@@ -26,4 +26,9 @@ public record SavedDetails(
                         .filter(one -> one.topic().equals(BackupKeys.TOPIC))
                         .toList());
     }
+
+    /** Whether the cluster had keys that were not saved. */
+    boolean lacksKeys() {
+        return keys.isEmpty() && topicIds.containsKey(BackupKeys.TOPIC);
+    }
 }

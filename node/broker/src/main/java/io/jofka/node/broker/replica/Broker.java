@@ -137,9 +137,7 @@ public final class Broker {
         this.fetch = new ReplicaReads(nodeId, led, partitions, followers, images, clock, metrics);
         this.offsets = new LocalOffsetService(partitions, context);
         this.replicas = new LocalReplicaDescriptions(partitions, leaders, followers, store, clock);
-        this.producerIds = new BlockProducerIds(
-                controller.producerIds(),
-                () -> RecoveryMargins.appliedFactor(images.current()) * RecoveryMargins.PRODUCER_IDS);
+        this.producerIds = new BlockProducerIds(controller.producerIds(), this::minProducerId);
         registerGauges(registry);
     }
 
@@ -331,5 +329,9 @@ public final class Broker {
 
     List<LeaderReplica> leaders() {
         return leaders.open();
+    }
+
+    private long minProducerId() {
+        return RecoveryMargins.appliedFactor(images.current()) * RecoveryMargins.PRODUCER_IDS;
     }
 }

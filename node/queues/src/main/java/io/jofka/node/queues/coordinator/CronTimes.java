@@ -68,16 +68,15 @@ public final class CronTimes implements LongUnaryOperator {
 
     /** @throws IllegalArgumentException if the expression is not valid */
     public CronTimes(String expression, ZoneId zone) {
-        List<String> fields = new ArrayList<>(List.of(NICKNAMES
-                .getOrDefault(expression, expression)
-                .strip()
-                .replace('?', '*')
-                .split("\\s+", -1)));
+        List<String> fields = new ArrayList<>(
+                List.of(NICKNAMES.getOrDefault(expression, expression).strip().split("\\s+", -1)));
+
         if (fields.size() == 5) {
             fields.addFirst("0");
         } else if (fields.size() != 6) {
             throw new IllegalArgumentException("It needs five fields, or six with the seconds first.");
         }
+        List.of(3, 5).forEach(day -> fields.set(day, fields.get(day).equals("?") ? "*" : fields.get(day)));
         // the parser takes Sunday for 7, with which no range can begin
         fields.set(5, fields.get(5).replaceAll("(?i)SUN-", "0-"));
         this.localTimes = ExecutionTime.forCron(PARSER.parse(String.join(" ", fields)));

@@ -141,7 +141,7 @@ record Acknowledgements(QueueState queue, long nowMs) {
 
     private void accept(Run run, boolean isFiltered) {
         if (isFiltered) {
-            queue.rate.add(run.count);
+
             queue.open.change(run, () -> run.deliveries--);
         }
         queue.finish(run, isFiltered ? Ending.Cause.FILTERED : Ending.Cause.DONE, nowMs);

@@ -52,12 +52,12 @@ final class Acquisition {
         return acquisition.locked;
     }
 
-    /** Whether a request for all partitions would get a record. */
+    /** Whether a request for all partitions would get a record, apart from the limits of rate and concurrency. */
     static boolean isPossible(QueueState queue) {
         for (PartitionState partition : queue.turns) {
             if (partition.locked < queue.settings().maxLocks()
                     && (!partition.available.isEmpty() || (!partition.spans.isEmpty() && queue.hasRoom()))) {
-                return !queue.settings().paused() && queue.deliveriesLeft() > 0;
+                return !queue.settings().paused();
             }
         }
         return false;
@@ -110,7 +110,9 @@ final class Acquisition {
     }
 
     private int locksLeft(PartitionState partition) {
-        return Math.min(queue.deliveriesLeft(), queue.settings().maxLocks() - partition.locked);
+        return Math.min(
+                request.getIgnoresLimits() ? Integer.MAX_VALUE : queue.deliveriesLeft(),
+                queue.settings().maxLocks() - partition.locked);
     }
 
     private void lockOpen(PartitionState partition) {
@@ -167,7 +169,7 @@ final class Acquisition {
                 + (request.getLockMs() > 0
                         ? request.getLockMs()
                         : queue.settings().lockMs());
-        queue.rate.take(run.count);
+        queue.rate.take(request.getIgnoresLimits() ? 0 : run.count);
         recordsLeft -= run.count;
         bytesLeft -= run.bytes;
     }

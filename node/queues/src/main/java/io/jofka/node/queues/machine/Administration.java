@@ -169,7 +169,13 @@ record Administration(QueueState queue, long nowMs) {
             return Outcome.refused(Fault.UNKNOWN_TOPIC_OR_PARTITION, "A partition is not one of the queue.");
         }
         for (Seek.To to : request.getOffsetsList()) {
-            queue.seek(Objects.requireNonNull(queue.partitions.get(Ids.of(to.getPartition()))), to.getStart());
+            PartitionState partition = Objects.requireNonNull(queue.partitions.get(Ids.of(to.getPartition())));
+            queue.seek(
+                    partition,
+                    to.getStart(),
+                    (request.getReplays() && to.getStart().getOffset() <= partition.position)
+                            ? to.getStart().getOffset()
+                            : 0);
         }
         queue.open.dropFreeSlots();
         return new Outcome.Ok<>((long) request.getOffsetsCount());

@@ -6,6 +6,7 @@ import io.jofka.node.queues.proto.Position;
 import io.jofka.node.queues.proto.Range;
 import io.jofka.node.queues.proto.StoredKey;
 import io.jofka.node.queues.proto.StoredValue;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -94,7 +95,7 @@ final class Endings {
     Optional<Ending> find(PartitionState partition, long offset) {
         return bySlot.values().stream()
                 .filter(one -> one.getRange().getFirst() <= offset && reaches(one, partition, offset))
-                .findFirst()
+                .max(Comparator.comparingLong(Ending::getNumber))
                 .or(() -> Optional.of(Ending.newBuilder()
                                 .setRange(Range.newBuilder().setDeliveries(1))
                                 .build())

@@ -32,6 +32,7 @@ final class OpenRecords {
 
     private int lowestFreeSlot;
     private int peakSlots;
+    private long readyRuns;
     private long heapBytes;
 
     long count(State state) {
@@ -40,6 +41,11 @@ final class OpenRecords {
 
     long count() {
         return counts[0] + counts[1] + counts[2] + counts[3] + counts[4];
+    }
+
+    /** What counts towards the limit: consecutive ready records count once. */
+    long limitedCount() {
+        return count() - count(State.READY) + readyRuns;
     }
 
     long heapBytes() {
@@ -197,6 +203,7 @@ final class OpenRecords {
         int records = sign * run.count;
         counts[run.state.getNumber()] += records;
         heapBytes += (long) sign * run.heapBytes();
+        readyRuns += run.state == State.READY ? sign : 0;
         run.partition.readyRuns += run.state == State.READY ? sign : 0;
         run.partition.locked += run.state == State.LOCKED ? records : 0;
         run.partition.unfinished += run.isUnfinished() ? records : 0;

@@ -171,7 +171,13 @@ final class QueueState {
 
     /** Forgets the open records of a partition, and continues at an offset. */
     void seek(PartitionState partition, Start start) {
-        List.copyOf(partition.open).forEach(open::remove);
+        seek(partition, start, 0);
+    }
+
+    /** Keeps the open records before an offset. */
+    void seek(PartitionState partition, Start start, long keptBefore) {
+        OpenRecords.between(partition, keptBefore, Long.MAX_VALUE)
+                .forEach(run -> open.remove(open.part(run, keptBefore, Long.MAX_VALUE)));
         partition.position = start.getOffset();
         partition.epoch = start.getEpoch();
         endings.restart(partition);
@@ -219,12 +225,12 @@ final class QueueState {
 
     /** Whether the queue may take more records. */
     boolean hasRoom() {
-        return open.count() < limits.maxOpenRecords() && limits.hasMemory(open.heapBytes());
+        return open.limitedCount() < limits.maxOpenRecords() && limits.hasMemory(open.heapBytes());
     }
 
     /** Why the queue takes no records. */
     String whyFull() {
-        return open.count() < limits.maxOpenRecords()
+        return open.limitedCount() < limits.maxOpenRecords()
                 ? "The coordinator has no memory for more open records."
                 : "The queue has reached its limit of " + limits.maxOpenRecords() + " open records.";
     }

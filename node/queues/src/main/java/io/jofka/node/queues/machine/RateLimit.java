@@ -22,8 +22,7 @@ final class RateLimit {
         refilledMs = nowMs;
     }
 
-    /** Also for records that no worker has got. */
-    void add(double more) {
+    private void add(double more) {
         tokens = Math.max(0, Math.min(limits.burst() - uncommitted, tokens + more));
     }
 

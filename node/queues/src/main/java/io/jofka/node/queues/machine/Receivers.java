@@ -73,6 +73,9 @@ final class Receivers<T> {
         Iterator<Waiting<T>> all = byLock.values().iterator();
         while (all.hasNext() && Acquisition.isPossible(queue)) {
             Waiting<T> waiting = all.next();
+            if (queue.deliveriesLeft() <= 0 && !waiting.request.getIgnoresLimits()) {
+                continue;
+            }
             List<Run> locked = Acquisition.of(queue, waiting.request, now.wallMs());
             if (!locked.isEmpty()) {
                 all.remove();

@@ -76,16 +76,31 @@ record Redrives(QueueState queue, Redrive request, long nowMs) {
         if (!open.isEmpty()) {
             return open.getFirst().state == State.LOCKED ? " is locked: a worker has it." : "";
         }
-        return request.getDiscards()
-                        && queue.endings
-                                .find(partition(record), record.getFirst())
-                                .filter(ending -> ending.getCause() == Ending.Cause.CANCELLED)
-                                .isPresent()
-                ? ""
-                : " is neither waiting nor dead.";
+        boolean isCancelled = queue.endings
+                .find(partition(record), record.getFirst())
+                .filter(ending -> ending.getCause() == Ending.Cause.CANCELLED)
+                .isPresent();
+        if (isCancelled) {
+            return request.getDiscards() ? "" : " was cancelled.";
+        }
+        if (request.getResends()) {
+            return queue.hasRoom() ? "" : " has no room. " + queue.whyFull();
+        }
+        return " is neither waiting nor dead.";
     }
 
     private void apply(Range range, Reply.Builder reply) {
+        Run again = new Run(partition(range), range.getFirst(), 0);
+        again.count = 1;
+        if (request.getResends() && !OpenRecords.conflicts(again)) {
+            again.timeMs = nowMs;
+            again.reason = "The record was resent.";
+            if (!request.getDryRun()) {
+                queue.open.add(again);
+            }
+            reply.setRecords(reply.getRecords() + 1);
+            return;
+        }
         long last = range.getFirst() + range.getCount() - 1;
         boolean wasWaiting = range.getState() != State.DEAD && range.getState() != State.DYING;
         for (Run run : OpenRecords.between(partition(range), range.getFirst(), last)) {

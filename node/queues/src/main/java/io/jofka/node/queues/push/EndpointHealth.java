@@ -12,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 final class EndpointHealth {
     private static final int FAILURES_BEFORE_PROBING = 10;
     private static final long PROBE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+    private static final long NEW_FIRST_NANOS = TimeUnit.SECONDS.toNanos(10);
     private static final long FIRST_THROTTLE_MS = 1_000;
     private static final long MAX_THROTTLE_MS = 60_000;
 
@@ -24,6 +25,8 @@ final class EndpointHealth {
     private int outages;
 
     private int probes;
+    private int throttles;
+    private long revision;
     private long nextRequestNanos;
     private long throttleMs;
     private long throttleEndNanos;
@@ -65,6 +68,7 @@ final class EndpointHealth {
     synchronized long throttle(long retryAfterMs) {
         long leftMs = throttledMs();
         if (leftMs == 0) {
+            throttles++;
             throttleMs = Math.clamp(2 * throttleMs, FIRST_THROTTLE_MS, MAX_THROTTLE_MS);
         }
         long pauseMs = Math.max(leftMs, (retryAfterMs > 0 || leftMs > 0) ? retryAfterMs : throttleMs);
@@ -72,6 +76,12 @@ final class EndpointHealth {
         // the requests that were running together count once
         status.setFailures(Math.max(0, status.getFailures() - (leftMs > 0 ? 1 : 0)));
         return pauseMs;
+    }
+
+    /** Setting the push again ends a pause. */
+    synchronized void pushWasSet(long at) {
+        throttleEndNanos = at == revision ? throttleEndNanos : clock.nanos();
+        revision = at;
     }
 
     synchronized long throttledMs() {
@@ -93,9 +103,11 @@ final class EndpointHealth {
         nextRequestNanos = clock.nanos() + PROBE_NANOS;
     }
 
-    /** Probes take new and waiting records in turn, since either kind may be the cause of the failures. */
+    /** Probes, and the first requests after a pause, take new and waiting records in turn, since either kind may be the cause of the failures. */
     synchronized boolean prefersNew() {
-        return isProbing() && probes % 2 == 0;
+        return isProbing()
+                ? probes % 2 == 0
+                : (throttles % 2 == 1 && clock.nanos() - throttleEndNanos < NEW_FIRST_NANOS);
     }
 
     synchronized boolean hasRespondedWithin(int ms) {

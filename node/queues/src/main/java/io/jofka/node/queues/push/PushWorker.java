@@ -37,6 +37,8 @@ final class PushWorker {
     private static final int MAX_BYTES = 4 << 20;
     /** Requests at the same time to an endpoint that keeps failing. */
     private static final int MAX_PROBES = 2;
+
+    private static final int SKIMMED_RECORDS = 200;
     /** For the wait for a slot of the node, and for the acknowledgement. */
     private static final int SLACK_MS = 5_000;
 
@@ -57,6 +59,8 @@ final class PushWorker {
     private final Phaser acknowledging = new Phaser(1);
     private final CountDownLatch stopped = new CountDownLatch(1);
     private @Nullable PushFilter filter;
+    /** Records that have passed the filter and were given back. Only these are received under the limits of the queue. */
+    private int knownMatches;
 
     PushWorker(PushWorkers.Shared node, QueueRef queue, List<Attempt> earlier) {
         this.node = node;
@@ -68,6 +72,7 @@ final class PushWorker {
         this.quotas = platform.security().control().quotas();
         this.user = target.getPrincipals(0).substring(target.getPrincipals(0).indexOf(':') + 1);
         this.owner = new Owner(platform, target.getPrincipalsList(), target.getClientAddress(), target.getUser());
+        health.pushWasSet(target.getRevision());
         this.slots = new Semaphore(target.getConcurrency());
     }
 
@@ -122,8 +127,11 @@ final class PushWorker {
             if (filter == null && !target.getWhere().isEmpty()) {
                 filter = PushFilter.of(target.getWhere());
             }
-            Round round = new Round(target.getConcurrency() - free);
-            round.receive(free);
+            Round round = new Round(target.getConcurrency() - free, filter != null && knownMatches <= 0);
+            round.receive(filter == null ? free : Math.min(free, knownMatches));
+            knownMatches = round.skims
+                    ? round.matches
+                    : (round.taken.isEmpty() && !round.isHeldBack) ? 0 : knownMatches - round.taken.size();
             for (Admitted one : round.taken) {
                 health.probed();
                 Thread.startVirtualThread(() -> deliver(client, one));
@@ -168,6 +176,10 @@ final class PushWorker {
     /** One receive. */
     private final class Round implements Deliveries.Receiver {
         final List<Admitted> taken = new ArrayList<>();
+        /** Whether it only applies the filter. */
+        final boolean skims;
+
+        int matches;
         boolean isHeldBack;
 
         private final int running;
@@ -176,7 +188,8 @@ final class PushWorker {
         private final Exchange.Builder skipped = Exchange.newBuilder();
         private long bytes;
 
-        Round(int running) {
+        Round(int running, boolean skims) {
+            this.skims = skims;
             this.running = running;
         }
 
@@ -192,7 +205,8 @@ final class PushWorker {
                         .receive(
                                 queue,
                                 Exchange.newBuilder()
-                                        .setMaxRecords(probes ? 1 : free)
+                                        .setMaxRecords(skims ? SKIMMED_RECORDS : probes ? 1 : free)
+                                        .setIgnoresLimits(skims)
                                         .setPrefersNew(health.prefersNew())
                                         .setMaxBytes(maxBytes)
                                         .setWaitMs(WAIT_MS)
@@ -204,7 +218,7 @@ final class PushWorker {
                 throw failure;
             }
             if (skipped.getAcksCount() > 0) {
-                acknowledge(skipped);
+                var _ = queues.begin(queue.request().setExchange(skipped)).join();
             }
         }
 
@@ -223,6 +237,10 @@ final class PushWorker {
             Ack.Builder ack = ack(delivery);
             if (filter != null && !filter.passes(delivery, decoder(), ack)) {
                 skipped.addAcks(ack);
+            } else if (skims) {
+                matches++;
+                skipped.addAcks(ack);
+                return true;
             } else {
                 int weight = isLimited()
                         ? Math.min(PushWorkers.weight(delivery.sizeBytes()), PushWorkers.UNRESPONSIVE_SLOTS)
@@ -250,7 +268,10 @@ final class PushWorker {
     /** Whether this definition of its queue has the same topics and push. */
     boolean serves(QueueRef other) {
         return other.definition().getId() == queue.definition().getId()
-                && other.definition().getPush().equals(target)
+                && other.definition().getPush().toBuilder()
+                        .setRevision(target.getRevision())
+                        .build()
+                        .equals(target)
                 && other.topics().equals(queue.topics());
     }
 

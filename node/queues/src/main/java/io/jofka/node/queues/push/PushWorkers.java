@@ -104,6 +104,7 @@ public final class PushWorkers implements AutoCloseable {
             QueueRef next = wanted.get(worker.queue.name());
             if (next != null && worker.serves(next)) {
                 wanted.remove(next.name());
+                worker.health.pushWasSet(next.definition().getPush().getRevision());
             } else {
                 attempts.put(
                         worker.queue.definition().getId(),

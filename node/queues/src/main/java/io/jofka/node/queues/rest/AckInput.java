@@ -50,7 +50,7 @@ record AckInput(
                 throw invalid(
                         index,
                         "delayMs",
-                        "The record would be deleted before it is due: retention.ms of its topic is "
+                        "A delay must be shorter than the retention: retention.ms of its topic is "
                                 + retentionMs.applyAsLong(receipt.partition()) + ".");
             }
             acks.add(ack.setPartition(Ids.message(receipt.partition()))

@@ -56,13 +56,7 @@ record JobControl(Platform platform, QueueAdmin admin, QueueRef queue) {
                     ? status(Ending.Cause.DONE, reply.getEnding().getRange())
                     : new JobStatus(reply.hasNext() ? "expired" : "finished", null, null, null);
         }
-        Range stored = records().unscanned(partition, record.getOffset(), true).ranges().stream()
-                .findFirst()
-                .filter(range -> range.getFirst() == record.getOffset())
-                .orElseThrow(() -> new ProblemException(
-                        Fault.NOT_FOUND,
-                        "Offset " + record.getOffset()
-                                + " has no record for the queue: it is not written or committed, or was compacted."));
+        Range stored = stored(record);
         if (reply.hasNext()) {
             return status(stored.getState(), stored);
         }
@@ -89,6 +83,9 @@ record JobControl(Platform platform, QueueAdmin admin, QueueRef queue) {
                         "/records/" + i + "/offset", "The partition has no committed record at this offset yet.");
             }
         }
+        if (change.getResends()) {
+            change.getRecordsList().forEach(this::stored);
+        }
         long records = 0;
         Reply reply;
         do {
@@ -108,24 +105,32 @@ record JobControl(Platform platform, QueueAdmin admin, QueueRef queue) {
         Map<TopicPartition, Long> ends = new LinkedHashMap<>();
         records().partitions().forEach(partition -> ends.put(partition, end(partition)));
         Reply.Builder total = Reply.newBuilder();
-        ends.forEach((partition, end) -> {
-            for (long next = 0; next < end; ) {
-                QueueRecords.Page page = records().page(partition, states, next, PAGE);
-                List<Range> selected = filter.apply(page.ranges().stream()
-                        .filter(range -> range.getFirst() < end)
-                        .toList());
-                selected.stream().gather(Gatherers.windowFixed(PAGE)).forEach(some -> {
-                    Reply reply = change.getDryRun()
-                            ? planned(some)
-                            : admin.queues()
-                                    .ask(queue.request()
-                                            .setRedrive(change.toBuilder().addAllSelected(some)));
-                    total.setRecords(total.getRecords() + reply.getRecords())
-                            .setLocked(total.getLocked() + reply.getLocked());
-                });
-                next = page.isLast() ? end : page.next();
-            }
-        });
+        try {
+            ends.forEach((partition, end) -> {
+                for (long next = 0; next < end; ) {
+                    QueueRecords.Page page = records().page(partition, states, next, PAGE);
+                    List<Range> selected = filter.apply(page.ranges().stream()
+                            .filter(range -> range.getFirst() < end)
+                            .toList());
+                    selected.stream().gather(Gatherers.windowFixed(PAGE)).forEach(some -> {
+                        Reply reply = change.getDryRun()
+                                ? planned(some)
+                                : admin.queues()
+                                        .ask(queue.request()
+                                                .setRedrive(change.toBuilder().addAllSelected(some)));
+                        total.setRecords(total.getRecords() + reply.getRecords())
+                                .setLocked(total.getLocked() + reply.getLocked());
+                    });
+                    next = page.isLast() ? end : page.next();
+                }
+            });
+        } catch (ProblemException failure) {
+            throw (total.getRecords() == 0 || change.getDryRun())
+                    ? failure
+                    : new ProblemException(
+                            failure.problem().fault(),
+                            failure.problem().detail() + " " + total.getRecords() + " records were changed before.");
+        }
         return new RecordCount(total.getRecords(), total.getLocked() == 0 ? null : total.getLocked());
     }
 
@@ -138,5 +143,15 @@ record JobControl(Platform platform, QueueAdmin admin, QueueRef queue) {
                 .setRecords(selected.stream().mapToLong(Range::getCount).sum() - locked)
                 .setLocked(locked)
                 .build();
+    }
+
+    private Range stored(Offset record) {
+        return records().unscanned(Ids.of(record.getPartition()), record.getOffset(), true).ranges().stream()
+                .findFirst()
+                .filter(range -> range.getFirst() == record.getOffset())
+                .orElseThrow(() -> new ProblemException(
+                        Fault.NOT_FOUND,
+                        "Offset " + record.getOffset()
+                                + " has no record for the queue: it is not written or committed, or was deleted."));
     }
 }

@@ -58,6 +58,7 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -173,8 +174,12 @@ public final class QueuesResource {
             throw BodyFields.invalid(
                     "", "Give either \"all\":true for all dead records, a list of records, or a state or key.");
         }
+        change.setResends(Boolean.TRUE.equals(dead.resend()));
+        if (change.getResends() && (change.getDiscards() || dead.records() == null)) {
+            throw BodyFields.invalid("/resend", "Only a redrive of listed records can resend them.");
+        }
         Set<State> states = dead.state() == null
-                ? Set.of(State.READY, State.DELAYED, State.LOCKED)
+                ? EnumSet.range(State.READY, change.getDiscards() ? State.DEAD : State.DELAYED)
                 : Set.of(State.valueOf(
                         BodyFields.choice("state", dead.state(), List.of("ready", "delayed", "dying", "dead"))
                                 .toUpperCase(Locale.ROOT)));
@@ -255,6 +260,7 @@ public final class QueuesResource {
                     .filter(parsed -> !(parsed instanceof OffsetSpec.At))
                     .orElseThrow(
                             () -> BodyFields.invalid("/to", "'to' must be earliest, latest or a time in RFC 3339."));
+            seek.setReplays(spec instanceof OffsetSpec.AtTime);
             queue.topics().stream()
                     .flatMap(topic -> platform.images().current().topic(topic).stream())
                     .flatMap(topic ->

@@ -43,7 +43,7 @@ class CronTimesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"* * * *", "60 * * * *", "*/0 * * * *", "0 22-2 * * *", "0 0 * * 8", "soon"})
+    @ValueSource(strings = {"* * * *", "60 * * * *", "*/0 * * * *", "0 22-2 * * *", "0 0 * * 8", "0 2 * * ? *", "soon"})
     void otherTextIsRejected(String cron) {
         assertThrows(IllegalArgumentException.class, () -> new CronTimes(cron, ZoneOffset.UTC));
     }

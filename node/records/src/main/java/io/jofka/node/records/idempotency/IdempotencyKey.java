@@ -1,5 +1,8 @@
 package io.jofka.node.records.idempotency;
 
+import java.util.List;
+import java.util.stream.Collectors;
+
 /**
  * A key as one caller uses it.
  *
@@ -20,5 +23,11 @@ public record IdempotencyKey(String principal, String text) {
             hash = (hash ^ both.charAt(i)) * 0x100000001b3L;
         }
         return (hash ^ hash >>> 32) * 0x9e3779b97f4a7c15L;
+    }
+
+    /** As these restores have copied it. The keys of clients have no spaces. */
+    IdempotencyKey after(List<Long> restores) {
+        return new IdempotencyKey(
+                principal, text + restores.stream().map(number -> " " + number).collect(Collectors.joining()));
     }
 }

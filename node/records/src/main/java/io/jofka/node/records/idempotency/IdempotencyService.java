@@ -3,6 +3,7 @@ package io.jofka.node.records.idempotency;
 import io.jofka.api.batch.LogRecord;
 import io.jofka.api.batch.Murmur2;
 import io.jofka.api.fault.Fault;
+import io.jofka.api.model.BackupKeys;
 import io.jofka.node.broker.FetchService;
 import io.jofka.node.broker.ProduceService;
 import io.jofka.node.broker.ProducerIds;
@@ -13,7 +14,6 @@ import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.controller.TopicAdmin;
 import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.MetadataLevel;
-import io.jofka.node.metadata.OffsetGaps;
 import io.jofka.node.metadata.TierTables;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.records.idempotency.IdempotencyMachine.Decision;
@@ -24,15 +24,18 @@ import io.jofka.node.records.idempotency.ProducerPool.Lease;
 import io.jofka.node.rest.ProblemException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Makes a produce request with a key take effect once within the expiry time: on any node, and across crashes and
@@ -162,46 +165,48 @@ public final class IdempotencyService {
     }
 
     /**
-     * Begins a request whose key may be newer than the backup from which its topics were restored. If its records are lost, it runs again under a derived key.
-     *
-     * @param partitions finds the partition of a result
+     * The key under which a request to these topics is stored. Each restore copies the saved keys under its number, and its topics use only those
+     * from then on, so no key confirms a record that the backup lacks. Throws a problem while a topic is being restored, or if only some have the records.
      */
-    public KeyedRequest beginUnlessLost(
-            IdempotencyKey key,
-            List<UUID> topics,
-            Function<PartitionResult, TopicPartition> partitions,
-            Function<IdempotencyKey, KeyedRequest> begin) {
-        KeyedRequest begun = begin.apply(key);
-        if (begun instanceof KeyedRequest.Fresh) {
-            return begun;
-        }
+    public IdempotencyKey scoped(IdempotencyKey key, List<TopicImage> topics) {
         ClusterImage image = images.current();
-        long restoredAtMs = topics.stream()
-                .mapToLong(id -> TierTables.restoredAtMs(image, id))
-                .max()
-                .orElse(0);
-        KeyedRequest partial = new KeyedRequest.Refused(
-                Fault.DUPLICATE_SEQUENCE,
-                "A topic was restored after the first request with this idempotency key. Some of its records may be stored.");
-        if (begun instanceof KeyedRequest.Resumed(Ticket ticket)
-                && ticket.entry().timeMs() < restoredAtMs) {
-            release(ticket);
-            return partial;
+        for (TopicImage one : topics) {
+            if (image.table(TierTables.RESTORING).rows().containsKey(one.id().toString())
+                    || BackupKeys.isBeingRestored(one.configs())) {
+                throw new ProblemException(
+                        Fault.NOT_ENOUGH_REPLICAS,
+                        "Topic " + one.name() + " is being restored. If that was interrupted, repeat the restore.");
+            }
         }
-        if (restoredAtMs == 0 || !(begun instanceof KeyedRequest.Replay(KeyEntry entry))) {
-            return begun;
+        if (topics.isEmpty() || image.table(TierTables.RESTORE).rows().isEmpty()) {
+            return key;
         }
-        long lost = entry.results().stream()
-                .filter(one -> image.partition(partitions.apply(one)).isEmpty()
-                        || OffsetGaps.skipped(image, partitions.apply(one), one.baseOffset(), one.lastOffset() + 1) > 0)
-                .count();
-        if (lost == 0) {
-            return begun;
+        List<IdempotencyKey> keys = topics.stream()
+                .map(one -> Stream.of(TierTables.lineage(image, one.id()).split(" ", -1))
+                        .skip(1)
+                        .map(Long::valueOf)
+                        .toList())
+                .distinct()
+                .sorted(Comparator.comparing(
+                        (List<Long> restores) -> restores.reversed().toArray(Long[]::new), Arrays::compare))
+                .map(key::after)
+                .toList();
+        for (IdempotencyKey earlier : keys.subList(0, keys.size() - 1)) {
+            Optional<KeyEntry> latest = find(keys.getLast());
+            if (find(earlier).isPresent()
+                    ? latest.isEmpty()
+                    : (latest.filter(KeyEntry::isRestored).isPresent()
+                            && !hasSameLastRestore(earlier, keys.getLast()))) {
+                throw new ProblemException(
+                        Fault.DUPLICATE_SEQUENCE,
+                        "The topics were restored to different times since the first request with this idempotency key. Some of its records may be stored.");
+            }
         }
-        // the keys of clients have no spaces
-        return lost < entry.results().size()
-                ? partial
-                : beginUnlessLost(new IdempotencyKey(key.principal(), key.text() + " "), topics, partitions, begin);
+        return keys.getLast();
+    }
+
+    private static boolean hasSameLastRestore(IdempotencyKey one, IdempotencyKey restored) {
+        return one.text().endsWith(restored.text().substring(restored.text().lastIndexOf(' ')));
     }
 
     /** What stands for a topic in the digest of a request. */
@@ -210,17 +215,30 @@ public final class IdempotencyService {
     }
 
     /**
-     * Adds records of another cluster's keys. Can be repeated; throws a problem if it fails.
+     * Adds records of the keys of a backup. Can be repeated; throws a problem if it fails.
      *
      * @param settledOffset the backup may lack records of the requests that ended at or after it, so those stay unfinished
+     * @param restore see {@link #scoped}
      */
-    public void restore(List<LogRecord> saved, long settledOffset) {
+    public void restore(List<LogRecord> saved, long settledOffset, long restore) {
         try {
             TopicImage found = topic.topic().orElseThrow(IdempotencyService::notRestored);
             Map<TopicPartition, List<KeyShard.Stored>> byShard = saved.stream()
                     .flatMap(record -> KeyShard.Stored.of(record).stream())
                     .filter(one -> one.offset() < settledOffset || !one.entry().done())
                     .filter(one -> clock.wallMs() - one.entry().timeMs() <= config.expiryMs())
+                    .map(one -> new KeyShard.Stored(one.offset(), one.key().after(List.of(restore)), one.entry()))
+                    // the end of a request replaces its start, which would count towards the limit of keys
+                    .collect(Collectors.toMap(
+                            one -> List.<Object>of(
+                                    one.key(),
+                                    one.entry().producerId(),
+                                    one.entry().epoch()),
+                            one -> one,
+                            (first, later) -> first.entry().done() ? first : later,
+                            LinkedHashMap::new))
+                    .values()
+                    .stream()
                     .collect(Collectors.groupingBy(one -> shardOf(one.key(), found)));
             for (var shard : byShard.entrySet()) {
                 for (Iterator<KeyShard.Stored> rest = shard.getValue().iterator(); rest.hasNext(); ) {

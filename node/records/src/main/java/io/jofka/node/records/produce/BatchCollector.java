@@ -107,7 +107,7 @@ public final class BatchCollector {
                     pointer,
                     delayMs > DueTime.MAX_DELAY_MS
                             ? "A delay must not be longer than a year."
-                            : "The record would be deleted before it is due: retention.ms of topic '"
+                            : "A delay must be shorter than the retention: retention.ms of topic '"
                                     + target.topic().name() + "' is " + target.retentionMs() + ".");
             return false;
         }

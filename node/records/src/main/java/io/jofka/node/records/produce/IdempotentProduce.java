@@ -11,7 +11,6 @@ import io.jofka.node.broker.ProduceOutcome;
 import io.jofka.node.broker.ProduceOutcome.Appended;
 import io.jofka.node.broker.ProduceService.Acks;
 import io.jofka.node.common.Clock;
-import io.jofka.node.common.TopicPartition;
 import io.jofka.node.records.idempotency.IdempotencyKey;
 import io.jofka.node.records.idempotency.IdempotencyService;
 import io.jofka.node.records.idempotency.KeyEntry;
@@ -29,7 +28,6 @@ import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -51,20 +49,16 @@ public record IdempotentProduce(
         String key = key(call.request());
         check(call);
         TopicTarget target = call.target();
+        IdempotencyKey scoped = idempotency.scoped(ofCaller(key), List.of(target.topic()));
         long now = clock.wallMs();
 
         // Read the records before storing the key: a rejected request must leave no trace.
-        BatchCollector records = call.encoding().readKeyed(idempotency, ofCaller(key), () -> {
+        BatchCollector records = call.encoding().readKeyed(idempotency, scoped, () -> {
             BatchCollector read = records(call, key, target.partitions(), now);
             source.read(body, read);
             return read;
         });
-        UUID topic = target.topic().id();
-        switch (idempotency.beginUnlessLost(
-                ofCaller(key),
-                List.of(topic),
-                result -> new TopicPartition(topic, result.partition()),
-                one -> begin(call, body, one, now))) {
+        switch (begin(call, body, scoped, now)) {
             case KeyedRequest.Fresh(Ticket ticket) -> append(call, records, ticket);
             case KeyedRequest.Resumed(Ticket ticket) -> {
                 boolean read = false;

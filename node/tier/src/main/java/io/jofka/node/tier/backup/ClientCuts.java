@@ -92,12 +92,11 @@ public record ClientCuts(Cuts cuts) {
                 visible(cut.groups()),
                 visible(cut.queues()),
                 ClientRestores.details(cut, visible(cut.groups())),
-                cut.parts().stream()
-                        .filter(part -> part.id().partition() == 0)
+                cut.image().topics().stream()
+                        .filter(topic ->
+                                ids.contains(topic.id()) || topic.name().equals(BackupKeys.TOPIC))
                         .collect(Collectors.toMap(
-                                part -> part.topic().name(),
-                                part -> TierTables.firstId(
-                                        cut.image(), part.topic().id()))),
+                                TopicImage::name, topic -> TierTables.lineage(cut.image(), topic.id()))),
                 cut.image().nextProducerId());
     }
 

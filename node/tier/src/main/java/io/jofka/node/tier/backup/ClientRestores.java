@@ -23,7 +23,6 @@ import io.jofka.node.common.TopicPartition;
 import io.jofka.node.controller.TopicAdmin;
 import io.jofka.node.groups.message.GroupRequest;
 import io.jofka.node.groups.rest.GroupCalls;
-import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.MetadataRecord;
 import io.jofka.node.metadata.NamedConfigs;
 import io.jofka.node.metadata.OffsetGaps;
@@ -194,30 +193,30 @@ public record ClientRestores(OwnCluster cluster) {
         return page.nextOffset();
     }
 
-    /** A cluster may have later keys of the topics. Only a gap shows that their records are lost. */
+    /** Returns the number of the restore, which the request with the next producer id assigns. */
     public BackupKeys restore(BackupKeys keys) {
         List<LogRecord> records = records(Objects.requireNonNullElse(keys.batches(), ""));
-        ClusterImage image = cluster.image();
-        Map<String, Optional<ByteString>> rows = new HashMap<>();
-        Objects.requireNonNullElse(keys.topicIds(), Map.<String, String>of()).forEach((name, first) -> {
-            UUID id = partition(AclOperation.WRITE, name, 0).topicId();
-            if (!TierTables.firstId(image, id)
-                    .equals(BodyFields.text("/topicIds", first, id.toString().length()))) {
-                if (image.topic(BackupKeys.TOPIC).isPresent() && OffsetGaps.count(image, id) == 0) {
-                    throw OwnCluster.refusal("The cluster has keys of its own, so the topics need a gap of offsets.");
-                }
-                rows.putAll(TierTables.succession(id, first, cluster.wallMs()));
+        Map<UUID, String> lineages = new HashMap<>();
+        Objects.requireNonNullElse(keys.topicIds(), Map.<String, String>of()).forEach((name, lineage) -> {
+            if (!lineage.matches("[\\p{XDigit}-]{36}( \\d{1,18}){0,200}")) {
+                throw BodyFields.invalid("/topicIds", "Each value must come from a cut.");
             }
+            lineages.put(partition(AclOperation.WRITE, name, 0).topicId(), lineage);
         });
+        long restore = Objects.requireNonNullElseGet(
+                keys.restore(), () -> reserveProducerIds(Objects.requireNonNullElse(keys.nextProducerId(), -1L)));
+        if (restore < 1 || restore > cluster.image().table(TierTables.RESTORE).revision()) {
+            throw BodyFields.invalid("/restore", "This is not the number of a restore.");
+        }
+        if (!records.isEmpty()) {
+            cluster.keys().restore(records, Objects.requireNonNullElse(keys.stableOffset(), 0L), restore);
+        }
+        Map<String, Optional<ByteString>> rows = new HashMap<>();
+        lineages.forEach((id, lineage) -> rows.putAll(TierTables.succession(id, lineage, restore)));
         if (!rows.isEmpty()) {
-
             cluster.change(TierTables.RESTORE, _ -> rows);
         }
-        Optional.ofNullable(keys.nextProducerId()).ifPresent(this::reserveProducerIds);
-        if (!records.isEmpty()) {
-            cluster.keys().restore(records, Objects.requireNonNullElse(keys.stableOffset(), 0L));
-        }
-        return keys;
+        return new BackupKeys(restore, null, null, null, null);
     }
 
     private static List<LogRecord> records(String batches) {
@@ -236,7 +235,7 @@ public record ClientRestores(OwnCluster cluster) {
         return records;
     }
 
-    private void reserveProducerIds(long savedNextId) {
+    private long reserveProducerIds(long savedNextId) {
         if (savedNextId < 0 || savedNextId > MAX_PRODUCER_ID) {
             throw BodyFields.invalid("/nextProducerId", "The id must be between 0 and " + MAX_PRODUCER_ID + ".");
         }
@@ -247,8 +246,9 @@ public record ClientRestores(OwnCluster cluster) {
                 .outcomes()
                 .getFirst());
         List<MetadataRecord> records = cluster.reservation(savedNextId);
+        long revision = cluster.current().table(TierTables.RESTORE).revision();
         if (metadata.restoreSteps()
-                        .restore(cluster.current().table(TierTables.RESTORE).revision(), records, OwnCluster.TIMEOUT_MS)
+                        .restore(revision, records, OwnCluster.TIMEOUT_MS)
                         .join()
                         .outcomes()
                         .getFirst()
@@ -256,6 +256,7 @@ public record ClientRestores(OwnCluster cluster) {
             // a node may just have taken a block of ids
             throw new ProblemException(Fault.OVERLOADED, refused.detail() + ".");
         }
+        return revision + 1;
     }
 
     public UsedOffsets usedOffsets() {

@@ -64,7 +64,7 @@ public record OwnCluster(
     /** See {@link io.jofka.node.records.idempotency.IdempotencyService#restore}. */
     @FunctionalInterface
     public interface IdempotencyKeys {
-        void restore(List<LogRecord> saved, long settledOffset);
+        void restore(List<LogRecord> saved, long settledOffset, long restore);
     }
 
     /** With everything that was committed before the call. */

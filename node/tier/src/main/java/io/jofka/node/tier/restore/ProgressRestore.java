@@ -8,6 +8,7 @@ import io.jofka.node.groups.message.GroupState;
 import io.jofka.node.groups.rest.GroupCalls;
 import io.jofka.node.metadata.MetadataRecord;
 import io.jofka.node.metadata.NamedConfigs;
+import io.jofka.node.metadata.TierTables;
 import io.jofka.node.metadata.config.QueueConfigs;
 import io.jofka.node.metadata.config.StartKeys;
 import io.jofka.node.queues.coordinator.QueueBackups;
@@ -141,7 +142,6 @@ final class ProgressRestore {
     }
 
     void run() {
-        restoreKeys();
         groups.forEach(this::commit);
         Map<String, List<SavedProgress>> progress = byName(plan.source.backup().getQueuesList());
         for (QueueRef queue : queues) {
@@ -158,15 +158,26 @@ final class ProgressRestore {
         }
     }
 
-    private void restoreKeys() {
+    /** Returns the rows that make the topics use them. */
+    List<List<MetadataRecord>> restoreKeys(long restore) {
         var _ = cluster.inParallel(THREADS, topics.isEmpty() ? List.<SavedLog>of() : plan.keys(), log -> {
             for (SourceBackup.Piece piece : plan.source.pieces(log)) {
                 List<LogRecord> records = new ArrayList<>();
                 plan.read(piece, batch -> batch.forEach(records::add));
-                cluster.keys().restore(records, log.getStableOffset());
+                cluster.keys().restore(records, log.getStableOffset(), restore);
             }
             return log;
         });
+        return topics.values().stream()
+                .filter(_ -> plan.spec.newName() == null)
+                .map(topic -> List.<MetadataRecord>of(new MetadataRecord.TableChange(
+                        TierTables.RESTORE,
+                        0,
+                        TierTables.succession(
+                                topic.id(),
+                                TierTables.lineage(plan.lost, topic.saved().id()),
+                                restore))))
+                .toList();
     }
 
     /** Replaces what the group has committed here: a consumer that came too early may have skipped records. */

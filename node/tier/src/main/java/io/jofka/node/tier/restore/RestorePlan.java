@@ -2,7 +2,6 @@ package io.jofka.node.tier.restore;
 
 import io.jofka.api.batch.BatchReader;
 import io.jofka.api.fault.Fault;
-import io.jofka.api.model.BackupKeys;
 import io.jofka.api.model.BackupRestoreSpec;
 import io.jofka.node.access.AclRule;
 import io.jofka.node.access.Permission;
@@ -62,7 +61,7 @@ final class RestorePlan {
     final MetadataImage own;
     final BackupRestoreSpec spec;
     final List<String> patterns;
-    final long startMs;
+
     private final long gap;
     /** By their names in the backup. */
     final Map<String, TopicPlan> topics = new TreeMap<>();
@@ -80,7 +79,7 @@ final class RestorePlan {
         this.spec = spec;
         this.patterns = Objects.requireNonNullElse(spec.topics(), List.of());
         this.gap = gap;
-        this.startMs = cluster.wallMs();
+
         this.lost = SavedImages.unpack(source.backup().getMetadata().getRecords());
         if (gap < 0 || gap > MAX_GAP) {
             throw BodyFields.invalid("/offsetGap", "The gap must be between 0 and " + MAX_GAP + " offsets.");
@@ -99,15 +98,7 @@ final class RestorePlan {
 
     /** The saved idempotency keys that are restored. */
     List<SavedLog> keys() {
-        boolean areOwn = lost.topic(BackupKeys.TOPIC)
-                .flatMap(keys -> own.topic(keys.id()))
-                .isPresent();
-        return spec.newName() == null && !areOwn ? source.backup().getKeysList() : List.of();
-    }
-
-    /** Only a gap shows which records of the keys in a running cluster are lost. */
-    boolean continuesKeys() {
-        return isWhole() || (spec.newName() == null && gap > 0);
+        return spec.newName() == null ? source.backup().getKeysList() : List.of();
     }
 
     /** The offset of the first new record. A repeated restore keeps the gap of its first attempt. */

@@ -142,6 +142,7 @@ final class RestoreRun {
             long totalBytes =
                     logs.stream().mapToLong(one -> BackupStore.bytes(one.log())).sum();
             var _ = cluster.inParallel(THREADS, logs, one -> one.run(producer, bytes -> advance(bytes, totalBytes)));
+            commit(progress.restoreKeys(revision));
             progress.run();
             commit(plan.unfinished().stream().map(TopicPlan::completion).toList());
             commit(progress.resumptions());

@@ -58,12 +58,6 @@ record TopicPlan(
                 new MetadataRecord.Topic(name, id, false, -1, -1),
                 new MetadataRecord.TopicConfig(id, interim),
                 row(TierTables.RESTORE, RestorePlan.ORIGIN + id, OwnCluster.value(origin))));
-        if (plan.continuesKeys()) {
-            records.add(new MetadataRecord.TableChange(
-                    TierTables.RESTORE,
-                    0,
-                    TierTables.succession(id, TierTables.firstId(plan.lost, saved.id()), plan.startMs)));
-        }
         if (isTiered) {
             records.add(row(TierTables.STATE, TierTables.TOPIC + id, OwnCluster.value(activation())));
         }

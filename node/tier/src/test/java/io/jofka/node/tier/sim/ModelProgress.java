@@ -106,7 +106,7 @@ final class ModelProgress implements QueueStates, OwnCluster.IdempotencyKeys {
     }
 
     @Override
-    public void restore(List<LogRecord> saved, long settledOffset) {
+    public void restore(List<LogRecord> saved, long settledOffset, long restore) {
         saved.forEach(record -> keys.put(record.offset(), record.offset() < settledOffset));
     }
 }

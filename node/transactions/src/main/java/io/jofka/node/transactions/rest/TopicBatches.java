@@ -2,7 +2,6 @@ package io.jofka.node.transactions.rest;
 
 import io.jofka.api.model.TransactionOffsets;
 import io.jofka.node.broker.ProduceOutcome.Appended;
-import io.jofka.node.common.TopicPartition;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.records.produce.BatchCollector;
 import io.jofka.node.records.produce.PartitionBatchBuilder;
@@ -123,11 +122,7 @@ final class TopicBatches {
         out.ascii("],\"failed\":0}");
     }
 
-    /** In the order of {@link #parts}. */
-    List<TopicPartition> partitions() {
-        return topics.values().stream()
-                .flatMap(topic -> topic.records().batches().stream()
-                        .map(batch -> new TopicPartition(topic.target().topic().id(), batch.partition())))
-                .toList();
+    List<TopicImage> topics() {
+        return topics.values().stream().map(topic -> topic.target().topic()).toList();
     }
 }

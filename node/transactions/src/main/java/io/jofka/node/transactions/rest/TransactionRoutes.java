@@ -10,7 +10,6 @@ import io.jofka.api.fault.Fault;
 import io.jofka.node.access.QuotaKey;
 import io.jofka.node.broker.ProduceOutcome.Appended;
 import io.jofka.node.common.Clock;
-import io.jofka.node.common.TopicPartition;
 import io.jofka.node.records.idempotency.IdempotencyService;
 import io.jofka.node.records.idempotency.KeyEntry;
 import io.jofka.node.records.idempotency.KeyEntry.PartitionResult;
@@ -96,18 +95,13 @@ public final class TransactionRoutes {
         TopicBatches records = encoding.readKeyed(
                 idempotency, IdempotentProduce.ofCaller(key), () -> reader.read(body, keyless, now, encoding));
         String schemas = encoding.choices();
-        List<TopicPartition> partitions = records.partitions();
-        KeyedRequest begun = idempotency.beginUnlessLost(
-                IdempotentProduce.ofCaller(key),
-                partitions.stream().map(TopicPartition::topicId).toList(),
-                result -> partitions.get(Math.min(result.partition(), partitions.size() - 1)),
-                one -> idempotency.begin(
-                        one,
-                        digest(records, body),
-                        1,
-                        now,
-                        schemas,
-                        lease -> transactions.prepare(lease.producerId())));
+        KeyedRequest begun = idempotency.begin(
+                idempotency.scoped(IdempotentProduce.ofCaller(key), records.topics()),
+                digest(records, body),
+                1,
+                now,
+                schemas,
+                lease -> transactions.prepare(lease.producerId()));
         Function<KeyEntry, TopicBatches> request = first -> {
             if (first.timeMs() == now && first.schemas().equals(schemas)) {
                 return records;
