@@ -123,16 +123,17 @@ final class RestoreCommand implements Callable<Integer> {
                 offsetGap != null && (offsetGap < 0 || offsetGap > RestoreOptions.MAX_GAP),
                 "--offset-gap must be between 0 and " + RestoreOptions.MAX_GAP);
         BackupResult restored;
+        long gap;
         try (Nodes nodes = main.nodes();
                 Progress progress = main.progress()) {
             progress.show("Checking the backup and the cluster");
             ClusterRestore restore = new ClusterRestore(main.admin(), nodes, main.timeout());
             restored = restore(BackupFolder.open(Path.of(source)), restore, progress);
-            progress.close();
-            if (restore.gap() > 0) {
-                main.note("new records start " + NumberFormat.of(restore.gap(), "offset")
-                        + " later, so that none gets the offset of a lost record");
-            }
+            gap = restore.gap();
+        }
+        if (gap > 0) {
+            main.note("new records start " + NumberFormat.of(gap, "offset")
+                    + " later, so that none gets the offset of a lost record");
         }
         return BackupCommand.print(main, isDryRun ? "Would restore" : "Restored", restored);
     }

@@ -55,7 +55,7 @@ public interface ReplicaDescriptions {
 
     /** {@code lastEpoch} is the leader epoch of the last record, -1 for an empty log; {@code endOffset} is exclusive. */
     record LogEnd(long startOffset, long endOffset, int lastEpoch, long highWatermark, long stableOffset) {
-        /** Of a log without open transactions; otherwise, {@code stableOffset} is the start of the first one. */
+        /** Of a log without open transactions; otherwise, the stable offset is the start of the first one. */
         public LogEnd(long startOffset, long endOffset, int lastEpoch, long highWatermark) {
             this(startOffset, endOffset, lastEpoch, highWatermark, endOffset);
         }
