@@ -37,6 +37,7 @@ Work with a running node or cluster (docs/use/cli.md; each command has --help):
   search, get                         find records by their content, and the newest record of a key
   schema                              register, inspect and delete schemas
   queue                               create and inspect queues, and run a program for each record
+  schedule                            produce a record for a queue at the times of a cron expression
   transaction                         show transactions, and abort those of producers that are gone
   streams                             show running stream-processing applications and their rows
   user, acl, quota                    manage users, what they may do, and how much
@@ -158,7 +159,7 @@ certificates() { run_tool boot.CertificateCommand '' "$@"; }
 
 is_cli_command() {
   case $1 in
-    topic|produce|consume|search|get|schema|group|queue|transaction|transactions|streams|node|raft|config|user|acl|quota|events|perf|completion|backup|restore|tier|import) return 0 ;;
+    topic|produce|consume|search|get|schema|group|queue|schedule|transaction|transactions|streams|node|raft|config|user|acl|quota|events|perf|completion|backup|restore|tier|import) return 0 ;;
   esac
   return 1
 }
