@@ -38,13 +38,32 @@ async function drain(jobs: number, start: () => unknown) {
   print('cpu', (to.micros - from.micros) / (to.jobs - from.jobs), 'us/record');
 }
 
-async function push(dead?: Queue) {
+/** Each of these queues has an endpoint that never answers. */
+async function silent(origin: string) {
+  const queues: Queue[] = [];
+  while (queues.length < 200) {
+    const one = await create(system, Number(port));
+    await one.add(Array.from({ length: 100 }, () => ({ value: VALUE })));
+    await one.push?.(`${origin}/dead`);
+    queues.push(one);
+  }
+  return queues;
+}
+
+/** A queue with more delayed jobs than it can open. */
+async function full() {
+  const one = await create(system, Number(port));
+  await fill(one, 1_010_000, (index) => ({ value: 'x', dueMs: Date.now() + 86_400_000 + index }));
+  while (!(await one.isBlocked?.())) await setTimeout(200);
+  return [one];
+}
+
+async function push(beside?: (origin: string) => Promise<Queue[]>) {
   const [address] = await once(new Worker(new URL('receiver.js', import.meta.url), { workerData: handled }), 'message');
   const origin = `http://127.0.0.1:${address.port}`;
-  if (dead) await fill(dead, 10_000);
-  await dead?.push?.(`${origin}/dead`);
+  const others = (await beside?.(origin)) ?? [];
   await drain(isJofka ? 40_000 : 15_000, () => queue.push?.(origin));
-  await dead?.remove?.();
+  for (const one of others) await one.remove?.();
 }
 
 /** A million jobs with different times, of which the last 5,000 become due within five seconds. */
@@ -69,7 +88,8 @@ const workloads: Record<string, () => Promise<void>> = {
   single: () => drain(isJofka ? 50_000 : 20_000, () => queue.work(WORKERS, 1, count)),
   hundred: () => drain(isJofka ? 400_000 : 60_000, () => queue.work(WORKERS, 100, count)),
   push: () => push(),
-  'push-beside-dead': async () => push(await create(system, Number(port))),
+  'push-beside-silent': () => push(silent),
+  'push-beside-full': () => push(full),
   delayed,
 };
 await workloads[workload]();

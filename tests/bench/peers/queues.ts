@@ -14,6 +14,7 @@ export interface Queue {
   work(workers: number, batch: number, handle: (value: string) => void): Promise<unknown>;
   /** Signs and posts every job. */
   push?(origin: string): Promise<unknown>;
+  isBlocked?(): Promise<boolean>;
   remove?(): Promise<unknown>;
 }
 
@@ -62,7 +63,8 @@ async function jofka(port: number, name: string, durability: string): Promise<Qu
     add: (jobs) => call('POST', `/topics/${name}/records`, { records: jobs.map(({ value, dueMs }) => ({ value, deliverAt: dueMs && new Date(dueMs) })) }),
     work: (workers, batch, handle) => times(workers, () => worker(batch, handle)),
     push: (url) => call('PUT', `/queues/${name}/push`, { url, concurrency: PUSH_CONCURRENCY }),
-    remove: () => call('DELETE', `/queues/${name}`),
+    isBlocked: async () => 'blocked' in JSON.parse(await call('GET', `/queues/${name}`)),
+    remove: () => call('DELETE', `/queues/${name}`).then(() => call('DELETE', `/topics/${name}`)),
   };
 }
 

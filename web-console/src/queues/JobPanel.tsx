@@ -28,7 +28,7 @@ function Job({ queue, at }: { queue: string; at: Schema['RecordAddress'] }) {
   return (
     <AsyncContent of={query}>
       {({ state, deliveryCount, reason }) => (
-        <div className="bar">
+        <div className="bar" style={{ marginTop: 12 }}>
           <p role="status">
             It is {state}
             {deliveryCount !== undefined && ` after ${plural(deliveryCount, 'attempt')}`}.{reason && ` Last failure: ${reason}`}

@@ -155,7 +155,8 @@ public final class QueueBench {
         inTurns(beside(node(), "bullmq"), peer -> {
             load(peer, "push");
             if (peer.system.equals("forced")) {
-                load(peer, "push-beside-dead");
+                load(peer, "push-beside-silent");
+                load(peer, "push-beside-full");
             }
         });
     }
