@@ -3701,7 +3701,7 @@ components:
       type: object
       required: [state]
       properties:
-        state: {type: string, description: "ready, delayed, locked, dying, dead, done, cancelled, discarded, filtered, expired, or finished if the queue does not know how it has ended"}
+        state: {type: string, description: "ready, delayed, locked, dying, dead, done, cancelled, discarded, expired, or finished if the queue does not know how it has ended"}
         deliveryCount: {type: integer, format: int32, description: "Absent if it is not known"}
         reason: {type: string, description: "Why the last delivery failed"}
         time: {type: string, format: date-time, description: "When its lock or delay ends, or when it entered another state"}
@@ -3726,6 +3726,7 @@ components:
       properties:
         cron: {type: string, maxLength: 500, description: "Five fields, or six with the seconds first"}
         timeZone: {type: string, description: "Defaults to UTC"}
+        since: {type: string, description: "In RFC 3339. The times after it fire, even if they have fired before; repeating the same value changes nothing. Defaults to now"}
         missed: {type: string, description: "Which of the times of an outage get a record: all (default) or latest"}
         topic: {type: string, description: "Required if the queue has several"}
         key: {type: string}

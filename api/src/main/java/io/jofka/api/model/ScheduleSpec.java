@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param missed {@code all} by default, or {@code latest} to produce only one record for the times of an outage
  * @param topic required if the queue has several
  * @param value text, or other JSON as maps and lists
+ * @param since in RFC 3339: the times after it fire, even if they have fired before; now by default
  */
 public record ScheduleSpec(
         String cron,
@@ -19,8 +20,9 @@ public record ScheduleSpec(
         @Nullable String topic,
         @Nullable String key,
         @Nullable Object value,
-        @Nullable Map<String, String> headers) {
+        @Nullable Map<String, String> headers,
+        @Nullable String since) {
     public static ScheduleSpec of(String cron, String timeZone, Object value) {
-        return new ScheduleSpec(cron, timeZone, null, null, null, value, null);
+        return new ScheduleSpec(cron, timeZone, null, null, null, value, null, null);
     }
 }

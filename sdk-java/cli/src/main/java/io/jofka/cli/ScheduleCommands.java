@@ -80,7 +80,8 @@ final class ScheduleCommands {
                                 options.topic,
                                 options.key,
                                 options.isJson ? object(value) : value,
-                                options.headers))));
+                                options.headers,
+                                null))));
     }
 
     private static Object object(String json) {

@@ -17,8 +17,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -251,7 +253,34 @@ class JobsIT {
             assertThat(TestQueue.valuesOf(repeated), contains("2"));
             queue.acknowledge(repeated, "").orFail();
         }
-        cli("queue discard again --key k1");
+        List.of("redrive again again:0:2 --resend", "discard again again:0:2", "discard again --key k1")
+                .forEach(line -> cli("queue " + line));
+        assertThat(queue.job(2), is("done 1"));
         assertThat(List.of(queue.job(0), queue.job(1)), contains("delayed 0", "discarded 1"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"keptA, backup DIR/kept --topic keptA, DIR/kept", "keptB, backup, file:DIR/store --topic keptB"})
+    void theTimesSinceABackupFireAgainWithTheirWebhookIds(String name, String backup, String source)
+            throws IOException {
+        TestQueue queue = TestQueue.create(node.api(), name, 1, "");
+        List<String> ids = new CopyOnWriteArrayList<>();
+        try (Receiver receiver =
+                new Receiver(post -> ids.add(post.headers().getOrDefault("webhook-id", "")) ? 200 : 500)) {
+            queue.put("/schedules/tick", "{'cron':'* * * * * *','value':'invoice'}")
+                    .orFail();
+            cli(backup);
+            queue.put("/push", "{'url':'" + receiver.url() + "','concurrency':1}")
+                    .orFail();
+            int saved = stored(name).size();
+            Await.until(TestQueue.DEADLINE, "later times", () -> ids.size() > saved + 5);
+            cli("queue pause " + name);
+            queue.awaitCount("locked", 0);
+            String lost = ids.getLast();
+            List.of("topic delete " + name, "restore " + source, "queue resume " + name)
+                    .forEach(JobsIT::cli);
+            Await.until(TestQueue.DEADLINE, "the lost time", () -> Collections.frequency(ids, lost) == 2);
+            cli("queue delete " + name);
+        }
     }
 }

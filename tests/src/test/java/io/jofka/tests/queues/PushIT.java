@@ -289,7 +289,7 @@ class PushIT {
                     awaitPost(0).headers(),
                     allOf(hasEntry("authorization", "Bearer abcd"), hasEntry("ce-type", "order%20pay%C3%A9")));
             queue.awaitCount("locked", 0);
-            assertThat(List.of(queue.job(0), queue.job(1), queue.job(2)), contains("filtered 0", "dead 1", "done 1"));
+            assertThat(List.of(queue.job(0), queue.job(1), queue.job(2)), contains("finished ?", "dead 1", "done 1"));
             assertThat(node.api().get("/queues/own/push/attempts").json().findValuesAsText("status"), contains("200"));
             assertThat(queue.post("/push/test", "").json().path("status").asInt(), is(200));
             assertThat(verdict(secret, awaitPost(1)), is("valid"));

@@ -136,7 +136,8 @@ public final class ClusterRestore {
             notes.add("The defaults of this cluster, such as retention, differ from those of the backup. " + pinned
                     + (pinned == 1 ? " topic keeps its" : " topics keep their") + " old values.");
         }
-        queues.forEach(queue -> queue.finish(notes));
+        String savedAt = details.files().manifest().createdAt();
+        queues.forEach(queue -> queue.finish(savedAt, notes));
     }
 
     private Optional<RegistryImport> checkSchemas(

@@ -11,6 +11,7 @@ import io.jofka.api.model.ScheduleInfo;
 import io.jofka.api.model.ScheduleSpec;
 import io.jofka.sdk.admin.Admin;
 import io.jofka.sdk.error.ProblemException;
+import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -30,6 +31,7 @@ record QueueRestore(Admin admin, Manifest.SavedQueue queue, Optional<QueueInfo> 
 
     private static final String DEAD_LETTER_TOPIC = "errors.deadletterqueue.topic.name";
     private static final int MAX_OFFSETS = 1_000;
+    private static final String PARKED_UNTIL = "2999-01-01T00:00:00Z";
     /** Earlier versions reject these keys, so they are saved only with other values. */
     private static final Map<String, String> LATER_DEFAULTS = Map.of(
             "queue.hold.records",
@@ -161,17 +163,40 @@ record QueueRestore(Admin admin, Manifest.SavedQueue queue, Optional<QueueInfo> 
         }
         if (existing.isPresent() && !queue.offsets().isEmpty()) {
             setOffsets(existing.get().topics(), new HashMap<>());
+            survivingSchedules().forEach(one -> restore(one, PARKED_UNTIL, notes));
             notes.add("Queue " + queue.name() + " has the saved offsets of the restored topics, and is still paused.");
         }
     }
 
-    void finish(List<String> notes) {
+    /** Those of a queue that exists, whose records since the backup are lost with their topics. */
+    private List<ScheduleInfo> survivingSchedules() {
+        Set<String> saved = Stream.ofNullable(queue.schedules())
+                .flatMap(List::stream)
+                .map(ScheduleInfo::name)
+                .collect(Collectors.toSet());
+        return saved.isEmpty()
+                ? List.of()
+                : admin.queues().schedules(queue.name()).stream()
+                        .filter(one -> saved.contains(one.name()))
+                        .toList();
+    }
+
+    /** Schedules are set last, since their topics are typed only now. */
+    void finish(String savedAt, List<String> notes) {
         if (existing.isPresent()) {
+            survivingSchedules().forEach(one -> restore(one, savedAt, notes));
             return;
         }
         Map<String, @Nullable Object> configs = new HashMap<>(queue.configs());
         configs.remove(DEAD_LETTER_TOPIC);
-        Stream.ofNullable(queue.schedules()).flatMap(List::stream).forEach(one -> restore(one, notes));
+        Stream.ofNullable(queue.schedules())
+                .flatMap(List::stream)
+                .forEach(one -> restore(
+                        one,
+                        Optional.ofNullable(one.spec().since())
+                                .filter(own -> OffsetDateTime.parse(own).isAfter(OffsetDateTime.parse(savedAt)))
+                                .orElse(savedAt),
+                        notes));
         try {
             admin.queues().set(queue.name(), new QueueSpec(null, new HashMap<>(queue.configs())));
         } catch (ProblemException e) {
@@ -234,15 +259,29 @@ record QueueRestore(Admin admin, Manifest.SavedQueue queue, Optional<QueueInfo> 
                         prefix + spec.topic(),
                         spec.key(),
                         spec.value(),
-                        spec.headers()),
+                        spec.headers(),
+                        spec.since()),
                 null,
                 null,
                 null);
     }
 
-    private void restore(ScheduleInfo saved, List<String> notes) {
+    private void restore(ScheduleInfo saved, String since, List<String> notes) {
+        ScheduleSpec spec = saved.spec();
         try {
-            admin.queues().setSchedule(queue.name(), saved.name(), saved.spec());
+            admin.queues()
+                    .setSchedule(
+                            queue.name(),
+                            saved.name(),
+                            new ScheduleSpec(
+                                    spec.cron(),
+                                    spec.timeZone(),
+                                    spec.missed(),
+                                    spec.topic(),
+                                    spec.key(),
+                                    spec.value(),
+                                    spec.headers(),
+                                    since));
         } catch (ProblemException e) {
             notes.add(
                     DetailsRestore.omission("The times of schedule " + saved.name() + " of queue " + queue.name(), e));

@@ -11,6 +11,7 @@ import io.jofka.node.queues.proto.OpenPage;
 import io.jofka.node.queues.proto.Reply;
 import io.jofka.node.queues.proto.RestoreOpen;
 import io.jofka.node.queues.proto.SaveOpen;
+import io.jofka.node.queues.proto.Schedule;
 import io.jofka.node.queues.proto.Seek;
 import io.jofka.node.rest.ProblemException;
 import java.util.ArrayList;
@@ -49,7 +50,7 @@ public record QueueBackups(QueueAdmin admin) implements QueueStates {
     }
 
     @Override
-    public void restore(QueueRef saved, List<String> topics, List<Progress> progress) {
+    public void restore(QueueRef saved, List<String> topics, List<Progress> progress, long savedAtMs) {
         boolean isNew = !admin.has(saved.name());
         if (isNew) {
             admin.requireCreatable(saved.name());
@@ -61,11 +62,13 @@ public record QueueBackups(QueueAdmin admin) implements QueueStates {
                         .clearRevision()
                         .clearSources()
                         .build());
-                // the lost cluster may have fired the times since the backup. Ids are revisions, which are positive.
-                for (int i = 0; i < next.getSchedulesCount(); i++) {
-                    next.getSchedulesBuilder(i)
-                            .setId(-1L - i)
-                            .setSinceMs(admin.platform().clock().wallMs());
+            }
+            // the topics lack the records of later times
+            for (int i = 0; i < next.getSchedulesCount(); i++) {
+                Schedule.Builder schedule = next.getSchedulesBuilder(i);
+                if (isNew || topics.contains(schedule.getTopic())) {
+                    schedule.setId(next.getRevision() * Ids.SCHEDULES + i)
+                            .setSinceMs(Math.max(schedule.getSinceMs(), savedAtMs));
                 }
             }
             List<String> present = new QueueRef(saved.name(), next.build()).topics();

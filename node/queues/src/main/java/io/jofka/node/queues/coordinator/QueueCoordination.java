@@ -114,7 +114,12 @@ public final class QueueCoordination implements AutoCloseable {
                 result.accept(about(name, queue).setConfirmed(records).build());
             case QueueAction.Fire fire ->
                 threads.execute(() -> result.accept(about(fire.name(), fire.queue())
-                        .setFired(scheduled.fire(fire.schedule(), fire.state()))
+                        .setFired(scheduled.fire(
+                                fire.schedule().toBuilder()
+                                        .setName(fire.name() + "/"
+                                                + fire.schedule().getName())
+                                        .build(),
+                                fire.state()))
                         .build()));
             case QueueAction.Report(String name, Description counts, Hold hold) -> {
                 if (isHere(name)) {

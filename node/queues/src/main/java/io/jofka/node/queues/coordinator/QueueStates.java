@@ -16,5 +16,5 @@ public interface QueueStates {
     Progress save(QueueRef queue, TopicPartition partition);
 
     /** Creates a paused queue as it was saved, or adds the topics to the existing one, and sets their progress. */
-    void restore(QueueRef saved, List<String> topics, List<Progress> progress);
+    void restore(QueueRef saved, List<String> topics, List<Progress> progress, long savedAtMs);
 }

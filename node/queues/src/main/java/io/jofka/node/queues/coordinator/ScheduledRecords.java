@@ -7,6 +7,7 @@ import io.jofka.api.batch.Compression;
 import io.jofka.api.batch.DueTime;
 import io.jofka.api.batch.LogRecord;
 import io.jofka.api.batch.RecordHeader;
+import io.jofka.api.model.BackupKeys;
 import io.jofka.node.access.AclOperation;
 import io.jofka.node.access.ResourceType;
 import io.jofka.node.broker.ProduceOutcome;
@@ -26,7 +27,9 @@ import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
 
 /** Produces the records of schedules. Thread-safe; blocks. */
-record ScheduledRecords(Platform platform, LongAdder produced) {
+public record ScheduledRecords(Platform platform, LongAdder produced) {
+    public static final String DUE_TIME_HEADER = "jofka-scheduled-at";
+
     private static final ProduceService.ProduceOptions OPTIONS =
             new ProduceService.ProduceOptions(ProduceService.Acks.ALL, 10_000, false);
 
@@ -54,6 +57,9 @@ record ScheduledRecords(Platform platform, LongAdder produced) {
                 .permits(AclOperation.WRITE, ResourceType.TOPIC, topic.name())) {
             return schedule.getPrincipals(0) + " has set it, and may no longer write to its topic.";
         }
+        if (BackupKeys.isBeingRestored(topic.configs())) {
+            return "Its topic is being restored.";
+        }
         TopicPartition partition = new TopicPartition(
                 topic.id(), state.getPartition() % topic.partitions().size());
         return switch (platform.internalProduce()
@@ -74,7 +80,7 @@ record ScheduledRecords(Platform platform, LongAdder produced) {
                 .getFirst();
         List<RecordHeader> headers = new ArrayList<>(record.headers());
         headers.add(new RecordHeader("jofka-schedule", StandardCharsets.UTF_8.encode(schedule.getName())));
-        headers.add(new RecordHeader("jofka-scheduled-at", DueTime.value(state.getPendingMs())));
+        headers.add(new RecordHeader(DUE_TIME_HEADER, DueTime.value(state.getPendingMs())));
         BatchBuilder builder = new BatchBuilder(Compression.NONE, -1);
         builder.append(platform.clock().wallMs(), record.key(), record.value(), headers);
         ByteBuffer batch = builder.build(0, -1);

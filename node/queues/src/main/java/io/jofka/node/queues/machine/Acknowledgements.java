@@ -142,9 +142,12 @@ record Acknowledgements(QueueState queue, long nowMs) {
     private void accept(Run run, boolean isFiltered) {
         if (isFiltered) {
 
-            queue.open.change(run, () -> run.deliveries--);
+            // so many endings would displace all others
+            queue.endings.forget(run.range());
+            queue.open.remove(run);
+        } else {
+            queue.finish(run, Ending.Cause.DONE, nowMs);
         }
-        queue.finish(run, isFiltered ? Ending.Cause.FILTERED : Ending.Cause.DONE, nowMs);
     }
 
     void expire(Run run) {

@@ -83,7 +83,8 @@ final class Endings {
         changed.add(slot);
     }
 
-    private void forget(Range range) {
+    /** From now on, a record up to these is not taken for done unless it has an ending. */
+    void forget(Range range) {
         PartitionState partition = queue.partitions.get(Ids.of(range.getPartition()));
         if (partition != null && partition.historyStart < range.getFirst() + range.getCount()) {
             partition.historyStart = range.getFirst() + range.getCount();

@@ -17,6 +17,9 @@ public final class Ids {
     public static final Comparator<TopicPartition> ORDER =
             Comparator.comparing(TopicPartition::topicId).thenComparingInt(TopicPartition::partition);
 
+    /** The most that a queue can have. The id of a schedule is its revision times this, plus a smaller number. */
+    public static final int SCHEDULES = 1_000;
+
     private Ids() {}
 
     public static Partition message(UUID topic, int partition) {

@@ -187,7 +187,10 @@ final class QueueState {
 
     /** Removes open records, and remembers why. */
     void finish(Run run, Ending.Cause cause, long nowMs) {
-        if (cause != Ending.Cause.DONE || run.deliveries != 1 || !run.reason.isEmpty()) {
+        if (cause != Ending.Cause.DONE
+                || run.deliveries != 1
+                || !run.reason.isEmpty()
+                || !defined().definition().getPush().getWhere().isEmpty()) {
             endings.add(run, cause, nowMs, limits.hasSpareMemory());
         }
         open.remove(run);

@@ -14,6 +14,8 @@ import java.util.stream.Stream;
 
 /** Delivers dead or delayed records now, or removes records that no worker has. Replies with their number. */
 record Redrives(QueueState queue, Redrive request, long nowMs) {
+    private static final String RESENT = "The record was resent.";
+
     Outcome<Reply.Builder> apply() {
         if (request.getAll()) {
             return new Outcome.Ok<>(
@@ -94,7 +96,7 @@ record Redrives(QueueState queue, Redrive request, long nowMs) {
         again.count = 1;
         if (request.getResends() && !OpenRecords.conflicts(again)) {
             again.timeMs = nowMs;
-            again.reason = "The record was resent.";
+            again.reason = RESENT;
             if (!request.getDryRun()) {
                 queue.open.add(again);
             }
@@ -143,7 +145,10 @@ record Redrives(QueueState queue, Redrive request, long nowMs) {
 
     /** A record that waits keeps its attempts. */
     private void redrive(Run run) {
-        if (request.getDiscards()) {
+        if (request.getDiscards() && run.deliveries == 0 && run.reason.equals(RESENT)) {
+            // its earlier ending holds again
+            queue.open.remove(run);
+        } else if (request.getDiscards()) {
             queue.finish(run, run.isUnfinished() ? Ending.Cause.CANCELLED : Ending.Cause.DISCARDED, nowMs);
         } else if (run.state != State.READY) {
             queue.open.change(run, () -> {

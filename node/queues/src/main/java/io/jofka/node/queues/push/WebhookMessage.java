@@ -7,6 +7,7 @@ import io.jofka.api.batch.RecordHeader;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.queues.coordinator.Deliveries;
 import io.jofka.node.queues.coordinator.QueueRef;
+import io.jofka.node.queues.coordinator.ScheduledRecords;
 import io.jofka.node.queues.proto.PushTarget;
 import io.jofka.node.records.read.RecordFormat;
 import io.jofka.node.records.read.RecordWriter;
@@ -109,11 +110,11 @@ record WebhookMessage(Map<String, String> headers, ByteBuffer body) {
 
     /** Made of what a restore keeps. It includes the content, since another record may then get the offset. */
     static String id(String queue, String topic, int partition, LogRecord record) {
-        Hasher hash = Hashing.sha256()
-                .newHasher()
-                .putInt(partition)
-                .putLong(record.offset())
-                .putLong(record.timestampMs());
+        Hasher hash = Hashing.sha256().newHasher();
+        // a due time that fires again after a restore gets another offset
+        if (record.headers().isEmpty() || !record.headers().getLast().name().equals(ScheduledRecords.DUE_TIME_HEADER)) {
+            hash.putInt(partition).putLong(record.offset()).putLong(record.timestampMs());
+        }
         Stream.of(queue, topic).forEach(name -> put(hash, StandardCharsets.UTF_8.encode(name)));
         put(hash, record.key());
         put(hash, record.value());

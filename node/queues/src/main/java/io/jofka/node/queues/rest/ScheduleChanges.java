@@ -14,6 +14,7 @@ import io.jofka.node.queues.coordinator.Owner;
 import io.jofka.node.queues.coordinator.QueueAdmin;
 import io.jofka.node.queues.coordinator.QueueCoordination;
 import io.jofka.node.queues.coordinator.QueueRef;
+import io.jofka.node.queues.machine.Ids;
 import io.jofka.node.queues.proto.Definition;
 import io.jofka.node.queues.proto.Schedule;
 import io.jofka.node.queues.proto.ScheduleStatus;
@@ -30,6 +31,8 @@ import jakarta.json.bind.Jsonb;
 import jakarta.json.bind.JsonbBuilder;
 import jakarta.json.bind.JsonbConfig;
 import java.nio.ByteBuffer;
+import java.time.DateTimeException;
+import java.time.OffsetDateTime;
 import java.time.ZoneId;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -42,7 +45,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Lists, checks and changes the schedules of a queue. Thread-safe; throws problems. */
 record ScheduleChanges(Platform platform, QueueAdmin admin) {
-    private static final int MAX_SCHEDULES = 1_000;
+    private static final int MAX_SCHEDULES = Ids.SCHEDULES;
     private static final int MAX_BYTES = 512 << 10;
     private static final int MAX_CRON = 500;
     private static final Jsonb JSON = JsonbBuilder.create(new JsonbConfig().withNullValues(true));
@@ -79,7 +82,7 @@ record ScheduleChanges(Platform platform, QueueAdmin admin) {
                         "setSchedule",
                         queue.name(),
                         "schedule=" + name,
-                        () -> admin.change(queue.name(), false, next -> add(next, wanted)))
+                        () -> admin.change(queue.name(), false, next -> add(next, wanted, given.since() != null)))
                 .join());
         return list(changed).stream()
                 .filter(one -> one.name().equals(name))
@@ -109,7 +112,7 @@ record ScheduleChanges(Platform platform, QueueAdmin admin) {
                 .setCron(given.cron())
                 .setZone(zone)
                 .setSkipsMissed(missed.equals("latest"))
-                .setSinceMs(platform.clock().wallMs())
+                .setSinceMs(sinceMs(given.since()))
                 .setTopic(topic)
                 .setKeyHash(Murmur2.hash(
                                 (key == null ? ByteString.copyFromUtf8(name) : ByteString.copyFrom(key.duplicate()))
@@ -117,7 +120,7 @@ record ScheduleChanges(Platform platform, QueueAdmin admin) {
                         & Integer.MAX_VALUE)
                 .setBatch(ByteString.copyFrom(batch))
                 .setJson(JSON.toJson(new ScheduleSpec(
-                        given.cron(), zone, missed, topic, given.key(), given.value(), given.headers())))
+                        given.cron(), zone, missed, topic, given.key(), given.value(), given.headers(), given.since())))
                 .addAllPrincipals(owner.principals())
                 .setClientAddress(owner.address())
                 .setUser(owner.user())
@@ -145,6 +148,22 @@ record ScheduleChanges(Platform platform, QueueAdmin admin) {
         return SingleRecord.batch(platform.data(), target, JSON.toJson(record));
     }
 
+    private long sinceMs(@Nullable String given) {
+        try {
+            if (given == null) {
+                return platform.clock().wallMs();
+            }
+            OffsetDateTime time = OffsetDateTime.parse(given);
+            if (time.getYear() < 2000 || time.getYear() > 2999) {
+                throw new DateTimeException("out of range");
+            }
+            return time.toInstant().toEpochMilli();
+        } catch (DateTimeException invalid) {
+            throw BodyFields.invalid(
+                    "/since", "'since' must be a time of this millennium, such as 2026-03-01T12:00:00Z.");
+        }
+    }
+
     private void checkTimes(String cron, String zone) {
         if (!ZoneId.getAvailableZoneIds().contains(zone)) {
             throw BodyFields.invalid("/timeZone", "The time zone must be a name such as Europe/Berlin or UTC.");
@@ -163,15 +182,17 @@ record ScheduleChanges(Platform platform, QueueAdmin admin) {
     }
 
     /** A schedule that keeps its times also keeps those that it has missed. */
-    private static void add(Definition.Builder queue, Schedule wanted) {
-        Schedule.Builder next = wanted.toBuilder().setId(queue.getRevision());
+    private static void add(Definition.Builder queue, Schedule wanted, boolean hasOwnStart) {
+        Schedule.Builder next = wanted.toBuilder().setId(queue.getRevision() * Ids.SCHEDULES);
         remove(queue, wanted.getName()).ifPresent(old -> {
             if (!old.getTopic().equals(wanted.getTopic())) {
                 throw BodyFields.invalid("/topic", "A schedule keeps its topic. For another one, delete it first.");
             }
             boolean keepsTimes =
                     old.getCron().equals(wanted.getCron()) && old.getZone().equals(wanted.getZone());
-            next.setId(old.getId()).setSinceMs((keepsTimes ? old : wanted).getSinceMs());
+            if (!hasOwnStart || old.getSinceMs() == wanted.getSinceMs()) {
+                next.setId(old.getId()).setSinceMs((keepsTimes ? old : wanted).getSinceMs());
+            }
         });
         queue.addSchedules(next);
         if (queue.getSchedulesCount() > MAX_SCHEDULES

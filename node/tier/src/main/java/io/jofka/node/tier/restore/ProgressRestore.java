@@ -154,7 +154,8 @@ final class ProgressRestore {
                             progress.getOrDefault(queue.name(), List.of()).stream()
                                     .map(one ->
                                             new QueueStates.Progress(partition(one), offset(one), one.getOpenList()))
-                                    .toList());
+                                    .toList(),
+                            plan.source.listed().timeMs());
         }
     }
 

@@ -94,7 +94,7 @@ final class ModelProgress implements QueueStates, OwnCluster.IdempotencyKeys {
     }
 
     @Override
-    public void restore(QueueRef saved, List<String> topics, List<QueueStates.Progress> progress) {
+    public void restore(QueueRef saved, List<String> topics, List<QueueStates.Progress> progress, long savedAtMs) {
         for (QueueStates.Progress one : progress) {
             nextJob = one.position();
             openJobs.clear();
