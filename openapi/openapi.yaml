@@ -3726,7 +3726,7 @@ components:
       properties:
         cron: {type: string, maxLength: 500, description: "Five fields, or six with the seconds first"}
         timeZone: {type: string, description: "Defaults to UTC"}
-        since: {type: string, description: "In RFC 3339. The times after it fire, even if they have fired before; repeating the same value changes nothing. Defaults to now"}
+        since: {type: string, description: "In RFC 3339. The times after it fire. Defaults to now. A schedule that has begun takes only a future time"}
         missed: {type: string, description: "Which of the times of an outage get a record: all (default) or latest"}
         topic: {type: string, description: "Required if the queue has several"}
         key: {type: string}

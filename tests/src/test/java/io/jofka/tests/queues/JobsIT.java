@@ -4,6 +4,7 @@ import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.allOf;
 import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.containsString;
+import static org.hamcrest.Matchers.greaterThan;
 import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.not;
 
@@ -282,5 +283,21 @@ class JobsIT {
             Await.until(TestQueue.DEADLINE, "the lost time", () -> Collections.frequency(ids, lost) == 2);
             cli("queue delete " + name);
         }
+    }
+
+    @Test
+    void aScheduleThatHasBegunNeverGoesBack() {
+        TestQueue queue = TestQueue.create(node.api(), "yearly", 1, "");
+        queue.put("/schedules/report", "{'cron':'@yearly','since':'2020-06-01T00:00:00Z'}")
+                .orFail();
+        assertThat(
+                queue.receive(1).getFirst().at("/headers/1/value").asLong(),
+                is(Instant.parse("2021-01-01T00:00:00Z").toEpochMilli()));
+        assertThat(
+                queue.put("/schedules/report", "{'cron':'@yearly','since':'2000-06-01T00:00:00Z'}")
+                        .json()
+                        .path("nextTime")
+                        .asText(),
+                greaterThan("2021"));
     }
 }

@@ -182,7 +182,7 @@ record ScheduleChanges(Platform platform, QueueAdmin admin) {
     }
 
     /** A schedule that keeps its times also keeps those that it has missed. */
-    private static void add(Definition.Builder queue, Schedule wanted, boolean hasOwnStart) {
+    private void add(Definition.Builder queue, Schedule wanted, boolean hasOwnStart) {
         Schedule.Builder next = wanted.toBuilder().setId(queue.getRevision() * Ids.SCHEDULES);
         remove(queue, wanted.getName()).ifPresent(old -> {
             if (!old.getTopic().equals(wanted.getTopic())) {
@@ -190,8 +190,10 @@ record ScheduleChanges(Platform platform, QueueAdmin admin) {
             }
             boolean keepsTimes =
                     old.getCron().equals(wanted.getCron()) && old.getZone().equals(wanted.getZone());
-            if (!hasOwnStart || old.getSinceMs() == wanted.getSinceMs()) {
-                next.setId(old.getId()).setSinceMs((keepsTimes ? old : wanted).getSinceMs());
+            long nowMs = platform.clock().wallMs();
+            // one that has begun never goes back, so a repeated request repeats no record
+            if (!hasOwnStart || Math.max(old.getSinceMs(), wanted.getSinceMs()) <= nowMs) {
+                next.setId(old.getId()).setSinceMs(keepsTimes ? Math.min(nowMs, old.getSinceMs()) : nowMs);
             }
         });
         queue.addSchedules(next);

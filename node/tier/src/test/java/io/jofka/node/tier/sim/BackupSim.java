@@ -184,7 +184,7 @@ class BackupSim {
                         "an interrupted restore",
                         "a copied object"),
                 seed -> run(seed, BackupBug.NONE),
-                1,
+                3,
                 7);
     }
 
