@@ -122,10 +122,17 @@ class LostReplicaIT {
                         "node 2 tells the end of its log",
                         () -> api.post(elect + "?dryRun=true", "{\"acceptLoss\":true}")
                                         .json()
-                                        .path("lostFromOffset")
+                                        .at("/candidates/0/logEndOffset")
                                         .asLong()
                                 == 1);
-                api.post(elect, "{\"acceptLoss\":true}").orFail();
+                assertThat(
+                        "the debit is lost too",
+                        api.post(elect, "{\"acceptLoss\":true}")
+                                .orFail()
+                                .json()
+                                .required("lostFromOffset")
+                                .asLong(),
+                        is(0L));
                 if (!isDecided) {
                     assertThrows(ProblemException.class, transaction::commit);
                 }
