@@ -35,6 +35,8 @@ final class OutgoingChannel implements Subscriber<Message<?>> {
 
     /** Acknowledges and requests. Both run the application's code, which must not block the producer's threads. */
     private final ExecutorService outcomes;
+    /** A send can wait for a node, and a source may emit on the thread that starts the application. Has at most the requested messages. */
+    private final ExecutorService sends;
 
     OutgoingChannel(JofkaClient client, ChannelConfig channel, Consumer<Throwable> onFailure) {
         this.name = channel.name();
@@ -45,13 +47,18 @@ final class OutgoingChannel implements Subscriber<Message<?>> {
         this.closeTimeout = channel.closeTimeout();
         this.onFailure = onFailure;
         this.producer = client.producer(ChannelConfig.serde(keyType), ChannelConfig.serde(valueType));
-        this.outcomes = new ThreadPoolExecutor(
+        this.outcomes = thread("jofka-outgoing-" + name);
+        this.sends = thread("jofka-sending-" + name);
+    }
+
+    private static ExecutorService thread(String name) {
+        return new ThreadPoolExecutor(
                 1,
                 1,
                 0,
                 TimeUnit.SECONDS,
                 new LinkedBlockingQueue<>(),
-                task -> new Thread(task, "jofka-outgoing-" + channel.name()),
+                task -> new Thread(task, name),
                 // a message that arrives after the close is still nacked
                 (task, closed) -> task.run());
     }
@@ -59,7 +66,7 @@ final class OutgoingChannel implements Subscriber<Message<?>> {
     @Override
     public void onSubscribe(Subscription offered) {
         if (subscription.compareAndSet(null, offered)) {
-            // a generator may emit within the request, and the first send waits for a node
+            // a generator may emit within the request
             outcomes.execute(() -> offered.request(maxUnacknowledged));
         } else {
             offered.cancel();
@@ -68,6 +75,10 @@ final class OutgoingChannel implements Subscriber<Message<?>> {
 
     @Override
     public void onNext(Message<?> message) {
+        sends.execute(() -> send(message));
+    }
+
+    private void send(Message<?> message) {
         try {
             producer.send(record(message.getPayload()), (stored, why) -> outcomes.execute(() -> settle(message, why)));
         } catch (RuntimeException refused) {
@@ -130,14 +141,21 @@ final class OutgoingChannel implements Subscriber<Message<?>> {
         if (source != null) {
             source.cancel();
         }
-        producer.close(closeTimeout);
-        outcomes.shutdown();
+        producer.close(end(sends) ? closeTimeout : Duration.ZERO);
+        boolean isSettled = end(sends);
+        if (!end(outcomes) || !isSettled) {
+            LOG.log(Level.WARNING, "An acknowledgement of the channel '" + name + "' has not returned.");
+        }
+    }
+
+    /** Returns whether its tasks have ended in time. */
+    private boolean end(ExecutorService thread) {
+        thread.shutdown();
         try {
-            if (!outcomes.awaitTermination(closeTimeout.toMillis(), TimeUnit.MILLISECONDS)) {
-                LOG.log(Level.WARNING, "An acknowledgement of the channel '" + name + "' has not returned.");
-            }
+            return thread.awaitTermination(closeTimeout.toMillis(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
+            return false;
         }
     }
 }
