@@ -18,14 +18,16 @@ final class ScriptedServer implements AutoCloseable {
     private final HttpServer server;
 
     /** @param target path and query */
-    record Request(String method, String target, String authorization, byte[] body) {
+    record Request(String method, String target, String authorization, String accept, byte[] body) {
         Rest.Answer forward(TestNode node) {
             return node.api()
                     .send(
                             method,
                             "/" + target,
                             BodyPublishers.ofByteArray(body),
-                            body.length == 0 ? Map.of() : Map.of("Content-Type", "application/json"));
+                            body.length == 0
+                                    ? Map.of("Accept", accept)
+                                    : Map.of("Accept", accept, "Content-Type", "application/json"));
         }
     }
 
@@ -37,6 +39,7 @@ final class ScriptedServer implements AutoCloseable {
                         exchange.getRequestMethod(),
                         exchange.getRequestURI().toString(),
                         Objects.requireNonNullElse(exchange.getRequestHeaders().getFirst("Authorization"), ""),
+                        Objects.requireNonNullElse(exchange.getRequestHeaders().getFirst("Accept"), "*/*"),
                         exchange.getRequestBody().readAllBytes()));
                 exchange.getResponseHeaders()
                         .set("Content-Type", answer.status() < 400 ? "application/json" : "application/problem+json");
