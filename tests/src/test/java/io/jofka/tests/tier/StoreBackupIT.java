@@ -312,12 +312,14 @@ class StoreBackupIT {
             List.of("group reset g --topic jobs --to latest", "group reset g --shift-by=-3")
                     .forEach(line -> cli(node, line));
             assertThat(node.api().get("/groups/g/lag").json().path("lagRecords").asLong(), is(3L));
+            long ofDeletedTopic =
+                    node.api().get("/queues/jobs").json().path("expired").asLong();
             post(node, "/topics/jobs/partitions/0/truncate", "{'beforeOffset':1005000}");
             Await.until(
                     DEADLINE,
                     "jobs expire",
-                    () -> node.api().get("/queues/jobs").json().path("expired").asLong() >= 5_000);
-            assertThat(node.api().get("/queues/jobs").json().path("expired").asLong(), is(5_000L));
+                    () -> node.api().get("/queues/jobs").json().path("expired").asLong() >= ofDeletedTopic + 5_000);
+            assertThat(node.api().get("/queues/jobs").json().path("expired").asLong(), is(ofDeletedTopic + 5_000));
         }
     }
 
