@@ -3554,6 +3554,7 @@ components:
         topics: {type: array, items: {type: string}}
         ready: {type: integer, format: int64, description: "See `estimated`"}
         estimated: {type: boolean, description: "True if `ready` includes offsets that were not read, which may be delayed or aborted records or transaction markers"}
+        removed: {type: integer, format: int64, description: "In the response to a reset: the delayed, released and dead records that it has skipped, if any"}
         waitingForKey: {type: integer, format: int64, description: "Ready records that an earlier one with the same key holds up"}
         locked: {type: integer, format: int64}
         delayed: {type: integer, format: int64}
@@ -3758,6 +3759,7 @@ components:
       properties:
         to: {type: string, description: "For all partitions: earliest, latest or a time in RFC 3339"}
         offsets: {type: array, maxItems: 10000, items: {$ref: '#/components/schemas/RecordAddress'}, description: "For single partitions instead. An offset outside of the log becomes its start or end"}
+        includeCancelled: {type: boolean, description: "Allows going back to cancelled records, which are then delivered"}
       example: {to: earliest}
     PushSpec:
       type: object

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param members consumers of the Kafka protocol
  * @param partitions null in lists
  * @param estimated true if {@code ready} includes offsets that were not read, which may be delayed records or none
+ * @param removed in the response to a reset: the delayed, released and dead records that it has skipped, if any
  */
 public record QueueInfo(
         String name,
@@ -33,7 +34,8 @@ public record QueueInfo(
         Map<String, String> configs,
         @Nullable List<QueuePartition> partitions,
         @Nullable Push push,
-        @Nullable Boolean estimated) {
+        @Nullable Boolean estimated,
+        @Nullable Long removed) {
     public QueueInfo(
             String name,
             List<String> topics,
@@ -70,6 +72,7 @@ public record QueueInfo(
                 configs,
                 partitions,
                 push,
+                null,
                 null);
     }
 }

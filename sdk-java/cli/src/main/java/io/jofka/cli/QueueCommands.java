@@ -232,8 +232,14 @@ final class QueueCommands {
                             required = true,
                             paramLabel = "POSITION",
                             description = "earliest, latest, or " + Times.EXAMPLES + ".")
-                    String to) {
-        QueueInfo after = queues().reset(queue, new QueueReset(Times.normalized(to), null));
+                    String to,
+            @Option(names = "--include-cancelled", description = "Also deliver the records that were cancelled.")
+                    boolean includesCancelled) {
+        QueueInfo after = queues().reset(
+                        queue, new QueueReset(Times.normalized(to), null, includesCancelled ? Boolean.TRUE : null));
+        Optional.ofNullable(after.removed())
+                .ifPresent(removed -> main.warn(
+                        "the reset has removed " + NumberFormat.of(removed, "delayed, released or dead record")));
         main.out()
                 .list(
                         Objects.requireNonNullElse(after.partitions(), List.of()),

@@ -300,4 +300,37 @@ class JobsIT {
                         .asText(),
                 greaterThan("2021"));
     }
+
+    @ParameterizedTest
+    @CsvSource({"offA, backup DIR/off --topic offA, DIR/off", "offB, backup, file:DIR/store --topic offB"})
+    void aResetDeliversCancelledJobsOnlyOnRequestAndCountsWhatItRemoves(String name, String backup, String source) {
+        TestQueue queue = TestQueue.create(node.api(), name, 1, "");
+        queue.produce(2, i -> "{'value':'" + i + "','delayMs':3600000}");
+        cli("queue discard " + name + " " + name + ":0:1");
+        assertThat(queue.post("/reset", "{'to':'earliest'}").text(), containsString("would deliver cancelled"));
+        List.of(backup, "queue delete " + name, "topic delete " + name, "restore " + source)
+                .forEach(JobsIT::cli);
+        assertThat(queue.post("/reset", "{'to':'earliest'}").text(), containsString("would deliver cancelled"));
+        assertThat(
+                queue.post("/reset", "{'to':'latest'}").json().path("removed").asInt(), is(1));
+        cli("queue reset " + name + " --to earliest --include-cancelled");
+        queue.awaitCount("delayed", 2);
+    }
+
+    @Test
+    void aRestoreFromAFolderNamesThePushWithItsFilterAndNoSecret() throws IOException {
+        TestQueue queue = TestQueue.create(node.api(), "hooked", 1, "");
+        try (Receiver receiver = new Receiver(_ -> 200)) {
+            queue.put("/push", "{'url':'" + receiver.url() + "/token','headers':{'A':'token'},'where':'offset > 3'}")
+                    .orFail();
+            cli("backup DIR/hooked --topic hooked");
+            assertThat(Files.readString(folder.resolve("hooked/backup.json")), not(containsString("token")));
+            assertThat(
+                    new EmbeddedCli(node.rest(), folder)
+                            .run("restore DIR/hooked --prefix old-")
+                            .toString(),
+                    containsString(
+                            "--headers-file FILE --concurrency 16 --request-timeout 15 --body value --where 'offset > 3'"));
+        }
+    }
 }

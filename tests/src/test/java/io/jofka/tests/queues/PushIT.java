@@ -18,6 +18,8 @@ import io.jofka.tests.harness.NodeOptions;
 import io.jofka.tests.harness.Rest;
 import io.jofka.tests.harness.TestNode;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -27,6 +29,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -347,6 +350,34 @@ class PushIT {
                     .orFail();
             assertThat(awaitPost(0).body(), is("2"));
             node.api().delete("/queues/pausing").orFail();
+        }
+    }
+
+    @Test
+    void silentEndpointsLeaveRequestsForAHealthyOne() throws IOException {
+        // together they could take all requests of the node, for longer than the test waits
+        List<TestQueue> silent = IntStream.range(0, 9)
+                .mapToObj(i -> TestQueue.create(node.api(), "silent-" + i, 1, ""))
+                .toList();
+        try (ServerSocket endpoint = new ServerSocket(0, 4_096, InetAddress.getLoopbackAddress());
+                Receiver receiver = receiver()) {
+            for (TestQueue queue : silent) {
+                queue.produce(256);
+                queue.put(
+                                "/push",
+                                "{'url':'http://127.0.0.1:" + endpoint.getLocalPort()
+                                        + "/hooks','concurrency':256,'timeoutMs':120000}")
+                        .orFail();
+                Await.until(
+                        TestQueue.DEADLINE,
+                        "its requests",
+                        () -> queue.describe().path("locked").asInt() > 0);
+            }
+            TestQueue healthy = TestQueue.create(node.api(), "responding", 1, "");
+            healthy.produce(100);
+            healthy.put("/push", "{'url':'" + receiver.url() + "'}").orFail();
+            assertThat(awaitPost(99).headers(), hasEntry("jofka-delivery-count", "1"));
+            silent.forEach(queue -> node.api().delete("/queues/" + queue.name()).orFail());
         }
     }
 }

@@ -53,7 +53,17 @@ public record Manifest(
             Map<String, String> configs,
             List<RecordAddress> offsets,
             @Nullable List<OpenRecordsPage> open,
-            @Nullable List<ScheduleInfo> schedules) {}
+            @Nullable List<ScheduleInfo> schedules,
+            @Nullable SavedPush push) {}
+
+    /** A webhook without what may be secret: the values of its headers, and all of its URL but the host. */
+    public record SavedPush(
+            String host,
+            int concurrency,
+            int timeoutMs,
+            String body,
+            @Nullable String where,
+            @Nullable List<String> headerNames) {}
 
     /** Number of records in all topics. */
     public long records() {
@@ -76,7 +86,8 @@ public record Manifest(
                                 .filter(offset -> names.contains(offset.topic()))
                                 .toList(),
                         queue.open(),
-                        queue.schedules()))
+                        queue.schedules(),
+                        queue.push()))
                 .filter(queue -> !queue.offsets().isEmpty())
                 .toList();
         // earlier versions can restore a backup without queues

@@ -3,6 +3,7 @@ package io.jofka.cli.backup;
 import io.jofka.api.fault.Fault;
 import io.jofka.api.model.CutPosition;
 import io.jofka.api.model.OpenRecordsPage;
+import io.jofka.api.model.Push;
 import io.jofka.api.model.QueueInfo;
 import io.jofka.api.model.QueueReset;
 import io.jofka.api.model.QueueSpec;
@@ -11,6 +12,7 @@ import io.jofka.api.model.ScheduleInfo;
 import io.jofka.api.model.ScheduleSpec;
 import io.jofka.sdk.admin.Admin;
 import io.jofka.sdk.error.ProblemException;
+import java.net.URI;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -63,9 +65,13 @@ record QueueRestore(Admin admin, Manifest.SavedQueue queue, Optional<QueueInfo> 
                             .map(one -> new RecordAddress(one.topic(), one.partition(), one.offset()))
                             .toList(),
                     open.isEmpty() ? null : open,
-                    positions.isEmpty() ? null : schedules(admin, queue.name(), notes)));
+                    positions.isEmpty() ? null : schedules(admin, queue.name(), notes),
+                    Optional.ofNullable(queue.push())
+                            .map(QueueRestore::withoutSecrets)
+                            .orElse(null)));
             if (!positions.isEmpty() && queue.push() != null) {
-                notes.add("The push of queue " + queue.name() + " is not saved: set it again after a restore.");
+                notes.add("The URL, secret and headers of the push of queue " + queue.name()
+                        + " are not saved: keep them elsewhere.");
             }
         }
         return saved;
@@ -117,7 +123,8 @@ record QueueRestore(Admin admin, Manifest.SavedQueue queue, Optional<QueueInfo> 
                                 .filter(one -> offsets.stream()
                                         .anyMatch(at ->
                                                 at.topic().equals(one.spec().topic())))
-                                .toList()),
+                                .toList(),
+                        saved.push()),
                 existing);
     }
 
@@ -209,6 +216,7 @@ record QueueRestore(Admin admin, Manifest.SavedQueue queue, Optional<QueueInfo> 
                     + e.problem().detail());
         }
         notes.add("Restored queue " + queue.name() + ".");
+        Optional.ofNullable(queue.push()).ifPresent(push -> notes.add(howToSet(push)));
     }
 
     private void setOffsets(List<String> otherTopics, Map<String, @Nullable Object> configs) {
@@ -286,5 +294,29 @@ record QueueRestore(Admin admin, Manifest.SavedQueue queue, Optional<QueueInfo> 
             notes.add(
                     DetailsRestore.omission("The times of schedule " + saved.name() + " of queue " + queue.name(), e));
         }
+    }
+
+    private static Manifest.SavedPush withoutSecrets(Push push) {
+        return new Manifest.SavedPush(
+                URI.create(push.url()).getHost(),
+                push.concurrency(),
+                push.timeoutMs(),
+                push.body(),
+                push.where(),
+                push.headerNames());
+    }
+
+    private String howToSet(Manifest.SavedPush push) {
+        String where = push.where();
+        return "Its records wait until you set its push to " + push.host() + " again: jofka queue push "
+                + quoted(queue.name()) + " URL --secret-file FILE"
+                + (push.headerNames() == null ? "" : " --headers-file FILE")
+                + " --concurrency " + push.concurrency() + " --request-timeout " + Math.ceilDiv(push.timeoutMs(), 1_000)
+                + " --body " + push.body()
+                + (where == null ? "" : " --where " + quoted(where));
+    }
+
+    private static String quoted(String word) {
+        return "'" + word.replace("'", "'\\''") + "'";
     }
 }

@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Describes and lists the records of a queue,  and resets it. */
+/** Describes and lists the records of a queue, and resets it. */
 record Administration(QueueState queue, long nowMs) {
     /** @param problem why records cannot be read, copied or scheduled, or empty */
     Description.Builder counts(String problem) {
@@ -159,7 +159,7 @@ record Administration(QueueState queue, long nowMs) {
                 .map(run -> queue.open.part(run, record.getOffset(), record.getOffset()));
     }
 
-    /** Returns the number of partitions. */
+    /** Returns the number of open records that it has removed, and that do not come again. */
     Outcome<Long> seek(Seek request) {
         if (!queue.members.all().isEmpty() || !queue.open.locks.isEmpty()) {
             return Outcome.refused(Fault.NON_EMPTY_GROUP, "The queue has members or locked records.");
@@ -169,15 +169,31 @@ record Administration(QueueState queue, long nowMs) {
             return Outcome.refused(Fault.UNKNOWN_TOPIC_OR_PARTITION, "A partition is not one of the queue.");
         }
         for (Seek.To to : request.getOffsetsList()) {
-            PartitionState partition = Objects.requireNonNull(queue.partitions.get(Ids.of(to.getPartition())));
-            queue.seek(
-                    partition,
-                    to.getStart(),
-                    (request.getReplays() && to.getStart().getOffset() <= partition.position)
-                            ? to.getStart().getOffset()
-                            : 0);
+            if (!request.getIncludesCancelled() && to.getStart().getOffset() < partition(to).cancelledEnd) {
+                return Outcome.refused(
+                        Fault.POLICY_VIOLATION,
+                        "The reset would deliver cancelled records: partition "
+                                + to.getPartition().getPartition() + " has some before offset "
+                                + partition(to).cancelledEnd
+                                + ". Resend single records instead, or allow it with includeCancelled (jofka queue reset --include-cancelled).");
+            }
+        }
+        long removed = 0;
+        for (Seek.To to : request.getOffsetsList()) {
+            long offset = to.getStart().getOffset();
+            boolean keepsEarlier = request.getReplays() && offset <= partition(to).position;
+            if (!keepsEarlier) {
+                removed += OpenRecords.between(partition(to), 0, offset - 1).stream()
+                        .mapToLong(run -> Math.min(offset, run.end()) - run.first)
+                        .sum();
+            }
+            queue.seek(partition(to), to.getStart(), keepsEarlier ? offset : 0);
         }
         queue.open.dropFreeSlots();
-        return new Outcome.Ok<>((long) request.getOffsetsCount());
+        return new Outcome.Ok<>(removed);
+    }
+
+    private PartitionState partition(Seek.To to) {
+        return Objects.requireNonNull(queue.partitions.get(Ids.of(to.getPartition())));
     }
 }

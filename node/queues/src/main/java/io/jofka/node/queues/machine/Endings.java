@@ -111,6 +111,7 @@ final class Endings {
     /** After the position of a partition was set. */
     void restart(PartitionState partition) {
         partition.historyStart = partition.position;
+        partition.cancelledEnd = Math.min(partition.cancelledEnd, partition.position);
         for (var slot : List.copyOf(bySlot.entrySet())) {
             if (reaches(slot.getValue(), partition, partition.position)) {
                 changed.add(slot.getKey());

@@ -23,6 +23,9 @@ record OpenPages(QueueState queue) {
         }
         long before = Math.min(request.getBefore(), partition.position);
         Reply.Builder reply = Reply.newBuilder().setPosition(before);
+        if (partition.cancelledEnd > 0) {
+            reply.getPageBuilder().setCancelledEnd(Math.min(before, partition.cancelledEnd));
+        }
         int bytes = 0;
         for (Run run : partition.from(request.getFrom().getOffset())) {
             long first = Math.max(run.first, request.getFrom().getOffset());
@@ -60,6 +63,8 @@ record OpenPages(QueueState queue) {
             return Outcome.refused(
                     Fault.INVALID_BODY, "The page is damaged, or the queue was not reset to the offset of its cut.");
         }
+        queue.cancelled(
+                partition, Math.min(partition.position, request.getPage().getCancelledEnd()));
         for (OpenRun saved : runs) {
             Run run = Run.of(partition, saved);
             if (!OpenRecords.conflicts(run)) {

@@ -41,6 +41,8 @@ final class PartitionState {
     boolean isStored;
     /** See {@link Position#getHistoryStart}. */
     long historyStart;
+    /** See {@link Position#getCancelledEnd}. */
+    long cancelledEnd;
     /** Records before this offset are opened without a worker, because a request needs one of them. */
     long openUntil;
 
@@ -146,6 +148,7 @@ final class PartitionState {
                 .setExpired(expired)
                 .setSince(since)
                 .setHistoryStart(historyStart)
+                .setCancelledEnd(cancelledEnd)
                 .build();
     }
 
@@ -154,6 +157,7 @@ final class PartitionState {
         epoch = stored.getEpoch();
         expired = stored.getExpired();
         since = stored.getSince();
+        cancelledEnd = stored.getCancelledEnd();
         historyStart = stored.hasHistoryStart() ? stored.getHistoryStart() : position;
         scanAgain();
     }

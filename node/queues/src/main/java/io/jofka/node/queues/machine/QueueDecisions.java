@@ -77,7 +77,7 @@ final class QueueDecisions<T> {
                 queue.schedules.fired(request.getFired(), now.ms());
                 yield new Outcome.Ok<>(reply);
             }
-            case SEEK -> admin.seek(request.getSeek()).map(reply::setRecords);
+            case SEEK -> admin.seek(request.getSeek()).map(reply::setRemoved);
             case SAVE_OPEN -> new OpenPages(queue).save(request.getSaveOpen());
             case RESTORE_OPEN -> new OpenPages(queue).restore(request.getRestoreOpen());
             case HEARTBEAT ->

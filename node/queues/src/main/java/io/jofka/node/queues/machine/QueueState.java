@@ -187,6 +187,9 @@ final class QueueState {
 
     /** Removes open records, and remembers why. */
     void finish(Run run, Ending.Cause cause, long nowMs) {
+        if (cause == Ending.Cause.CANCELLED) {
+            cancelled(run.partition, run.end());
+        }
         if (cause != Ending.Cause.DONE
                 || run.deliveries != 1
                 || !run.reason.isEmpty()
@@ -194,6 +197,14 @@ final class QueueState {
             endings.add(run, cause, nowMs, limits.hasSpareMemory());
         }
         open.remove(run);
+    }
+
+    /** Notes that the record before this offset was cancelled. */
+    void cancelled(PartitionState partition, long end) {
+        if (end > partition.cancelledEnd) {
+            partition.cancelledEnd = end;
+            moved(partition);
+        }
     }
 
     /** How many more records its limits of rate and concurrency allow now. */

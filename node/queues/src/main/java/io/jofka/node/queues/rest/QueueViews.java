@@ -37,6 +37,11 @@ import org.jspecify.annotations.Nullable;
 record QueueViews(Platform platform, QueueCoordination queues) {
     /** Asks the coordinator, and the leaders for records that it has not seen yet. */
     QueueInfo describe(QueueRef queue) {
+        return describe(queue, 0);
+    }
+
+    /** @param removed the open records that a reset has just skipped */
+    QueueInfo describe(QueueRef queue, long removed) {
         Description.Builder known =
                 QueueCoordination.value(queues.describe(queue).join()).toBuilder();
         boolean committed = queues.catalog().settings(queue.name()).readCommitted();
@@ -53,14 +58,14 @@ record QueueViews(Platform platform, QueueCoordination queues) {
                             topic, partition.partition(), progress.getStart(), progress.getLag() + unseen)));
         }
         partitions.sort(Comparator.comparing(QueuePartition::topic).thenComparingInt(QueuePartition::partition));
-        return of(queue, known.build(), partitions);
+        return of(queue, known.build(), partitions, removed);
     }
 
     private static boolean isShown(String topic) {
         return CallerAccess.current().shows(AclOperation.DESCRIBE, ResourceType.TOPIC, topic);
     }
 
-    QueueInfo of(QueueRef queue, Description known, @Nullable List<QueuePartition> partitions) {
+    QueueInfo of(QueueRef queue, Description known, @Nullable List<QueuePartition> partitions, long removed) {
         Map<String, String> configs = new TreeMap<>();
         QueueConfigs.ALL.forEach(key -> configs.put(key.name(), queues.catalog().value(queue.name(), key)));
         return new QueueInfo(
@@ -81,7 +86,8 @@ record QueueViews(Platform platform, QueueCoordination queues) {
                 configs,
                 partitions,
                 queue.definition().hasPush() ? push(queue, known.getPush(), null) : null,
-                known.getUnscanned() > 0 ? Boolean.TRUE : null);
+                known.getUnscanned() > 0 ? Boolean.TRUE : null,
+                removed > 0 ? Long.valueOf(removed) : null);
     }
 
     /** Paths and queries often contain a token, so only those who may change the URL see them. */

@@ -33,6 +33,7 @@ import io.jofka.node.queues.proto.Description;
 import io.jofka.node.queues.proto.Offset;
 import io.jofka.node.queues.proto.Range;
 import io.jofka.node.queues.proto.Redrive;
+import io.jofka.node.queues.proto.Reply;
 import io.jofka.node.queues.proto.Seek;
 import io.jofka.node.queues.proto.State;
 import io.jofka.node.queues.push.Destinations;
@@ -110,7 +111,7 @@ public final class QueuesResource {
         for (int i = 0; i < asked.size(); i++) {
             Outcome<Description> outcome = asked.get(i).join();
             if (!(outcome instanceof Outcome.Refused<?> no && no.fault() == Fault.UNKNOWN_QUEUE)) {
-                items.add(views.of(slice.items().get(i), QueueCoordination.value(outcome), null));
+                items.add(views.of(slice.items().get(i), QueueCoordination.value(outcome), null, 0));
             }
         }
         return new QueuePage(items, slice.nextPageToken().orElse(null), slice.total());
@@ -249,7 +250,7 @@ public final class QueuesResource {
         if ((to == null) == (reset.offsets() == null)) {
             throw BodyFields.invalid("", "Give either 'to' or a list of offsets.");
         }
-        Seek.Builder seek = Seek.newBuilder();
+        Seek.Builder seek = Seek.newBuilder().setIncludesCancelled(Boolean.TRUE.equals(reset.includeCancelled()));
         for (Offset given : offsets(queue, "offsets", BodyFields.list("offsets", reset.offsets(), MAX_OFFSETS))) {
             TopicPartition partition = Ids.of(given.getPartition());
             seek.addOffsets(
@@ -268,13 +269,13 @@ public final class QueuesResource {
                     .forEach(
                             partition -> seek.addOffsets(admin.seekTo(partition, admin.offset(name, partition, spec))));
         }
-        var _ = QueueCoordination.value(admin.audited(
+        Reply done = QueueCoordination.value(admin.audited(
                         "resetQueue",
                         name,
                         "partitions=" + seek.getOffsetsCount(),
                         () -> queues.ask(queue.request().setSeek(seek)))
                 .join());
-        return views.describe(queue);
+        return views.describe(queue, done.getRemoved());
     }
 
     @POST

@@ -113,7 +113,7 @@ class QueueHistory implements QueueLimits {
         pass(60_000);
         settle();
         loseRecords();
-        Seek.Builder seek = Seek.newBuilder();
+        Seek.Builder seek = Seek.newBuilder().setIncludesCancelled(true);
         IntStream.range(0, SimulatedTopic.PARTITIONS).forEach(partition -> seek.addOffsets(topic.seekTo(partition, 0)));
         var _ = ask(Request.newBuilder().setSeek(seek));
         commit(Integer.MAX_VALUE, true);
@@ -308,7 +308,11 @@ class QueueHistory implements QueueLimits {
             case 8 ->
                 LongStream.range(offset, topic.end(partition)).limit(1).forEach(one -> topic.compact(partition, one));
             case 9 -> topic.unstable = random.nextInt(3);
-            case 10 -> ask(Request.newBuilder().setSeek(Seek.newBuilder().addOffsets(topic.seekTo(partition, offset))));
+            case 10 ->
+                ask(Request.newBuilder()
+                        .setSeek(Seek.newBuilder()
+                                .setIncludesCancelled(true)
+                                .addOffsets(topic.seekTo(partition, offset))));
             case 11 -> truncate(partition, offset);
             default ->
                 ask(Request.newBuilder()
