@@ -3025,7 +3025,7 @@ components:
         partition: {type: integer, format: int32, minimum: 0}
         timestamp: {type: string, format: date-time, description: Defaults to the current time}
         timestampMs: {type: integer, format: int64, minimum: 0, maximum: 253402300799999, description: Milliseconds since 1970. Use instead of timestamp}
-        delayMs: {type: integer, format: int64, minimum: 0, maximum: 31622400000, description: "Queues deliver the record after this time. At most a year, and less than retention.ms"}
+        delayMs: {type: integer, format: int64, minimum: 0, maximum: 31622400000, description: "Queues deliver the record after this time. At most a year, and less than retention.ms unless a queue holds the topic"}
         deliverAt: {type: string, format: date-time, description: "Use instead of delayMs"}
         topic: {type: string, description: "Ignored, so that records that were read can be sent again"}
         offset: {type: integer, format: int64, description: Ignored for the same reason}
@@ -3631,7 +3631,7 @@ components:
       properties:
         receipt: {type: string}
         action: {type: string, enum: [accept, release, reject, extend], description: "Defaults to accept"}
-        delayMs: {type: integer, format: int64, minimum: 0, maximum: 31622400000, description: "With release: the delay, less than retention.ms. Defaults to the back-off of the queue, or to 0 if the delivery does not count"}
+        delayMs: {type: integer, format: int64, minimum: 0, maximum: 31622400000, description: "With release: the delay, less than retention.ms unless a queue holds the topic. Defaults to the back-off of the queue, or to 0 if the delivery does not count"}
         count: {type: boolean, description: "With release: false if the delivery does not count"}
         lockMs: {type: integer, format: int32, minimum: 1000, maximum: 43200000, description: "With extend: the time from now"}
         reason: {type: string, description: "With release and reject. Cut to 256 characters"}
@@ -3695,7 +3695,7 @@ components:
         all: {type: boolean, description: "All dead records"}
         records: {type: array, maxItems: 1000, items: {$ref: '#/components/schemas/RecordAddress'}, description: "These records instead. If one is locked or done, nothing changes"}
         state: {type: string, description: "All in this state instead: ready, delayed, dying or dead"}
-        key: {type: string, maxLength: 4096, description: "All with this key instead. Without a state, those that wait, and for a discard also the dead ones"}
+        key: {type: string, maxLength: 4096, description: "All with this key instead. Without a state, the dead ones, and for a discard also those that wait"}
         resend: {type: boolean, description: "A redrive also delivers listed records again that are done"}
       example: {all: true}
     JobStatus:
@@ -4581,7 +4581,7 @@ components:
         partition: {type: integer, format: int32, minimum: 0}
         timestamp: {type: string, format: date-time, description: Defaults to the current time}
         timestampMs: {type: integer, format: int64, minimum: 0, maximum: 253402300799999, description: Milliseconds since 1970. Use instead of timestamp}
-        delayMs: {type: integer, format: int64, minimum: 0, maximum: 31622400000, description: "Queues deliver the record after this time. At most a year, and less than retention.ms"}
+        delayMs: {type: integer, format: int64, minimum: 0, maximum: 31622400000, description: "Queues deliver the record after this time. At most a year, and less than retention.ms unless a queue holds the topic"}
         deliverAt: {type: string, format: date-time, description: "Use instead of delayMs"}
     GroupOffsetsInput:
       type: object

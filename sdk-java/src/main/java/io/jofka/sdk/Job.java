@@ -50,7 +50,7 @@ public final class Job<K, V> {
 
     /**
      * Like {@link #release(String)}, but after this delay, which is at most a year. A delay that reaches the topic's
-     * {@code retention.ms} is rejected, and the lock expires instead.
+     * {@code retention.ms} is rejected if the queue does not hold its records, and the lock expires instead.
      */
     public void release(String reason, Duration delay) {
         outcome = Map.of(

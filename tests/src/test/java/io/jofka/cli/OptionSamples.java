@@ -131,6 +131,7 @@ final class OptionSamples {
             Map.entry("queue push --headers-file", "JobsIT"),
             Map.entry("queue redrive --resend", "JobsIT"),
             Map.entry("queue reset --include-cancelled", "JobsIT"),
+            Map.entry("node resilience --within", "GrowthIT"),
             Map.entry("tier adopt", "LostClusterIT"),
             Map.entry("backup verify", "StoreBackupIT"),
             Map.entry("backup list", "StoreBackupIT"),

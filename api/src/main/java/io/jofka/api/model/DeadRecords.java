@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  * Selects records of a queue: all dead ones, those listed, or those with a state or key.
  *
  * @param state {@code ready}, {@code delayed}, {@code dying} or {@code dead}
- * @param key without a state, it selects the records that wait, and for a discard also the dead ones
+ * @param key without a state, it selects the dead records, and for a discard also those that wait
  * @param resend whether a redrive also delivers listed records again that are done
  */
 public record DeadRecords(

@@ -33,7 +33,7 @@ final class JobSelection {
     @Option(
             names = "--key",
             paramLabel = "TEXT",
-            description = "All with this key; without --state, all that wait, and for discard the dead ones.")
+            description = "All with this key; without --state, the dead ones, and for discard also all that wait.")
     private @Nullable String key;
 
     DeadRecords records(boolean resends) {

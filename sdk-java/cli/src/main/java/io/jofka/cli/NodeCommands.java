@@ -72,8 +72,28 @@ final class NodeCommands {
     }
 
     @Command(description = "Show whether the cluster survives the loss of each node and rack, and what to repair.")
-    void resilience() {
+    int resilience(
+            @Option(
+                            names = "--within",
+                            paramLabel = "SECONDS",
+                            converter = Seconds.class,
+                            description =
+                                    "For scripts: wait so long until it survives the loss of any node, or else fail.")
+                    @Nullable
+                    Duration within)
+            throws InterruptedException {
+        long endNanos = System.nanoTime() + (within == null ? 0 : within.toNanos());
         Resilience found = nodes().resilience();
+        while (!found.survivesAnyNode()
+                && System.nanoTime() - endNanos < 0
+                && main.interruption().pause(LOOK)) {
+            found = nodes().resilience();
+        }
+        print(found);
+        return ((within == null || found.survivesAnyNode()) ? ExitCode.DONE : ExitCode.TIMED_OUT).number();
+    }
+
+    private void print(Resilience found) {
         if (main.out().json()) {
             main.out().json(found);
             return;

@@ -205,12 +205,12 @@ final class QueueCommands {
     }
 
     @Command(description = "Cancel records that wait, or forget dead ones.")
-    void discard(@Mixin JobSelection jobs) {
-        report(
-                jobs.isDryRun
-                        ? queues().planCancel(jobs.queue, jobs.records(false))
-                        : queues().cancel(jobs.queue, jobs.records(false)),
-                jobs.isDryRun ? "Would discard " : "Discarded ");
+    int discard(@Mixin JobSelection jobs) {
+        RecordCount count = jobs.isDryRun
+                ? queues().planCancel(jobs.queue, jobs.records(false))
+                : queues().cancel(jobs.queue, jobs.records(false));
+        report(count, jobs.isDryRun ? "Would discard " : "Discarded ");
+        return (count.locked() == null ? ExitCode.DONE : ExitCode.PARTLY).number();
     }
 
     private void report(RecordCount count, String verb) {

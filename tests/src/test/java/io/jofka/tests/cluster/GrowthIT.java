@@ -44,8 +44,11 @@ class GrowthIT {
     void aGrownClusterSurvivesALostDiskAndIsRecoveredFromOneNode() {
         try (GrowingCluster cluster = new GrowingCluster("recover", TestNode::start)) {
             cluster.startSingleNode();
-            assertThat(cluster.run(1, "jofka node resilience"), containsString("does not survive the loss of node 1."));
+            assertThat(
+                    cluster.run(1, "! jofka node resilience --within 1"),
+                    containsString("does not survive the loss of node 1."));
             cluster.growToThree();
+            cluster.run(1, "jofka node resilience --within 60");
             cluster.node(1).stop();
             Folders.delete(cluster.options(1).data());
             cluster.assertHasTheFirstData(2);

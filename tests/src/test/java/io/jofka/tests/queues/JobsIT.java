@@ -114,7 +114,10 @@ class JobsIT {
         assertThat(
                 List.of(cli("queue discard single single:0:2500"), cli("queue discard single single:0:2500")),
                 contains("Discarded 1 record.\n", "Discarded 0 records.\n"));
-        assertThat(cli("queue discard single --key k0"), is("Discarded 3 records, but not 1 that workers have.\n"));
+        assertThat("only dead ones", cli("queue redrive single --key k0"), is("Redrove 0 records.\n"));
+        assertThat(
+                new EmbeddedCli(node.rest(), folder).run("queue discard single --key k0"),
+                is(new EmbeddedCli.Outcome(6, "Discarded 3 records, but not 1 that workers have.\n", "")));
         queue.acknowledge(running, ",'action':'release','reason':'outage'").orFail();
         cli("queue redrive single single:0:0 single:0:3001");
         List<JsonNode> hurried = queue.receive(10);
@@ -270,6 +273,8 @@ class JobsIT {
                 new Receiver(post -> ids.add(post.headers().getOrDefault("webhook-id", "")) ? 200 : 500)) {
             queue.put("/schedules/tick", "{'cron':'* * * * * *','value':'invoice'}")
                     .orFail();
+            queue.put("/schedules/sale", "{'cron':'@daily','since':'2100-06-01T12:00:00Z'}")
+                    .orFail();
             cli(backup);
             queue.put("/push", "{'url':'" + receiver.url() + "','concurrency':1}")
                     .orFail();
@@ -281,6 +286,7 @@ class JobsIT {
             List.of("topic delete " + name, "restore " + source, "queue resume " + name)
                     .forEach(JobsIT::cli);
             Await.until(TestQueue.DEADLINE, "the lost time", () -> Collections.frequency(ids, lost) == 2);
+            assertThat(cli("schedule list " + name), containsString("2100-06-02"));
             cli("queue delete " + name);
         }
     }
@@ -332,5 +338,14 @@ class JobsIT {
                     containsString(
                             "--headers-file FILE --concurrency 16 --request-timeout 15 --body value --where 'offset > 3'"));
         }
+    }
+
+    @Test
+    void aQueueThatHoldsItsRecordsTakesDelaysBeyondTheRetention() {
+        TestQueue queue = TestQueue.create(node.api(), "distant", 1, "");
+        queue.produce(2, i -> "{'delayMs':" + i * 2_000_000_000 + "}");
+        queue.acknowledge(queue.receive(1), ",'action':'release','delayMs':2000000000")
+                .orFail();
+        queue.awaitCount("delayed", 2);
     }
 }

@@ -307,7 +307,7 @@ class QueuesIT {
 
     @Test
     void badInputIsNamedAndChangesNothing() {
-        TestQueue queue = queue("bad", "");
+        TestQueue queue = queue("bad", "'queue.hold.records':'false'");
         queue.produce(2);
         List<JsonNode> records = queue.receive(1);
         String ack = "{'receipt':'" + records.getFirst().path("receipt").asText() + "'";

@@ -2,6 +2,7 @@ package io.jofka.tests.tier;
 
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.contains;
+import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.greaterThan;
 import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.startsWith;
@@ -17,6 +18,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -142,6 +145,44 @@ class DeletedTopicIT {
                             .path("records")
                             .size(),
                     is(2));
+        }
+    }
+
+    @Test
+    void eachTopicOfATransactionKnowsItsKeyAfterAnyRestoresOfTheOther(@TempDir Path folder) {
+        try (TestNode node = TestNode.start("restored-twice")) {
+            EmbeddedCli cli = new EmbeddedCli(node.rest(), folder);
+            Consumer<String> run = lines -> Stream.of(lines.split(",", -1))
+                    .forEach(line -> cli.run(line).ok());
+            run.accept(
+                    "topic create debit -p 1,topic create credit -p 1,backup DIR/old,topic delete debit,restore DIR/old --topic debit");
+            String first = pay(node, "between").orFail().text();
+            run.accept("backup DIR/new,topic delete debit,restore DIR/new --topic debit");
+            assertThat(pay(node, "between").text(), is(first));
+            run.accept("topic delete debit,restore DIR/old --topic debit");
+            assertThat(pay(node, "between").text(), containsString("not complete at the backup of debit."));
+        }
+    }
+
+    @Test
+    void aProvisionedTopicKnowsTheKeysAsSoonAsItHasTheRecords(@TempDir Path folder) {
+        try (TestNode node = TestNode.start("provisioned")) {
+            EmbeddedCli cli = new EmbeddedCli(node.rest(), folder);
+            cli.run("topic create orders -p 1").ok();
+            assertThat(send(node, "saved"), is(0L));
+            List.of("backup DIR/saved", "topic delete orders", "topic create orders -p 1 -c retention.ms=-1")
+                    .forEach(line -> cli.run(line).ok());
+            var restore = CompletableFuture.supplyAsync(
+                    () -> cli.run("restore DIR/saved").ok());
+            while (!restore.isDone()) {
+                if (node.api()
+                        .get("/topics/orders/records?from=earliest")
+                        .text()
+                        .contains("saved")) {
+                    assertThat(send(node, "saved"), is(0L));
+                }
+            }
+            assertThat(restore.join(), startsWith("Restored"));
         }
     }
 }

@@ -71,6 +71,7 @@ public final class Queues implements NodeFeature {
         this.pushes = new PushWorkers(platform, admin, destinations);
         groups.shareNamesWith(admin);
         node.broker().holdRecords(coordination.holds()::heldFrom);
+        node.platform().data().heldTopics().set(coordination.holds()::isHeld);
         serve(platform, node.extensions(), admin, destinations);
     }
 

@@ -65,7 +65,7 @@ public final class Records implements NodeFeature {
         this.sticky = new StickyPartitions(platform.node().random());
         ProduceRoutes produce = new ProduceRoutes(
                 platform.data(),
-                new TopicTargets(platform.images(), platform.metadata().configs()),
+                new TopicTargets(platform.images(), platform.metadata().configs(), platform.data()::isHeld),
                 platform.images(),
                 log,
                 platform.producerIds(),

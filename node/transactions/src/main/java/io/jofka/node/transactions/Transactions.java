@@ -95,7 +95,7 @@ public final class Transactions implements NodeFeature {
                 data,
                 new TransactionBodies(
                         data.limits(),
-                        new TopicTargets(platform.images(), platform.metadata().configs()),
+                        new TopicTargets(platform.images(), platform.metadata().configs(), platform.data()::isHeld),
                         records.sticky()),
                 new RequestTransactions(
                         coordinators,

@@ -99,11 +99,11 @@ public final class ClusterRestore {
             restoreSchemas(schemas.get(), options.isDryRun());
         }
         if (!options.isDryRun()) {
-            OptionalLong restore = details.begin(notes);
+            create(topics, details);
             copy(topics, progress.apply(backup.records()));
             groups.forEach(group -> group.run(details.saved().details().offsets(), options.prefix()));
             details.restoreSettings(possible, notes);
-            finish(topics, queues, details, restore);
+            finish(topics, queues, details);
             access.ifPresent(missing -> missing.restore(admin));
         }
         if (backup.format() == 1) {
@@ -116,20 +116,26 @@ public final class ClusterRestore {
                 possible.size() < wanted.size());
     }
 
-    /** The topics are finished late: until then, a repeated restore can tell that it has created them. */
-    private void finish(
-            List<TopicRestore> topics, List<QueueRestore> queues, DetailsRestore details, OptionalLong restore)
-            throws IOException {
-        List<SavedTopic> written = topics.stream()
+    private static List<SavedTopic> written(List<TopicRestore> topics) {
+        return topics.stream()
                 .filter(TopicRestore::getsGap)
                 .map(TopicRestore::saved)
                 .toList();
-        if (!written.isEmpty()) {
-            details.restoreGaps(written);
-            if (restore.isPresent()) {
-                details.restoreKeys(restore.getAsLong(), written);
-            }
+    }
+
+    /** The keys come before the records, since a topic that existed before does not reject repeated requests meanwhile. */
+    private void create(List<TopicRestore> topics, DetailsRestore details) throws IOException {
+        OptionalLong restore = details.begin(notes);
+        topics.forEach(TopicRestore::create);
+        if (restore.isPresent() && !written(topics).isEmpty()) {
+            details.restoreKeys(restore.getAsLong(), written(topics));
         }
+    }
+
+    /** The topics are finished late: until then, a repeated restore can tell that it has created them. */
+    private void finish(List<TopicRestore> topics, List<QueueRestore> queues, DetailsRestore details)
+            throws IOException {
+        details.restoreGaps(written(topics));
         queues.forEach(queue -> queue.restoreOffsets(notes));
         long pinned = topics.stream().filter(TopicRestore::finish).count();
         if (pinned > 0) {
@@ -239,7 +245,7 @@ public final class ClusterRestore {
     }
 
     private void copy(List<TopicRestore> topics, ProgressListener progress) throws IOException {
-        topics.forEach(TopicRestore::create);
+
         long producer = batches.producer();
         for (TopicRestore topic : topics) {
             try {

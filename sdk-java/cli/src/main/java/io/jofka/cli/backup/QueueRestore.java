@@ -14,6 +14,7 @@ import io.jofka.sdk.admin.Admin;
 import io.jofka.sdk.error.ProblemException;
 import java.net.URI;
 import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -170,7 +171,9 @@ record QueueRestore(Admin admin, Manifest.SavedQueue queue, Optional<QueueInfo> 
         }
         if (existing.isPresent() && !queue.offsets().isEmpty()) {
             setOffsets(existing.get().topics(), new HashMap<>());
-            survivingSchedules().forEach(one -> restore(one, PARKED_UNTIL, notes));
+            survivingSchedules().stream()
+                    .filter(one -> !beginsAfter(one, OffsetDateTime.now(ZoneOffset.UTC)))
+                    .forEach(one -> restore(one, PARKED_UNTIL, notes));
             notes.add("Queue " + queue.name() + " has the saved offsets of the restored topics, and is still paused.");
         }
     }
@@ -191,19 +194,17 @@ record QueueRestore(Admin admin, Manifest.SavedQueue queue, Optional<QueueInfo> 
     /** Schedules are set last, since their topics are typed only now. */
     void finish(String savedAt, List<String> notes) {
         if (existing.isPresent()) {
-            survivingSchedules().forEach(one -> restore(one, savedAt, notes));
+            survivingSchedules().stream()
+                    .filter(one ->
+                            beginsAfter(one, OffsetDateTime.parse(PARKED_UNTIL).minusDays(1)))
+                    .forEach(one -> restore(one, since(one.name(), savedAt), notes));
             return;
         }
         Map<String, @Nullable Object> configs = new HashMap<>(queue.configs());
         configs.remove(DEAD_LETTER_TOPIC);
         Stream.ofNullable(queue.schedules())
                 .flatMap(List::stream)
-                .forEach(one -> restore(
-                        one,
-                        Optional.ofNullable(one.spec().since())
-                                .filter(own -> OffsetDateTime.parse(own).isAfter(OffsetDateTime.parse(savedAt)))
-                                .orElse(savedAt),
-                        notes));
+                .forEach(one -> restore(one, since(one.name(), savedAt), notes));
         try {
             admin.queues().set(queue.name(), new QueueSpec(null, new HashMap<>(queue.configs())));
         } catch (ProblemException e) {
@@ -217,6 +218,21 @@ record QueueRestore(Admin admin, Manifest.SavedQueue queue, Optional<QueueInfo> 
         }
         notes.add("Restored queue " + queue.name() + ".");
         Optional.ofNullable(queue.push()).ifPresent(push -> notes.add(howToSet(push)));
+    }
+
+    private static boolean beginsAfter(ScheduleInfo schedule, OffsetDateTime time) {
+        String since = schedule.spec().since();
+        return since != null && OffsetDateTime.parse(since).isAfter(time);
+    }
+
+    /** The time of the backup, unless the schedule had not begun then. */
+    private String since(String schedule, String savedAt) {
+        return Stream.ofNullable(queue.schedules())
+                .flatMap(List::stream)
+                .filter(one -> one.name().equals(schedule) && beginsAfter(one, OffsetDateTime.parse(savedAt)))
+                .findFirst()
+                .map(one -> one.spec().since())
+                .orElse(savedAt);
     }
 
     private void setOffsets(List<String> otherTopics, Map<String, @Nullable Object> configs) {

@@ -11,10 +11,13 @@ import java.time.ZonedDateTime;
 import java.time.zone.ZoneOffsetTransition;
 import java.time.zone.ZoneRules;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.LongUnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * The due times of a cron expression in a time zone. An expression for every hour follows the elapsed time. For others, a local time that
@@ -62,7 +65,7 @@ public final class CronTimes implements LongUnaryOperator {
             "@yearly",
             "0 0 1 1 *");
 
-    private final ExecutionTime localTimes;
+    private final List<ExecutionTime> localTimes;
     private final ZoneRules zone;
     private final boolean isHourly;
 
@@ -79,7 +82,15 @@ public final class CronTimes implements LongUnaryOperator {
         List.of(3, 5).forEach(day -> fields.set(day, fields.get(day).equals("?") ? "*" : fields.get(day)));
         // the parser takes Sunday for 7, with which no range can begin
         fields.set(5, fields.get(5).replaceAll("(?i)SUN-", "0-"));
-        this.localTimes = ExecutionTime.forCron(PARSER.parse(String.join(" ", fields)));
+        // the library ignores L in a list
+        String days = fields.get(3).toUpperCase(Locale.ROOT);
+        this.localTimes = (days.contains("L") ? Stream.of(days.split(",", -1)) : Stream.of(days))
+                .distinct()
+                .map(day -> {
+                    fields.set(3, day);
+                    return ExecutionTime.forCron(PARSER.parse(String.join(" ", fields)));
+                })
+                .toList();
         this.zone = zone.getRules();
         this.isHourly = Set.of("*", "*/1", "0-23").contains(fields.get(2));
     }
@@ -91,9 +102,11 @@ public final class CronTimes implements LongUnaryOperator {
         ZoneOffset offset = zone.getOffset(after);
         ZoneOffsetTransition change = zone.nextTransition(after);
         while (true) {
-            LocalDateTime local = localTimes
-                    .nextExecution(LocalDateTime.ofInstant(after, offset).atZone(ZoneOffset.UTC))
+            ZonedDateTime from = LocalDateTime.ofInstant(after, offset).atZone(ZoneOffset.UTC);
+            LocalDateTime local = localTimes.stream()
+                    .flatMap(times -> times.nextExecution(from).stream())
                     .map(ZonedDateTime::toLocalDateTime)
+                    .min(Comparator.naturalOrder())
                     .orElse(null);
             if (local == null) {
                 return Long.MAX_VALUE;

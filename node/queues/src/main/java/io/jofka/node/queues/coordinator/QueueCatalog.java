@@ -129,7 +129,7 @@ public final class QueueCatalog {
     }
 
     /** A share group that a Kafka client has created and left must not fill the disks. */
-    boolean holdsRecords(QueueRef queue) {
+    public boolean holdsRecords(QueueRef queue) {
         String value = value(queue.name(), QueueConfigs.HOLD);
         return value.equals("auto") ? queue.definition().getFixedTopics() : Boolean.parseBoolean(value);
     }

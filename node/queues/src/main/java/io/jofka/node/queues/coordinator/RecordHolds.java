@@ -121,6 +121,10 @@ public final class RecordHolds implements AutoCloseable {
         return from;
     }
 
+    public boolean isHeld(String topic) {
+        return readers(platform.images().current()).containsKey(topic);
+    }
+
     private Map<String, List<QueueRef>> readers(ClusterImage image) {
         Readers last = readers;
         if (last.index() != image.index()) {

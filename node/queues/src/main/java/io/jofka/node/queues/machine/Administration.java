@@ -125,8 +125,7 @@ record Administration(QueueState queue, long nowMs) {
             hold.addFrom(Ids.offset(
                     partition.id,
                     partition.open.stream()
-                            .filter(run -> run.state != State.DEAD
-                                    || (!run.isCopied && (deadMs < 0 || nowMs - run.timeMs < deadMs)))
+                            .filter(run -> run.state != State.DEAD || deadMs < 0 || nowMs - run.timeMs < deadMs)
                             .mapToLong(run -> run.first)
                             .findFirst()
                             .orElse(partition.position)));

@@ -180,7 +180,7 @@ public final class QueuesResource {
             throw BodyFields.invalid("/resend", "Only a redrive of listed records can resend them.");
         }
         Set<State> states = dead.state() == null
-                ? EnumSet.range(State.READY, change.getDiscards() ? State.DEAD : State.DELAYED)
+                ? EnumSet.range(change.getDiscards() ? State.READY : State.DYING, State.DEAD)
                 : Set.of(State.valueOf(
                         BodyFields.choice("state", dead.state(), List.of("ready", "delayed", "dying", "dead"))
                                 .toUpperCase(Locale.ROOT)));
@@ -191,7 +191,8 @@ public final class QueuesResource {
         Supplier<RecordCount> ask =
                 () -> isSelection ? jobs.change(change.build(), states, filter) : jobs.change(change);
         String details = isSelection
-                ? "state=" + Objects.requireNonNullElse(dead.state(), "waiting") + " byKey=" + (key != null)
+                ? "state=" + Objects.requireNonNullElse(dead.state(), change.getDiscards() ? "any" : "dead") + " byKey="
+                        + (key != null)
                 : change.getAll() ? "all" : "records=" + change.getRecordsCount();
         return change.getDryRun()
                 ? ask.get()

@@ -137,7 +137,7 @@ record ScheduleChanges(Platform platform, QueueAdmin admin) {
                         .map(one -> Map.of("name", one.getKey(), "value", one.getValue()))
                         .toList());
         TopicTarget target =
-                new TopicTargets(platform.images(), platform.metadata().configs()).find(topic);
+                new TopicTargets(platform.images(), platform.metadata().configs(), platform.data()::isHeld).find(topic);
         if (given.key() == null
                 && platform.metadata()
                         .configs()

@@ -80,7 +80,7 @@ public final class WorkerRoutes {
                 .setWaitMs(BodyFields.whole("waitMs", body.waitMs, 0, MAX_WAIT_MS, 0))
                 .setLockMs(BodyFields.whole("lockMs", body.lockMs, AckInput.MIN_LOCK_MS, AckInput.MAX_LOCK_MS, 0));
         QueueRef queue = QueueAccess.readable(queues.catalog(), address.get("{queue}"));
-        wanted.addAllAcks(AckInput.parse(body.acks, queue, this::retentionMs));
+        wanted.addAllAcks(AckInput.parse(body.acks, queue, partition -> retentionMs(queue, partition)));
         List<AckResult> results = new ArrayList<>();
         if (wanted.getAcksCount() > 0 && CallerAccess.current().delayNanos(QuotaKey.CONSUMER_BYTE_RATE) > 0) {
             // their locks could expire while the caller waits for its quota
@@ -159,7 +159,7 @@ public final class WorkerRoutes {
     public void acknowledge(ServerRequest request, ServerResponse response, DataAddress address) {
         AcknowledgeBody body = body(request, AcknowledgeBody.class);
         QueueRef queue = QueueAccess.readable(queues.catalog(), address.get("{queue}"));
-        List<Ack> acks = AckInput.parse(body.acks, queue, this::retentionMs);
+        List<Ack> acks = AckInput.parse(body.acks, queue, partition -> retentionMs(queue, partition));
         context.admission().requests().admit(() -> {
             JsonOut out = new JsonOut(64).raw('{');
             context.answers().json(response, writeResults(request, out, apply(queue, acks)), out);
@@ -171,9 +171,10 @@ public final class WorkerRoutes {
                 .getResultsList();
     }
 
-    private long retentionMs(TopicPartition partition) {
+    private long retentionMs(QueueRef queue, TopicPartition partition) {
         ClusterImage image = platform.images().current();
         return image.topic(partition.topicId())
+                .filter(_ -> !queues.catalog().holdsRecords(queue))
                 .map(topic -> TopicTargets.retentionMs(platform.metadata().configs(), image, topic.configs()))
                 .orElse(Long.MAX_VALUE);
     }

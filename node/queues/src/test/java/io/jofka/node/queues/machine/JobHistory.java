@@ -157,9 +157,8 @@ final class JobHistory extends QueueHistory {
     @Override
     void check(QueueLedger.Step step) {
         super.check(step);
-        // only a reset, a truncation and the redrive of a record with a copy bring records back
+        // only a reset and a truncation bring records back
         if (step.request().hasSeek()
-                || (step.request().hasRedrive() && !step.request().getRedrive().getDiscards())
                 || step.request().getScanned().getPartitionsList().stream().anyMatch(PartitionScan::getDiverged)) {
             hold = Hold.getDefaultInstance();
         }

@@ -70,12 +70,10 @@ final class QueueLedger {
                 .count();
     }
 
-    /** Whether the record still waits, runs, or is dead without a copy. */
+    /** Whether the record still waits, runs, or is dead. */
     boolean needs(int partition, long offset) {
         Address address = new Address(partition, offset);
-        return open.containsKey(address)
-                ? !open.get(address).getRange().getCopied()
-                : (offset >= positions[partition] && !isGone(address));
+        return open.containsKey(address) || (offset >= positions[partition] && !isGone(address));
     }
 
     /** Whether the step cancels or redrives this very record. */

@@ -26,6 +26,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -178,35 +179,72 @@ public final class IdempotencyService {
                         "Topic " + one.name() + " is being restored. If that was interrupted, repeat the restore.");
             }
         }
-        if (topics.isEmpty() || image.table(TierTables.RESTORE).rows().isEmpty()) {
-            return key;
+        List<IdempotencyKey> keys = copies(key, topics);
+        IdempotencyKey main = keys.getLast();
+        if (keys.size() == 1) {
+            return main;
         }
-        List<IdempotencyKey> keys = topics.stream()
-                .map(one -> Stream.of(TierTables.lineage(image, one.id()).split(" ", -1))
-                        .skip(1)
-                        .map(Long::valueOf)
-                        .toList())
+        // the main one is read last, since it is written first
+        Map<IdempotencyKey, KeyEntry> found = new HashMap<>();
+        keys.forEach(one -> find(one).ifPresent(entry -> found.put(one, entry)));
+        if (found.isEmpty() || (found.containsKey(main) && !found.get(main).isRestored())) {
+            return main;
+        }
+        List<String> lacking = topics.stream()
+                .filter(one -> {
+                    KeyEntry entry = found.get(key.after(restores(one)));
+                    return entry == null || (entry.isRestored() && !entry.done());
+                })
+                .map(TopicImage::name)
+                .toList();
+        if (!lacking.isEmpty()) {
+            throw new ProblemException(
+                    Fault.DUPLICATE_SEQUENCE,
+                    "The first request with this idempotency key was not complete at the backup of "
+                            + String.join(", ", lacking)
+                            + ". Check which of its records are stored, and send the others with a new key.");
+        }
+        return main;
+    }
+
+    private List<Long> restores(TopicImage target) {
+        return Stream.of(TierTables.lineage(images.current(), target.id()).split(" ", -1))
+                .skip(1)
+                .map(Long::valueOf)
+                .toList();
+    }
+
+    /** The key as each of the topics knows it. The last, of the latest restore, is the main one. */
+    private List<IdempotencyKey> copies(IdempotencyKey key, List<TopicImage> topics) {
+        if (topics.isEmpty()
+                || images.current().table(TierTables.RESTORE).rows().isEmpty()) {
+            return List.of(key);
+        }
+        return topics.stream()
+                .map(this::restores)
                 .distinct()
                 .sorted(Comparator.comparing(
                         (List<Long> restores) -> restores.reversed().toArray(Long[]::new), Arrays::compare))
                 .map(key::after)
                 .toList();
-        for (IdempotencyKey earlier : keys.subList(0, keys.size() - 1)) {
-            Optional<KeyEntry> latest = find(keys.getLast());
-            if (find(earlier).isPresent()
-                    ? latest.isEmpty()
-                    : (latest.filter(KeyEntry::isRestored).isPresent()
-                            && !hasSameLastRestore(earlier, keys.getLast()))) {
-                throw new ProblemException(
-                        Fault.DUPLICATE_SEQUENCE,
-                        "The topics were restored to different times since the first request with this idempotency key. Some of its records may be stored.");
-            }
-        }
-        return keys.getLast();
     }
 
-    private static boolean hasSameLastRestore(IdempotencyKey one, IdempotencyKey restored) {
-        return one.text().endsWith(restored.text().substring(restored.text().lastIndexOf(' ')));
+    /**
+     * Records the start or end of a request also for its topics that do not use the main key, so that each keeps knowing it if another is restored.
+     * Throws a problem if that fails.
+     */
+    public void copyToTopics(IdempotencyKey key, List<TopicImage> topics, KeyEntry entry) {
+        List<IdempotencyKey> keys = copies(key, topics);
+        try {
+            for (IdempotencyKey copy : keys.subList(0, keys.size() - 1)) {
+                TopicPartition shard = shardOf(copy, topic.topic().orElseThrow(IdempotencyService::notStored));
+                var _ = topic.append(shard, copy.text(), entry, clock.wallMs())
+                        .orElseThrow(IdempotencyService::notStored);
+            }
+        } catch (InterruptedException stopping) {
+            Thread.currentThread().interrupt();
+            throw notStored();
+        }
     }
 
     /** What stands for a topic in the digest of a request. */
@@ -222,7 +260,7 @@ public final class IdempotencyService {
      */
     public void restore(List<LogRecord> saved, long settledOffset, long restore) {
         try {
-            TopicImage found = topic.topic().orElseThrow(IdempotencyService::notRestored);
+            TopicImage found = topic.topic().orElseThrow(IdempotencyService::notStored);
             Map<TopicPartition, List<KeyShard.Stored>> byShard = saved.stream()
                     .flatMap(record -> KeyShard.Stored.of(record).stream())
                     .filter(one -> one.offset() < settledOffset || !one.entry().done())
@@ -244,13 +282,13 @@ public final class IdempotencyService {
                 for (Iterator<KeyShard.Stored> rest = shard.getValue().iterator(); rest.hasNext(); ) {
                     if (topic.append(shard.getKey(), nextRestoredBatch(rest), clock.wallMs())
                             .isEmpty()) {
-                        throw notRestored();
+                        throw notStored();
                     }
                 }
             }
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
-            throw notRestored();
+            throw notStored();
         }
     }
 
@@ -264,7 +302,7 @@ public final class IdempotencyService {
         return batch;
     }
 
-    private static ProblemException notRestored() {
+    private static ProblemException notStored() {
         return new ProblemException(Fault.COORDINATOR_NOT_AVAILABLE, "The idempotency keys could not be stored.");
     }
 

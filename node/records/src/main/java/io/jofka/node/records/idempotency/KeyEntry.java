@@ -72,7 +72,7 @@ public record KeyEntry(
         return principal.equals(IdempotencyKey.ANYONE);
     }
 
-    KeyEntry finished(List<PartitionResult> all) {
+    public KeyEntry finished(List<PartitionResult> all) {
         return new KeyEntry(digest, producerId, epoch, principal, partitions, timeMs, schemas, true, all);
     }
 

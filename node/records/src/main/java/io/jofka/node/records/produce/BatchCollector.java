@@ -101,13 +101,15 @@ public final class BatchCollector {
         }
         long delayMs = record.delayMs >= 0 ? record.delayMs : record.deliverAtMs - nowMs;
         String pointer = location.pointer(record.delayMs >= 0 ? "/delayMs" : "/deliverAt");
-        if (delayMs > DueTime.MAX_DELAY_MS || delayMs >= target.retentionMs()) {
+        if (delayMs > DueTime.MAX_DELAY_MS
+                || (delayMs >= target.retentionMs()
+                        && !target.isHeld().test(target.topic().name()))) {
             errors.add(
                     Fault.INVALID_RECORD,
                     pointer,
                     delayMs > DueTime.MAX_DELAY_MS
                             ? "A delay must not be longer than a year."
-                            : "A delay must be shorter than the retention: retention.ms of topic '"
+                            : "Until a queue holds the topic, a delay must be shorter than the retention: retention.ms of topic '"
                                     + target.topic().name() + "' is " + target.retentionMs() + ".");
             return false;
         }

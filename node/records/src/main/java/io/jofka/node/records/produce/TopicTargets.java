@@ -12,6 +12,7 @@ import io.jofka.node.rest.NumberParser;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.TopicLookup;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /**
  * Finds the topic of a produce request with its effective settings: those of the topic, the node, the cluster or the
@@ -29,11 +30,13 @@ public final class TopicTargets {
 
     private final MetadataImages images;
     private final EffectiveConfigs configs;
+    private final Predicate<String> isHeld;
     private volatile Defaults defaults;
 
     private record Defaults(long index, int maxBytes, Compression codec, long retentionMs) {}
 
-    public TopicTargets(MetadataImages images, EffectiveConfigs configs) {
+    public TopicTargets(MetadataImages images, EffectiveConfigs configs, Predicate<String> isHeld) {
+        this.isHeld = isHeld;
         this.images = images;
         this.configs = configs;
         this.defaults = resolve(images.current());
@@ -59,7 +62,8 @@ public final class TopicTargets {
                 topic.partitions().size(),
                 maxBytes == null ? otherwise.maxBytes() : bytes(maxBytes),
                 compression == null ? otherwise.codec() : codec(compression),
-                topic.configs().isEmpty() ? otherwise.retentionMs() : retentionMs(configs, image, topic.configs()));
+                topic.configs().isEmpty() ? otherwise.retentionMs() : retentionMs(configs, image, topic.configs()),
+                isHeld);
     }
 
     private Defaults resolve(ClusterImage image) {

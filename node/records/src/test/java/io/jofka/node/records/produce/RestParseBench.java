@@ -46,7 +46,8 @@ public class RestParseBench {
             1,
             1 << 20,
             Compression.NONE,
-            Long.MAX_VALUE);
+            Long.MAX_VALUE,
+            _ -> false);
 
     @Param({"100", "1024"})
     int valueBytes = 100;

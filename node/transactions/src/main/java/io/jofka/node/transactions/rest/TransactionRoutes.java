@@ -10,6 +10,7 @@ import io.jofka.api.fault.Fault;
 import io.jofka.node.access.QuotaKey;
 import io.jofka.node.broker.ProduceOutcome.Appended;
 import io.jofka.node.common.Clock;
+import io.jofka.node.records.idempotency.IdempotencyKey;
 import io.jofka.node.records.idempotency.IdempotencyService;
 import io.jofka.node.records.idempotency.KeyEntry;
 import io.jofka.node.records.idempotency.KeyEntry.PartitionResult;
@@ -31,6 +32,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** A whole transaction in one request. Thread-safe. */
@@ -109,12 +111,21 @@ public final class TransactionRoutes {
             encoding.repeat(first);
             return reader.read(body, keyless, first.timeMs(), encoding);
         };
-        serve(response, begun, request, timeoutMs);
+        IdempotencyKey own = IdempotentProduce.ofCaller(key);
+        serve(
+                response,
+                begun,
+                new Request(request, entry -> idempotency.copyToTopics(own, records.topics(), entry)),
+                timeoutMs);
     }
 
-    /** @param request builds the records as the first request did */
-    private void serve(
-            ServerResponse response, KeyedRequest keyed, Function<KeyEntry, TopicBatches> request, int timeoutMs) {
+    /**
+     * @param records builds them as the first request did
+     * @param copyKey see {@link IdempotencyService#copyToTopics}
+     */
+    private record Request(Function<KeyEntry, TopicBatches> records, Consumer<KeyEntry> copyKey) {}
+
+    private void serve(ServerResponse response, KeyedRequest keyed, Request request, int timeoutMs) {
         switch (keyed) {
             case KeyedRequest.Fresh(Ticket ticket) -> write(response, ticket, request, timeoutMs);
             case KeyedRequest.Resumed(Ticket ticket) -> write(response, ticket, request, timeoutMs);
@@ -122,7 +133,7 @@ public final class TransactionRoutes {
                 response.header(REPLAYED);
                 send(
                         response,
-                        request.apply(entry),
+                        request.records.apply(entry),
                         entry.results().stream()
                                 .map(one -> new Appended(
                                         one.baseOffset(), one.lastOffset(), one.logAppendTimeMs(), -1, false))
@@ -132,11 +143,11 @@ public final class TransactionRoutes {
         }
     }
 
-    private void write(
-            ServerResponse response, Ticket ticket, Function<KeyEntry, TopicBatches> request, int timeoutMs) {
+    private void write(ServerResponse response, Ticket ticket, Request request, int timeoutMs) {
         boolean done = false;
         try {
-            TopicBatches records = request.apply(ticket.entry());
+            TopicBatches records = request.records.apply(ticket.entry());
+            request.copyKey.accept(ticket.entry());
             List<KeyedRequest> overtaken = new ArrayList<>(1);
             List<Appended> stored = transactions.writeOnce(
                     ticket.entry(),
@@ -154,6 +165,7 @@ public final class TransactionRoutes {
                 results.add(
                         new PartitionResult(results.size(), one.baseOffset(), one.lastOffset(), one.logAppendTimeMs()));
             }
+            request.copyKey.accept(ticket.entry().finished(results));
             done = true;
             idempotency.finish(ticket, results);
             send(response, records, stored);
