@@ -348,4 +348,23 @@ class JobsIT {
                 .orFail();
         queue.awaitCount("delayed", 2);
     }
+
+    @Test
+    void aDeletedTopicTakesNoCancellationAndItsRestoreLeavesChangedSchedulesAlone() {
+        TestQueue queue = TestQueue.create(node.api(), "billing", 1, "");
+        List.of(
+                        "schedule set billing close @yearly x",
+                        "backup DIR/billing --topic billing",
+                        "schedule set billing close @monthly x",
+                        "queue pause billing",
+                        "topic delete billing")
+                .forEach(JobsIT::cli);
+        assertThat(queue.post("/discard", "{'key':'k'}").text(), containsString("Restore it first"));
+        assertThat(
+                new EmbeddedCli(node.rest(), folder).run("restore DIR/billing").toString(),
+                allOf(
+                        containsString("close of queue billing was set after the backup"),
+                        containsString("are open again")));
+        assertThat(node.api().get("/queues/billing/schedules").text(), not(containsString("since")));
+    }
 }

@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +34,7 @@ record QueueRestore(Admin admin, Manifest.SavedQueue queue, Optional<QueueInfo> 
             Map.of("queue.paused", "true", "share.record.lock.duration.ms", "1001");
 
     private static final String DEAD_LETTER_TOPIC = "errors.deadletterqueue.topic.name";
+    private static final String REPEATS = " Jobs that were finished or cancelled after the backup are open again.";
     private static final int MAX_OFFSETS = 1_000;
     private static final String PARKED_UNTIL = "2999-01-01T00:00:00Z";
     /** Earlier versions reject these keys, so they are saved only with other values. */
@@ -171,30 +173,53 @@ record QueueRestore(Admin admin, Manifest.SavedQueue queue, Optional<QueueInfo> 
         }
         if (existing.isPresent() && !queue.offsets().isEmpty()) {
             setOffsets(existing.get().topics(), new HashMap<>());
-            survivingSchedules().stream()
-                    .filter(one -> !beginsAfter(one, OffsetDateTime.now(ZoneOffset.UTC)))
-                    .forEach(one -> restore(one, PARKED_UNTIL, notes));
-            notes.add("Queue " + queue.name() + " has the saved offsets of the restored topics, and is still paused.");
+            for (ScheduleInfo one : survivingSchedules(notes)) {
+                if (beginsAfter(one, OffsetDateTime.now(ZoneOffset.UTC))) {
+                    continue;
+                }
+                if (isAsSaved(one)) {
+                    restore(one, PARKED_UNTIL, notes);
+                } else {
+                    notes.add("Schedule " + one.name() + " of queue " + queue.name()
+                            + " was set after the backup, so its lost records are not produced again.");
+                }
+            }
+            notes.add("Queue " + queue.name() + " has the saved offsets of the restored topics, and is still paused."
+                    + REPEATS);
         }
     }
 
     /** Those of a queue that exists, whose records since the backup are lost with their topics. */
-    private List<ScheduleInfo> survivingSchedules() {
-        Set<String> saved = Stream.ofNullable(queue.schedules())
+    private List<ScheduleInfo> survivingSchedules(List<String> notes) {
+        try {
+            return admin.queues().schedules(queue.name()).stream()
+                    .filter(one -> queue.offsets().stream()
+                            .anyMatch(at -> at.topic().equals(one.spec().topic())))
+                    .toList();
+        } catch (ProblemException e) {
+            // earlier versions have no schedules
+            if (!e.is(Fault.NOT_FOUND)) {
+                notes.add(DetailsRestore.omission("The times of the schedules of queue " + queue.name(), e));
+            }
+            return List.of();
+        }
+    }
+
+    private boolean isAsSaved(ScheduleInfo schedule) {
+        Function<ScheduleInfo, String> times =
+                one -> one.name() + " " + one.spec().topic() + " " + one.spec().cron() + " "
+                        + one.spec().timeZone();
+        return Stream.ofNullable(queue.schedules())
                 .flatMap(List::stream)
-                .map(ScheduleInfo::name)
-                .collect(Collectors.toSet());
-        return saved.isEmpty()
-                ? List.of()
-                : admin.queues().schedules(queue.name()).stream()
-                        .filter(one -> saved.contains(one.name()))
-                        .toList();
+                .map(times)
+                .anyMatch(times.apply(schedule)::equals);
     }
 
     /** Schedules are set last, since their topics are typed only now. */
     void finish(String savedAt, List<String> notes) {
         if (existing.isPresent()) {
-            survivingSchedules().stream()
+            survivingSchedules(new ArrayList<>()).stream()
+                    .filter(this::isAsSaved)
                     .filter(one ->
                             beginsAfter(one, OffsetDateTime.parse(PARKED_UNTIL).minusDays(1)))
                     .forEach(one -> restore(one, since(one.name(), savedAt), notes));
@@ -216,7 +241,7 @@ record QueueRestore(Admin admin, Manifest.SavedQueue queue, Optional<QueueInfo> 
             notes.add("Queue " + queue.name() + " keeps its dead records instead of copying them. "
                     + e.problem().detail());
         }
-        notes.add("Restored queue " + queue.name() + ".");
+        notes.add("Restored queue " + queue.name() + "." + REPEATS);
         Optional.ofNullable(queue.push()).ifPresent(push -> notes.add(howToSet(push)));
     }
 

@@ -102,6 +102,14 @@ record JobControl(Platform platform, QueueAdmin admin, QueueRef queue) {
                 .ifPresent(why -> {
                     throw new ProblemException(Fault.FEATURE_OFF, why + ".");
                 });
+        for (String topic : queue.topics()) {
+            if (platform.images().current().topic(topic).isEmpty()) {
+                throw new ProblemException(
+                        Fault.UNKNOWN_TOPIC_OR_PARTITION,
+                        "Topic '" + topic
+                                + "' of the queue does not exist. Restore it first, or remove it from the queue.");
+            }
+        }
         Map<TopicPartition, Long> ends = new LinkedHashMap<>();
         records().partitions().forEach(partition -> ends.put(partition, end(partition)));
         Reply.Builder total = Reply.newBuilder();

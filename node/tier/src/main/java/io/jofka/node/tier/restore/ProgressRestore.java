@@ -101,9 +101,13 @@ final class ProgressRestore {
                                         + " is paused, because it gets no saved state and would deliver all restored records. Reset it, and run 'jofka queue resume'."));
         queues.stream()
                 .filter(this::staysPaused)
-                .forEach(queue -> plan.notes.add(
-                        "Queue " + queue.name() + (queue.definition().hasPush() ? " has a webhook, and" : "")
-                                + " is paused until 'jofka queue resume'."));
+                .forEach(
+                        queue -> plan.notes.add(
+                                "Queue " + queue.name() + (queue.definition().hasPush() ? " has a webhook, and" : "")
+                                        + " is paused until 'jofka queue resume'. Jobs that were finished or cancelled after the backup are open again."
+                                        + (queue.definition().getSchedulesCount() == 0
+                                                ? ""
+                                                : " A schedule that was changed since then repeats only the times after its change.")));
     }
 
     /** This may be a drill, while the other cluster still serves the endpoint. */
