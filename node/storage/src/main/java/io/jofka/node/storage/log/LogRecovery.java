@@ -41,6 +41,9 @@ final class LogRecovery {
     private long known;
     private boolean truncated;
 
+    /** The lowest end of the truncations since the checkpoint. */
+    private long trustedTo;
+
     /**
      * The part of {@code known} that comes from the checkpoint; up to there, its epochs and segment sizes are valid
      * too.
@@ -80,7 +83,7 @@ final class LogRecovery {
         OptionalLong startMarker =
                 names.contains(LogPaths.START) ? OffsetMarkers.read(paths, LogPaths.START) : OptionalLong.empty();
         truncated = names.contains(LogPaths.TRUNCATED);
-        long trustedTo = cut.orElse(truncated ? 0 : Long.MAX_VALUE);
+        trustedTo = cut.orElse(truncated ? 0 : Long.MAX_VALUE);
         known = state == null ? 0 : Math.min(state.forced().offset(), trustedTo);
         checkpointed = known;
         recorded = new RecordedSegments(paths, names, state, checkpointed);
@@ -124,7 +127,7 @@ final class LogRecovery {
         if (names.contains(LogPaths.ACCEPTED)) {
             requireEnd(OffsetMarkers.read(paths, LogPaths.ACCEPTED).orElse(0));
         }
-        return build(names, start, trustedTo);
+        return build(names, start);
     }
 
     /** The acceptance of a loss was interrupted. The offsets below this one must not be used again. */
@@ -224,7 +227,9 @@ final class LogRecovery {
                     damage(base, "segment " + base + " has " + size + " bytes");
                     return;
                 }
-                if (!trusted(base, next, (int) size) && !scan(bases, i, file, (int) size)) {
+                // a truncation removes the seal, which may be all that tells of a compaction since the checkpoint
+                boolean mayBeCompacted = mayHaveGaps(0) || (truncated && (last(bases, i) || trustedTo < next));
+                if (!trusted(base, next, (int) size, mayBeCompacted) && !scan(bases, i, file, (int) size)) {
                     return;
                 }
             }
@@ -265,8 +270,8 @@ final class LogRecovery {
     }
 
     /** Whether a closed segment need not be read, because the checkpoint or its seal shows that it is durable. */
-    private boolean trusted(long base, long next, int size) throws IOException {
-        Optional<RecordedSegments.Entry> entry = recorded.of(base, next, size, mayHaveGaps(0));
+    private boolean trusted(long base, long next, int size, boolean mayBeCompacted) throws IOException {
+        Optional<RecordedSegments.Entry> entry = recorded.of(base, next, size, mayBeCompacted);
         entry.ifPresent(found -> add(found, size));
         return entry.isPresent();
     }
@@ -450,7 +455,7 @@ final class LogRecovery {
         detail = why;
     }
 
-    private SegmentLog build(List<String> names, long start, long trustedTo) throws IOException {
+    private SegmentLog build(List<String> names, long start) throws IOException {
         if (damagedAt < 0) {
             SegmentSeal.removeOutdated(paths, segments.getLast());
         }
