@@ -49,7 +49,7 @@ class WholeClusterSim {
     /** {@link ReplicaTransactions} says what is checked. */
     @Test
     void transactionsAreShownWholeAndOnce() {
-        Seeds.of(100).forEach(seed -> ReplicaRun.withTransactions(seed, true));
+        Seeds.of(100, 4_231_940_585L).forEach(seed -> ReplicaRun.withTransactions(seed, true));
     }
 
     @Test

@@ -87,7 +87,7 @@ final class LogRetention {
             boolean below = (!last && extent.endOffset() <= log.startOffset()) || extent.endOffset() <= remoteStart();
             boolean old = config.delete()
                     && config.retentionMs() >= 0
-                    && nowMs - newestMs(segment, extent, nowMs) > config.retentionMs();
+                    && nowMs - newestMs(all, due, nowMs) > config.retentionMs();
             boolean large = config.delete() && config.retentionBytes() >= 0 && excess >= extent.sizeBytes();
             if (!below && !old && !large) {
                 break;
@@ -96,6 +96,16 @@ final class LogRetention {
             due++;
         }
         return due;
+    }
+
+    /** A segment that compaction has emptied expires with the next records, or its readers would be out of range early. */
+    private long newestMs(Segment[] all, int from, long nowMs) {
+        for (int i = from; i < all.length; i++) {
+            if (all[i].sizeBytes() > 0 || !config.compact()) {
+                return newestMs(all[i], all[i].extent(), nowMs);
+            }
+        }
+        return nowMs;
     }
 
     /**
