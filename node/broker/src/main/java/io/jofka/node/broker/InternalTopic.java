@@ -38,6 +38,7 @@ public final class InternalTopic {
     private final TopicAdmin admin;
     private final Clock clock;
     private final int expectedNodes;
+    private volatile long servedIndex = -1;
 
     /**
      * @param configs without {@code min.insync.replicas}, which is set here: with three replicas two have each record,
@@ -69,7 +70,18 @@ public final class InternalTopic {
     /** Returns the topic, and creates it if necessary; empty if that failed. Blocks. */
     public Optional<TopicImage> getOrCreate(int timeoutMs) throws InterruptedException {
         Optional<TopicImage> found = current();
-        return found.isPresent() ? found : create(timeoutMs);
+        if (found.isEmpty()) {
+            return create(timeoutMs);
+        }
+        // If another caller has just created it, the image has it before this node's broker does.
+        long createdIndex = found.get().createdIndex();
+        if (createdIndex > servedIndex) {
+            if (!images.await(createdIndex, timeoutMs)) {
+                return Optional.empty();
+            }
+            servedIndex = createdIndex;
+        }
+        return found;
     }
 
     /**

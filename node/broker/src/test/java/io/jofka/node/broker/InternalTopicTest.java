@@ -19,12 +19,16 @@ import io.jofka.node.metadata.MetadataImage;
 import io.jofka.node.metadata.MetadataLimits;
 import io.jofka.node.metadata.MetadataRecord;
 import io.jofka.node.metadata.NodeImage;
+import io.jofka.node.metadata.PartitionImage;
+import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.metadata.decide.MetadataMachine;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -56,6 +60,17 @@ final class InternalTopicTest {
         controller.decide(new MetadataCommand.CreateTopics(List.of(made)), false);
         assertThat(topic.isUnused(60_000), is(false));
         assertThat("nothing is removed", controller.image.topics().size(), is(1));
+    }
+
+    @Test
+    void aTopicOfAnotherCallerIsNotReturnedBeforeTheBrokerHasIt() throws Exception {
+        FutureTask<Optional<TopicImage>> whilePublishing = new FutureTask<>(() -> topic.getOrCreate(1));
+        images.onChange((_, after) -> after.topic(NAME).ifPresent(_ -> whilePublishing.run()));
+
+        images.put(NAME, new UUID(2, 2), new PartitionImage(0, List.of(1), List.of(1), List.of(), 1, 0, 0), Map.of());
+
+        assertThat(whilePublishing.resultNow().isPresent(), is(false));
+        assertThat(topic.getOrCreate(1).isPresent(), is(true));
     }
 
     /** Decides at once; by default topics get more replicas than there are nodes. */

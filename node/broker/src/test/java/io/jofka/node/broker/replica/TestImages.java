@@ -25,6 +25,7 @@ public final class TestImages implements MetadataImages {
     private final Map<String, FeatureTable> tables = new TreeMap<>();
     private volatile Map<String, String> defaults = Map.of();
     volatile ControllerContact contact = ControllerContact.CURRENT;
+    private volatile long servedIndex = -1;
     private volatile ClusterImage current = new Snapshot(-1, Map.of(), Map.of(), Map.of(), Map.of());
     private final List<Listener> listeners = new CopyOnWriteArrayList<>();
 
@@ -69,7 +70,7 @@ public final class TestImages implements MetadataImages {
 
     @Override
     public boolean await(long index, int timeoutMs) {
-        return current.index() >= index;
+        return servedIndex >= index;
     }
 
     @Override
@@ -127,5 +128,6 @@ public final class TestImages implements MetadataImages {
         for (Listener listener : listeners) {
             listener.changed(before, current);
         }
+        servedIndex = current.index();
     }
 }
