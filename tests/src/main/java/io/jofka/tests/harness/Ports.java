@@ -5,9 +5,9 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
+import java.util.SequencedSet;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 
@@ -27,7 +27,10 @@ public final class Ports {
     private static final int TRIES = 1_000;
     private static final SplittableRandom RANDOM = new SplittableRandom();
     /** Ports returned earlier, which may be used later or belong to a node that is down. */
-    private static final Set<Integer> GIVEN = new HashSet<>();
+    private static final SequencedSet<Integer> GIVEN = new LinkedHashSet<>();
+
+    /** More than one test uses. When a JVM runs out of ports, it hands out those before these again. */
+    private static final int RECENT = 500;
 
     private Ports() {}
 
@@ -73,6 +76,12 @@ public final class Ports {
                 GIVEN.addAll(ports);
                 return first;
             }
+        }
+        if (GIVEN.size() > RECENT) {
+            while (GIVEN.size() > RECENT) {
+                GIVEN.removeFirst();
+            }
+            return first(distances);
         }
         throw new UncheckedIOException(new IOException("no free port between " + FIRST + " and " + END));
     }
