@@ -19,6 +19,8 @@ import io.jofka.node.groups.rest.GroupCalls;
 import io.jofka.node.rest.CallerAccess;
 import io.jofka.node.rest.Parameters;
 import io.jofka.node.rest.ProblemException;
+import io.jofka.node.rest.resource.CurrentRequest;
+import io.jofka.node.rest.transport.ConnectionGuard;
 import io.jofka.node.security.AccessPolicy;
 import io.jofka.node.security.ChangeAudit;
 import io.jofka.node.server.Platform;
@@ -163,7 +165,7 @@ public final class BackupsResource {
 
     private static <T> Outcome<T> attempt(Supplier<T> call) {
         try {
-            return new Outcome.Ok<>(call.get());
+            return new Outcome.Ok<>(ConnectionGuard.withoutTimeLimit(CurrentRequest.get(), call));
         } catch (ProblemException e) {
             return Outcome.refused(e.problem().fault(), e.problem().detail());
         } catch (CompletionException e) {

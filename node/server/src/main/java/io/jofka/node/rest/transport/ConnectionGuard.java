@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -107,6 +108,17 @@ public final class ConnectionGuard implements Filter {
                 .get(WatchedConnection.class)
                 .filter(connection -> connection.isClosedByClient(request.isSecure()))
                 .isPresent();
+    }
+
+    /** Keeps the connection open during work that may take hours, and that neither reads the body nor writes the response. */
+    public static <T> T withoutTimeLimit(ServerRequest request, Supplier<T> work) {
+        Optional<WatchedConnection> connection = request.context().get(WatchedConnection.class);
+        connection.ifPresent(one -> one.working(true));
+        try {
+            return work.get();
+        } finally {
+            connection.ifPresent(one -> one.working(false));
+        }
     }
 
     private static boolean isStream(Optional<String> mediaTypes) {

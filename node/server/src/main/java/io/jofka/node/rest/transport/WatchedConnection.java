@@ -31,6 +31,7 @@ final class WatchedConnection {
     private volatile long sinceNanos;
     private volatile long readingSinceNanos;
     private volatile boolean reading;
+    private volatile boolean isWorking;
     private volatile int minBodyRate;
     private volatile long waitedNanos;
     private volatile long bodyBytes;
@@ -51,6 +52,12 @@ final class WatchedConnection {
     /** Records that the client has sent or received data. */
     void progress() {
         sinceNanos = clock.nanos();
+    }
+
+    /** While the client waits for the node's work, its silence has no time limit. */
+    void working(boolean isNow) {
+        progress();
+        isWorking = isNow;
     }
 
     /** Signals the end of the responses. What the client still sends must end as quickly as headers. */
@@ -85,7 +92,8 @@ final class WatchedConnection {
     boolean isOverdue(long nowNanos, long headNanos, long readNanos, long quietNanos) {
         return switch (state) {
             case HEAD -> nowNanos - sinceNanos > headNanos;
-            case BUSY -> nowNanos - sinceNanos > quietNanos || (reading && tooSlow(nowNanos, readNanos));
+            case BUSY ->
+                (!isWorking && nowNanos - sinceNanos > quietNanos) || (reading && tooSlow(nowNanos, readNanos));
             case IDLE, OTHER -> false;
         };
     }

@@ -87,6 +87,7 @@ class LimitsTest {
                 .get("/wait", this::await)
                 .get("/large", (request, response) -> response.send(new byte[LARGE]))
                 .get("/stream", this::stream)
+                .get("/backup", this::workForHours)
                 .post("/echo", (request, response) -> {
                     admitted.release();
                     response.send(request.content().as(byte[].class));
@@ -129,6 +130,15 @@ class LimitsTest {
                 out.flush();
             }
         }
+    }
+
+    private void workForHours(ServerRequest request, ServerResponse response) {
+        String result = ConnectionGuard.withoutTimeLimit(request, () -> {
+            pass(3L * QUIET_MS);
+            return "saved";
+        });
+        pass(1);
+        response.send(result);
     }
 
     private Socket connect() throws IOException {
@@ -289,6 +299,16 @@ class LimitsTest {
             write(socket, "GET /wait HTTP/1.1\r\nHost: localhost\r\n\r\n");
             assertThat(admitted.tryAcquire(60, TimeUnit.SECONDS), is(true));
             passTimeUntilClosed(socket, QUIET_MS / 4, "");
+        }
+    }
+
+    @Test
+    void lengthyWorkOfTheNodeKeepsItsConnection() throws Exception {
+        try (Socket socket = connect()) {
+            write(socket, "GET /backup HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n");
+            assertThat(
+                    new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII),
+                    containsString("saved"));
         }
     }
 
