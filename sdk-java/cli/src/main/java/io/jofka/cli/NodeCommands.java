@@ -71,14 +71,17 @@ final class NodeCommands {
                         text("KAFKA", node -> address(node, "kafka")));
     }
 
-    @Command(description = "Show whether the cluster survives the loss of each node and rack, and what to repair.")
+    @Command(
+            description = {
+                "Show whether the cluster survives the loss of each node and rack, and what to repair.",
+                "The exit code is 1 if it would not survive the loss of some node."
+            })
     int resilience(
             @Option(
                             names = "--within",
                             paramLabel = "SECONDS",
                             converter = Seconds.class,
-                            description =
-                                    "For scripts: wait so long until it survives the loss of any node, or else fail.")
+                            description = "Wait at most this long until it survives the loss of any node.")
                     @Nullable
                     Duration within)
             throws InterruptedException {
@@ -90,7 +93,8 @@ final class NodeCommands {
             found = nodes().resilience();
         }
         print(found);
-        return ((within == null || found.survivesAnyNode()) ? ExitCode.DONE : ExitCode.TIMED_OUT).number();
+        ExitCode failure = within == null ? ExitCode.REFUSED : ExitCode.TIMED_OUT;
+        return (found.survivesAnyNode() ? ExitCode.DONE : failure).number();
     }
 
     private void print(Resilience found) {

@@ -36,6 +36,7 @@ class GrowthIT {
             assertThat(
                     cluster.run(1, "! jofka node resilience --within 1"),
                     containsString("does not survive the loss of node 1."));
+            assertThat(cluster.run(1, "jofka node resilience || echo exit code $?"), containsString("exit code 1"));
             cluster.growToThree();
             cluster.run(1, "jofka node resilience --within 60");
             cluster.node(1).stop();
@@ -72,7 +73,7 @@ class GrowthIT {
             assertThat(
                     cluster.run(3, "jofka node elect").replaceAll(" +", " "),
                     matchesPattern("(?s).*jobs 0 [13] 1\\b.*"));
-            assertThat(cluster.run(3, "jofka node resilience"), containsString("repair: jofka node elect"));
+            assertThat(cluster.run(3, "! jofka node resilience"), containsString("repair: jofka node elect"));
             cluster.run(3, "jofka node elect --accept-loss");
             cluster.awaitResilient(3);
             cluster.node(1).stop();
@@ -123,7 +124,7 @@ class GrowthIT {
                                     + " --prefix old- 2>&1"),
                     containsString("recovery mode"));
             cluster.run(1, cluster.read(1, "/resilience").findValue("command").asText());
-            assertThat(cluster.run(1, "jofka node resilience"), not(containsString("recovery mode")));
+            assertThat(cluster.run(1, "jofka node resilience || [ $? = 1 ]"), not(containsString("recovery mode")));
         }
     }
 
