@@ -18,9 +18,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
@@ -155,6 +157,23 @@ class JobsIT {
         queue.acknowledge(queue.receive(1), ",'action':'reject'").orFail();
         queue.awaitCount("dead", 1);
         assertThat(cli("consume small --end --format value").length(), is(50_001));
+    }
+
+    @Test
+    void aRecordWithoutRoomForMoreHeadersGetsItsDeadLetter() {
+        node.api()
+                .createTopic(
+                        "tight", 1, Map.of("errors.deadletterqueue.group.enable", "true", "max.message.bytes", "1000"));
+        TestQueue queue = TestQueue.create(node.api(), "random", 1, "'errors.deadletterqueue.topic.name':'tight'");
+        byte[] value = new byte[920];
+        new Random(1).nextBytes(value);
+        String base64 = Base64.getEncoder().encodeToString(value);
+        queue.produce(1, _ -> "{'valueBase64':'" + base64 + "'}");
+        queue.acknowledge(queue.receive(1), ",'action':'reject'").orFail();
+        queue.awaitCount("dead", 1);
+        assertThat(
+                node.api().get("/topics/tight/records?from=earliest").json().findValuesAsText("valueBase64"),
+                contains(base64));
     }
 
     @Test

@@ -113,6 +113,10 @@ public record DeadLetters(Platform platform, QueueCatalog catalog, QueueReader r
                         batch.remaining() > maxBytes && codecs.hasNext(); ) {
                     batch = batch(headers(action.name(), range, offset), content, codecs.next());
                 }
+                // an incompressible record may have no room for the headers with its origin
+                batch = batch.remaining() > maxBytes && content != null
+                        ? batch(List.of(), content, Compression.NONE)
+                        : batch;
                 appends.put(
                         Ids.offset(source, offset), platform.internalProduce().produce(into, batch, OPTIONS));
             }
