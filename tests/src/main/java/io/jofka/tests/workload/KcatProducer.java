@@ -86,6 +86,14 @@ final class KcatProducer extends Client {
         // after a fatal error, kcat exits with 0 and does not wait for records in flight
         boolean delivered =
                 result.exit() == 0 && !errors.contains("Delivery failed") && !errors.contains("terminating");
+        if (!delivered) {
+            target.history()
+                    .remarks()
+                    .add(
+                            name,
+                            began,
+                            "exit " + result.exit() + ": " + errors.lines().reduce("", (_, last) -> last));
+        }
         ids.forEach(id -> target.history().add(delivered ? new Event.Stored(id) : new Event.Unknown(id)));
         until(System.nanoTime() + Duration.ofMillis(500).toNanos());
     }
