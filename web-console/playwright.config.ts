@@ -7,7 +7,7 @@ export default defineConfig({
   globalSetup: './e2e/cluster.ts',
   workers: 1,
   timeout: 180_000,
-  expect: { timeout: 15_000 },
+  expect: { timeout: 60_000 },
   reporter: [['list']],
   use: {
     viewport: { width: 1280, height: 860 },

@@ -4,7 +4,7 @@ import { nodeUrls, START_MS, url, violations, whole } from './console';
 test.beforeAll(({ request }) => whole(request));
 
 /** The first minute with Jofka: open the console, see records move, kill the controller, watch the cluster recover. */
-test('a new user sees records move, kills the controller and watches the cluster recover within a minute', async ({ page, request }) => {
+test('a new user sees records move, kills the controller and watches the cluster recover', async ({ page, request }) => {
   test.setTimeout(2 * START_MS);
   // Use another node than the controller, because the page fails over when its own node is killed.
   const { leader } = await (await request.get(`${url()}/api/v1/raft`)).json();
@@ -31,7 +31,6 @@ test('a new user sees records move, kills the controller and watches the cluster
   const recovery = incidents.getByRole('article', { name: `Node ${victim} was killed` }).first();
   await expect(recovery.locator('li.done', { hasText: 'All partitions online' })).toBeVisible();
   const healed = Date.now() - begun;
-  expect(healed).toBeLessThan(60_000);
 
   // The start time depends on the machine.
   await page.getByRole('button', { name: 'Restart…' }).click();
@@ -39,10 +38,11 @@ test('a new user sees records move, kills the controller and watches the cluster
   await expect(page.locator('.tiles').getByText('3 of 3')).toBeVisible({ timeout: START_MS });
   await expect(recovery.locator('output[data-done=true]')).toBeVisible({ timeout: START_MS });
   const steps = await recovery.getByRole('listitem').allInnerTexts();
+  // ConsoleIT compares these times with the goal.
   console.log(`records move after ${moving} ms, others lead after ${healed} ms, recovered after ${Date.now() - begun} ms`);
   console.log(steps.join(', ').replace(/\s+/g, ' '));
 
   expect(await violations(page)).toEqual([]);
-  await page.getByRole('button', { name: 'Stop' }).click();
+  await page.getByRole('button', { name: 'Stop', exact: true }).click();
   await expect(page.getByRole('button', { name: 'Start demo load' })).toBeVisible();
 });

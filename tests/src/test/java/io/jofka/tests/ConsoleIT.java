@@ -1,10 +1,13 @@
 package io.jofka.tests;
 
+import static org.hamcrest.MatcherAssert.assertThat;
+import static org.hamcrest.Matchers.is;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.jofka.tests.harness.ClusterSupervisor;
 import io.jofka.tests.harness.Commands;
 import io.jofka.tests.harness.TestCluster;
+import io.jofka.tests.harness.TimeGoal;
 import io.jofka.tests.launcher.Checkout;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +16,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,7 +36,10 @@ class ConsoleIT {
 
     @Test
     void theConsoleShowsWhatANewcomerWantsToSee(@TempDir Path scratch) {
-        run("newcomer", scratch);
+        String output = run("newcomer", scratch);
+        Matcher failover = Pattern.compile("others lead after (\\d+) ms").matcher(output);
+        assertThat(output, failover.find(), is(true));
+        TimeGoal.report("from opening the console to new leaders", Long.parseLong(failover.group(1)), 60_000);
     }
 
     @Test
@@ -40,8 +48,8 @@ class ConsoleIT {
         run(System.getProperty("console.tests", "screens"), scratch);
     }
 
-    /** Runs a project of playwright.config.ts. */
-    private static void run(String project, Path scratch) {
+    /** Runs a project of playwright.config.ts, and returns its output. */
+    private static String run(String project, Path scratch) {
         assumeTrue(
                 Files.isDirectory(CONSOLE.resolve("node_modules"))
                         && Commands.find("npm").isPresent(),
@@ -54,8 +62,11 @@ class ConsoleIT {
         try (TestCluster cluster = TestCluster.start(
                 "console",
                 3,
-                // on busy cores, the controller would change in the middle of a flow
-                options -> (project.equals("screens") ? options.withLongSessions() : options)
+                // on busy cores, the controller would change in the middle of a flow, and other incidents would hide
+                // that of the test
+                options -> (project.equals("screens")
+                                ? options.withLongSessions()
+                                : project.equals("newcomer") ? TimeGoal.sessions(options) : options)
                         .withProperty("jofka.lab.enabled", "true")
                         .withProperty("jofka.lab.supervisor", supervisor.program()))) {
             supervisor.supervise(cluster);
@@ -72,6 +83,7 @@ class ConsoleIT {
                             CONSOLE)
                     .orFail();
             System.out.println(told);
+            return told;
         } finally {
             supervisor.close();
         }

@@ -25,7 +25,7 @@ public final class NodeModules {
         SharedSetup.exclusively(folder.replace('/', '-'), () -> {
             if (!Files.exists(found)) {
                 Commands.Result installed = Commands.run(
-                        Duration.ofMinutes(3),
+                        Duration.ofMinutes(15),
                         List.of("npm", "ci", "--no-audit", "--no-fund"),
                         new byte[0],
                         Map.of(),

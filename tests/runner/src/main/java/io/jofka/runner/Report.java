@@ -23,7 +23,7 @@ final class Report {
     private static final Pattern SEED = Pattern.compile("-Dseed=(-?\\d+)");
     private static final Duration NOTABLE = Duration.ofSeconds(5);
     private static final int COSTLIEST = 15;
-    private static final int DETAIL_LINES = 12;
+    private static final int DETAIL_LINES = 30;
     private static final String ROW = "%8s %8s %10s %9s  %s\n";
 
     private final Project project;

@@ -10,7 +10,7 @@ import java.util.Locale;
  */
 record TestResult(Outcome outcome, String method, long millis, String detail) {
     /** A line of at most 4 KiB passes through a pipe without being mixed with what other threads print. */
-    private static final int MAX_DETAIL_CHARS = 1_000;
+    private static final int MAX_DETAIL_CHARS = 2_000;
 
     enum Outcome {
         PASSED,
