@@ -1,6 +1,7 @@
 // usage: load SYSTEM PORT SERVER-PID WORKLOAD. Prints lines of metric, value and unit.
 import { once } from 'node:events';
 import { readFileSync, writeSync } from 'node:fs';
+import { type AddressInfo, createServer } from 'node:net';
 import { setTimeout } from 'node:timers/promises';
 import { Worker } from 'node:worker_threads';
 import { create, type Job, type Queue } from './queues.js';
@@ -38,13 +39,15 @@ async function drain(jobs: number, start: () => unknown) {
   print('cpu', (to.micros - from.micros) / (to.jobs - from.jobs), 'us/record');
 }
 
-/** Each of these queues has an endpoint that never answers. */
-async function silent(origin: string) {
+/** Each of these queues has an endpoint that never answers. It is another server than the healthy one, which must not spend time on their requests. */
+async function silent() {
+  const server = createServer((socket) => socket.resume().on('error', () => socket.destroy())).listen(0, '127.0.0.1', 2048);
+  await once(server, 'listening');
   const queues: Queue[] = [];
   while (queues.length < 200) {
     const one = await create(system, Number(port));
     await one.add(Array.from({ length: 100 }, () => ({ value: VALUE })));
-    await one.push?.(`${origin}/dead`);
+    await one.push?.(`http://127.0.0.1:${(server.address() as AddressInfo).port}`);
     queues.push(one);
   }
   return queues;
@@ -58,10 +61,10 @@ async function full() {
   return [one];
 }
 
-async function push(beside?: (origin: string) => Promise<Queue[]>) {
+async function push(beside?: () => Promise<Queue[]>) {
   const [address] = await once(new Worker(new URL('receiver.js', import.meta.url), { workerData: handled }), 'message');
   const origin = `http://127.0.0.1:${address.port}`;
-  const others = (await beside?.(origin)) ?? [];
+  const others = (await beside?.()) ?? [];
   await drain(isJofka ? 40_000 : 15_000, () => queue.push?.(origin));
   for (const one of others) await one.remove?.();
 }
