@@ -47,7 +47,7 @@ final class ZstdCodec implements Codec {
         try (ZstdInputStreamNoFinalizer stream = new ZstdInputStreamNoFinalizer(
                 new ByteArrayInputStream(in, from, count), RecyclingBufferPool.INSTANCE)) {
             // trust the declared content size only up to a point; most senders do not declare it
-            long stated = Zstd.getFrameContentSize(in, from, count);
+            long stated = count == 0 ? 0 : Zstd.getFrameContentSize(in, from, count);
             int guess = Math.min(count, 1 << 20);
             out.roomFor(stated > 0 && stated <= 16L * guess ? (int) stated : 4 * guess);
             out.fill(stream);

@@ -39,7 +39,7 @@ class KafkaHostileTest {
 
     @Test
     void damagedBatchesAreJudgedAlike() {
-        Seeds.of(1_500, 1_752_430_369).forEach(KafkaHostileTest::judge);
+        Seeds.of(1_500, 1_752_430_369, 219_106_610).forEach(KafkaHostileTest::judge);
     }
 
     @Test
