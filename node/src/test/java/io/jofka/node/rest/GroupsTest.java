@@ -114,8 +114,15 @@ class GroupsTest {
         assertThat(first.path("lagRecords").asInt(), is(first.path("endOffset").asInt() - 2));
         assertThat("since 1970", first.path("lagSeconds").asInt(), greaterThan(1_000_000_000));
         assertThat(first.path("member").asText(), is(member.substring(member.length() - 1)));
-        assertThat(lag.path("partitions").path(1).has("lagRecords"), is(false));
-        assertThat(lag.path("lagRecords"), is(first.path("lagRecords")));
+        JsonNode second = lag.path("partitions").path(1);
+        assertThat(second.has("committedOffset"), is(false));
+        assertThat(
+                "the described log begins at 2",
+                second.path("lagRecords").asInt(),
+                is(second.path("endOffset").asInt() - 2));
+        assertThat(
+                lag.path("lagRecords").asInt(),
+                is(first.path("lagRecords").asInt() + second.path("lagRecords").asInt()));
     }
 
     @Test
@@ -133,7 +140,7 @@ class GroupsTest {
         assertThat(busy + refused.path("code").asText(), containsString("NON_EMPTY_GROUP"));
         String group = vacated("reset");
         JsonNode plan = call(200, "PATCH", group + "/offsets?dryRun=true", "{\"to\":\"earliest\"}");
-        assertThat(plan.path("moves").size(), is(1));
+        assertThat(plan.path("moves").size(), is(2));
         assertThat(plan.path("moves").path(0).path("repeated").asInt(), is(2));
         assertThat("nothing was done", offset(group), is(2));
         call(200, "PATCH", group + "/offsets", "{\"shiftBy\":-1}");

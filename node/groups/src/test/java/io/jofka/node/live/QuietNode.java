@@ -148,6 +148,10 @@ public final class QuietNode implements MetadataImages, QuorumAdmin, ReplicaDesc
     @Override
     @SuppressWarnings("unchecked") // only offsets are asked for, and they are what that request is answered
     public <A extends GroupAnswer> CompletableFuture<Outcome<A>> ask(GroupRequest<A> request, int timeoutMs) {
+        if (request instanceof GroupRequest.DescribeGroup) {
+            return CompletableFuture.completedFuture(new Outcome.Ok<>((A) new GroupAnswer.Description(
+                    request.group(), GroupType.CONSUMER, GroupState.STABLE, 1, 1, "consumer", "", List.of())));
+        }
         assertThat(request, instanceOf(GroupRequest.FetchOffsets.class));
         List<CommittedOffset> offsets = committed.getOrDefault(request.group(), Map.of()).entrySet().stream()
                 .map(one -> new NewOffset(one.getKey(), one.getValue(), OptionalInt.empty(), ""))

@@ -5,6 +5,7 @@ import io.jofka.api.model.PartitionLag;
 import io.jofka.node.broker.ReplicaDescriptions.Led;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.groups.message.GroupAnswer.MemberDescription;
+import io.jofka.node.groups.message.GroupPartitions;
 import io.jofka.node.groups.message.GroupRequest.DescribeGroup;
 import io.jofka.node.metadata.OffsetGaps;
 import io.jofka.node.metadata.TopicImage;
@@ -34,26 +35,28 @@ record GroupLags(Platform platform, GroupCalls groups, GroupOffsets offsets) {
      */
     private static final int MAX_AGES = 1_000;
 
-    /** Intermediate result for one partition; -1 means unknown. */
+    /** Intermediate result for one partition; -1 means unknown. Without a commit, the position is the start of the log. */
     private record Row(
             TopicPartition partition,
             String topic,
             long committed,
+            long position,
             long end,
             long records,
             @Nullable String member) {}
 
     GroupLag of(String group) {
         Map<TopicPartition, String> members = new HashMap<>();
-        for (MemberDescription member : groups.ask(new DescribeGroup(group)).members()) {
+        List<MemberDescription> described = groups.ask(new DescribeGroup(group)).members();
+        for (MemberDescription member : described) {
             member.assigned().forEach(partition -> members.put(partition, member.member()));
         }
         Map<TopicPartition, Long> committed = new HashMap<>();
         offsets.stored(group)
                 .forEach(entry ->
                         committed.put(entry.offset().partition(), entry.offset().offset()));
-        List<Row> rows =
-                rows(PartitionSet.of(members.keySet()).plus(PartitionSet.of(committed.keySet())), committed, members);
+        List<Row> rows = rows(
+                GroupPartitions.of(platform.images().current(), described, committed.keySet()), committed, members);
         Map<TopicPartition, Long> ages = ages(rows);
         List<PartitionLag> lags =
                 rows.stream().map(row -> view(row, ages.get(row.partition()))).toList();
@@ -75,7 +78,11 @@ record GroupLags(Platform platform, GroupCalls groups, GroupOffsets offsets) {
             long end = led.get(i)
                     .map(description -> description.offsets().highWatermark())
                     .orElse(-1L);
-            long position = committed.getOrDefault(partition, -1L);
+            long position = committed.getOrDefault(
+                    partition,
+                    led.get(i)
+                            .map(description -> description.offsets().logStartOffset())
+                            .orElse(-1L));
             long records = position < 0 || end < 0
                     ? -1
                     : OffsetGaps.used(platform.images().current(), partition, position, end);
@@ -84,8 +91,14 @@ record GroupLags(Platform platform, GroupCalls groups, GroupOffsets offsets) {
                     .topic(partition.topicId())
                     .map(TopicImage::name)
                     .filter(GroupViews::isVisible)
-                    .ifPresent(topic ->
-                            rows.add(new Row(partition, topic, position, end, records, members.get(partition))));
+                    .ifPresent(topic -> rows.add(new Row(
+                            partition,
+                            topic,
+                            committed.getOrDefault(partition, -1L),
+                            position,
+                            end,
+                            records,
+                            members.get(partition))));
         }
         rows.sort(Comparator.comparing(Row::topic)
                 .thenComparingInt(row -> row.partition().partition()));
@@ -104,7 +117,7 @@ record GroupLags(Platform platform, GroupCalls groups, GroupOffsets offsets) {
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             List<CompletableFuture<OptionalLong>> pending = behind.stream()
                     .map(row ->
-                            CompletableFuture.supplyAsync(() -> times.from(row.partition(), row.committed()), threads))
+                            CompletableFuture.supplyAsync(() -> times.from(row.partition(), row.position()), threads))
                     .toList();
             for (int i = 0; i < pending.size(); i++) {
                 OptionalLong written = pending.get(i).join();

@@ -13,6 +13,7 @@ import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.groups.message.GroupAnswer.Description;
+import io.jofka.node.groups.message.GroupPartitions;
 import io.jofka.node.groups.message.GroupRequest.CommitOffsets;
 import io.jofka.node.groups.message.GroupRequest.DescribeGroup;
 import io.jofka.node.groups.message.GroupRequest.FetchOffsets;
@@ -38,7 +39,7 @@ import org.jspecify.annotations.Nullable;
 record OffsetResets(GroupCalls groups, MetadataImages images, OffsetService offsets) {
 
     /** A partition, its committed offset (-1 if there is none), and the new offset. */
-    private record Move(String topic, TopicPartition partition, long from, long to) {}
+    private record Move(String topic, TopicPartition partition, long from, long position, long to) {}
 
     /** Resets the offsets and returns the changes. With {@code dryRun}, only returns them. */
     List<OffsetMove> reset(String group, OffsetReset wanted, boolean dryRun) {
@@ -122,13 +123,16 @@ record OffsetResets(GroupCalls groups, MetadataImages images, OffsetService offs
             return moves;
         }
         for (TopicPartition partition : partitions) {
-            if (committed.containsKey(partition)) {
-                long shifted =
-                        OffsetGaps.shift(images.current(), partition, committed.getOrDefault(partition, 0L), shift);
-                moves.add(move(committed, partition, new OffsetSpec.At(shifted)));
-            }
+            long shifted = OffsetGaps.shift(images.current(), partition, position(committed, partition), shift);
+            moves.add(move(committed, partition, new OffsetSpec.At(shifted)));
         }
         return moves;
+    }
+
+    /** As for the lag, a partition without a commit counts from its start. */
+    private long position(Map<TopicPartition, Long> committed, TopicPartition partition) {
+        Long offset = committed.get(partition);
+        return offset == null ? new OffsetSpec.Earliest().within(offsets, partition, Isolation.READ_COMMITTED) : offset;
     }
 
     private static OffsetSpec parse(String to) {
@@ -149,11 +153,10 @@ record OffsetResets(GroupCalls groups, MetadataImages images, OffsetService offs
                         "Topic '" + Parameters.shown(at.topic()) + "' has no partition " + at.partition() + "."));
     }
 
-    /** All partitions of the topics, or all partitions with a committed offset if no topics are given. */
+    /** All partitions of the topics, by default of those in which the group has committed. */
     private Collection<TopicPartition> partitions(Map<TopicPartition, Long> committed, @Nullable List<String> topics) {
         if (topics == null) {
-            return committed.keySet().stream()
-                    .filter(one -> images.current().topic(one.topicId()).isPresent())
+            return GroupPartitions.of(images.current(), List.of(), committed.keySet())
                     .toList();
         }
         List<TopicPartition> partitions = new ArrayList<>();
@@ -178,7 +181,8 @@ record OffsetResets(GroupCalls groups, MetadataImages images, OffsetService offs
                 .map(TopicImage::name)
                 .orElse("");
         long offset = to.within(offsets, partition, Isolation.READ_COMMITTED);
-        return new Move(topic, partition, committed.getOrDefault(partition, -1L), offset);
+        return new Move(
+                topic, partition, committed.getOrDefault(partition, -1L), position(committed, partition), offset);
     }
 
     private void commit(String group, List<Move> moves) {
@@ -207,7 +211,7 @@ record OffsetResets(GroupCalls groups, MetadataImages images, OffsetService offs
                 move.partition().partition(),
                 known ? move.from() : null,
                 move.to(),
-                known ? Math.max(0, move.to() - move.from()) : null,
-                known ? Math.max(0, move.from() - move.to()) : null);
+                Math.max(0, move.to() - move.position()),
+                Math.max(0, move.position() - move.to()));
     }
 }

@@ -1,5 +1,6 @@
 package io.jofka.node.live.metrics;
 
+import io.jofka.node.broker.PartitionOffsets;
 import io.jofka.node.broker.ReplicaDescriptions;
 import io.jofka.node.broker.ReplicaDescriptions.Led;
 import io.jofka.node.common.Outcome;
@@ -11,6 +12,8 @@ import io.jofka.node.groups.message.GroupAnswer.CommittedOffset;
 import io.jofka.node.groups.message.GroupAnswer.Listed;
 import io.jofka.node.groups.message.GroupAnswer.Listing;
 import io.jofka.node.groups.message.GroupAnswer.Offsets;
+import io.jofka.node.groups.message.GroupPartitions;
+import io.jofka.node.groups.message.GroupRequest.DescribeGroup;
 import io.jofka.node.groups.message.GroupRequest.FetchOffsets;
 import io.jofka.node.groups.message.GroupRequest.ListGroups;
 import io.jofka.node.groups.message.GroupState;
@@ -26,6 +29,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -81,7 +85,7 @@ public final class LagMeter {
                 .toList();
         Map<String, Map<TopicPartition, Long>> committed = committed(image, names);
         boolean complete = committed.size() == listing.get().groups().size();
-        Map<TopicPartition, Long> ends = ends(committed);
+        Map<TopicPartition, PartitionOffsets> ends = ends(committed);
         Map<UUID, TopicGroups.Builder> readers = new HashMap<>();
         List<TopicLag> all = new ArrayList<>();
         committed.forEach((group, offsets) -> {
@@ -120,16 +124,19 @@ public final class LagMeter {
         }
     }
 
-    /** Committed offsets in existing topics, for all groups whose coordinator answers. */
+    /** The committed offset, or {@link #UNKNOWN}, of each partition of their topics, for all groups whose coordinator answers. */
     private Map<String, Map<TopicPartition, Long>> committed(ClusterImage image, List<String> names)
             throws InterruptedException {
         Map<String, CompletableFuture<Outcome<Offsets>>> requests = new LinkedHashMap<>();
         names.forEach(name -> requests.put(
                 name, groups.ask(new FetchOffsets(name, Optional.empty(), -1, Optional.empty()), TIMEOUT_MS)));
+        Map<String, CompletableFuture<Outcome<GroupAnswer.Description>>> descriptions = new HashMap<>();
+        names.forEach(name -> descriptions.put(name, groups.ask(new DescribeGroup(name), TIMEOUT_MS)));
         Map<String, Map<TopicPartition, Long>> committed = new HashMap<>();
         for (Map.Entry<String, CompletableFuture<Outcome<Offsets>>> one : requests.entrySet()) {
             Optional<Offsets> answer = answer(one.getValue());
-            if (answer.isPresent()) {
+            Optional<GroupAnswer.Description> group = answer(Objects.requireNonNull(descriptions.get(one.getKey())));
+            if (answer.isPresent() && group.isPresent()) {
                 Map<TopicPartition, Long> offsets = new HashMap<>();
                 for (CommittedOffset offset : answer.get().positions()) {
                     TopicPartition partition = offset.offset().partition();
@@ -137,26 +144,27 @@ public final class LagMeter {
                         offsets.put(partition, offset.offset().offset());
                     }
                 }
+                GroupPartitions.of(image, group.get().members(), offsets.keySet())
+                        .forEach(partition -> offsets.putIfAbsent(partition, UNKNOWN));
                 committed.put(one.getKey(), offsets);
             }
         }
         return committed;
     }
 
-    private Map<TopicPartition, Long> ends(Map<String, Map<TopicPartition, Long>> committed) {
+    private Map<TopicPartition, PartitionOffsets> ends(Map<String, Map<TopicPartition, Long>> committed) {
         List<TopicPartition> partitions = PartitionSet.of(committed.values().stream()
                         .flatMap(offsets -> offsets.keySet().stream())
                         .distinct()
                         .toList())
                 .toList();
-        Map<TopicPartition, Long> ends = new HashMap<>();
+        Map<TopicPartition, PartitionOffsets> ends = new HashMap<>();
         for (int from = 0; from < partitions.size(); from += MAX_ASKED) {
             List<TopicPartition> some = partitions.subList(from, Math.min(partitions.size(), from + MAX_ASKED));
             List<Optional<Led>> led = replicas.led(some);
             for (int i = 0; i < led.size(); i++) {
                 TopicPartition partition = some.get(i);
-                led.get(i)
-                        .ifPresent(found -> ends.put(partition, found.offsets().highWatermark()));
+                led.get(i).ifPresent(found -> ends.put(partition, found.offsets()));
             }
         }
         return ends;
@@ -164,11 +172,14 @@ public final class LagMeter {
 
     /** Lag by topic; unknown if the end of one of its partitions is unknown. */
     private static Map<UUID, Long> lags(
-            ClusterImage image, Map<TopicPartition, Long> committed, Map<TopicPartition, Long> ends) {
+            ClusterImage image, Map<TopicPartition, Long> committed, Map<TopicPartition, PartitionOffsets> ends) {
         Map<UUID, Long> lags = new HashMap<>();
         committed.forEach((partition, offset) -> {
-            long end = ends.getOrDefault(partition, UNKNOWN);
-            long lag = end < 0 ? UNKNOWN : OffsetGaps.used(image, partition, offset, end);
+            PartitionOffsets log = ends.getOrDefault(partition, PartitionOffsets.UNKNOWN);
+            long end = log.highWatermark();
+            long lag = end < 0
+                    ? UNKNOWN
+                    : OffsetGaps.used(image, partition, offset == UNKNOWN ? log.logStartOffset() : offset, end);
             lags.merge(partition.topicId(), lag, (one, other) -> one < 0 || other < 0 ? UNKNOWN : one + other);
         });
         return lags;
