@@ -271,6 +271,8 @@ paths:
         - {$ref: '#/components/parameters/TransactionHeader'}
         - {$ref: '#/components/parameters/Coerce'}
         - {name: dryRun, in: query, description: "Check and encode the records of a JSON body, but store nothing", schema: {type: boolean, default: false}}
+        - {$ref: '#/components/parameters/KeyVersion'}
+        - {$ref: '#/components/parameters/ValueVersion'}
       requestBody:
         required: true
         content:
@@ -335,6 +337,8 @@ paths:
         - {$ref: '#/components/parameters/SearchTimeoutMs'}
         - {name: to, in: query, description: "Return only records up to this time (RFC 3339, or milliseconds since 1970); latest for all that exist now. The cursor keeps the current end offsets", schema: {type: string, maxLength: 64}}
         - {name: progress, in: query, description: Whether a stream reports its progress every second, schema: {type: boolean, default: false}}
+        - {$ref: '#/components/parameters/ReaderVersion'}
+        - {$ref: '#/components/parameters/Contains'}
       responses:
         '200':
           description: A page or a stream of records
@@ -377,6 +381,7 @@ paths:
         - {$ref: '#/components/parameters/ValueFormat'}
         - {$ref: '#/components/parameters/Longs'}
         - {$ref: '#/components/parameters/MaxValueBytes'}
+        - {$ref: '#/components/parameters/ReaderVersion'}
       responses:
         '200': {description: The record, content: {application/json: {schema: {$ref: '#/components/schemas/LogRecord'}}}}
         default: {$ref: '#/components/responses/Problem'}
@@ -469,6 +474,8 @@ paths:
         - {$ref: '#/components/parameters/ProducerId'}
         - {$ref: '#/components/parameters/ProducerEpoch'}
         - {$ref: '#/components/parameters/ProducerSeq'}
+        - {$ref: '#/components/parameters/KeyVersion'}
+        - {$ref: '#/components/parameters/ValueVersion'}
       requestBody:
         required: true
         content:
@@ -517,6 +524,8 @@ paths:
         - {$ref: '#/components/parameters/Order'}
         - {$ref: '#/components/parameters/SearchTimeoutMs'}
         - {name: to, in: query, description: "Last offset to return, or last time (RFC 3339)", schema: {type: string, maxLength: 64}}
+        - {$ref: '#/components/parameters/ReaderVersion'}
+        - {$ref: '#/components/parameters/Contains'}
       responses:
         '200': {description: A page of records, content: {application/json: {schema: {$ref: '#/components/schemas/RecordPage'}}}}
         default: {$ref: '#/components/responses/Problem'}
@@ -817,6 +826,7 @@ paths:
         - {$ref: '#/components/parameters/ValueFormat'}
         - {$ref: '#/components/parameters/Longs'}
         - {$ref: '#/components/parameters/MaxValueBytes'}
+        - {$ref: '#/components/parameters/ReaderVersion'}
       responses:
         '200':
           description: A stream of records
@@ -961,6 +971,7 @@ paths:
         - {$ref: '#/components/parameters/ValueFormat'}
         - {$ref: '#/components/parameters/Longs'}
         - {$ref: '#/components/parameters/MaxValueBytes'}
+        - {$ref: '#/components/parameters/ReaderVersion'}
       responses:
         '200': {description: "A page of records", content: {application/json: {schema: {$ref: '#/components/schemas/QueueRecordPage'}}}}
         default: {$ref: '#/components/responses/Problem'}
@@ -2207,10 +2218,10 @@ paths:
         default: {$ref: '#/components/responses/RegistryError'}
     post:
       operationId: registerSchema
-      x-right: write subject, inside
+      x-right: write subject or describe subject, inside
       tags: [Schemas]
       summary: Register a schema
-      description: "An incompatible schema is rejected with 409. References need the right to describe their subjects, and imports the right to alter the configuration of the cluster."
+      description: "An incompatible schema is rejected with 409. A new version needs the right to write, and for a protected typed topic also to alter its configuration. References need the right to describe their subjects, and imports the right to alter the configuration of the cluster."
       parameters: [{$ref: '#/components/parameters/SchemaFormat'}, {$ref: '#/components/parameters/AsImport'}, {name: dryRun, in: query, description: "Check, but store nothing. With import, a schema whose references are missing is only checked for conflicts", schema: {type: boolean, default: false}}]
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/SchemaSpec'}}}}
       responses:
@@ -2680,6 +2691,10 @@ components:
     Where: {name: where, in: query, description: "Return only records for which this CEL expression is true. It can use key, value, headers, partition, offset and timestamp", schema: {type: string, minLength: 1, maxLength: 2048}}
     Order: {name: order, in: query, description: Whether the oldest or the newest records come first. Live tails accept only oldest, schema: {type: string, enum: [oldest, newest], default: oldest}}
     SearchTimeoutMs: {name: timeoutMs, in: query, description: How long a filtered page may scan, schema: {type: integer, format: int32, minimum: 1, maximum: 60000, default: 1000}}
+    KeyVersion: {name: keyVersion, in: query, description: "The version that encodes keys: a number, latest or auto. Defaults to schema.key.version of the topic", schema: {type: string, pattern: '^(auto|latest|[1-9][0-9]{0,8})$'}}
+    ValueVersion: {name: valueVersion, in: query, description: "The version that encodes values: a number, latest or auto. Defaults to schema.value.version of the topic", schema: {type: string, pattern: '^(auto|latest|[1-9][0-9]{0,8})$'}}
+    ReaderVersion: {name: readerVersion, in: query, description: "Show and filter values with the field names and defaults of this version of their subject: a number or latest. By default, each has its own", schema: {type: string, pattern: '^(auto|latest|[1-9][0-9]{0,8})$'}}
+    Contains: {name: contains, in: query, description: "Return only records whose key, value or headers contain this text, in any case", schema: {type: string, maxLength: 4096}}
     Coerce: {name: coerce, in: query, description: "For CSV cells: convert strings in top-level fields to the types of the schema", schema: {type: boolean, default: false}}
     Subject: {name: subject, in: path, required: true, description: "Name of the subject. Encode a slash as %2F", schema: {type: string, minLength: 1, maxLength: 1000}}
     SchemaVersion: {name: version, in: path, required: true, description: "A version number, or latest", schema: {type: string}}
@@ -3297,6 +3312,7 @@ components:
         keyFormat: {type: string, enum: [auto, json, text, base64, schema]}
         valueFormat: {type: string, enum: [auto, json, text, base64, schema]}
         longs: {type: string, enum: [number, string], description: "How longs and decimals of Avro, and larger numbers of other JSON keys and values, are written. Defaults to number. With string, JavaScript keeps all digits"}
+        readerVersion: {type: string, pattern: '^(auto|latest|[1-9][0-9]{0,8})$', description: "Show values with the field names and defaults of this version of their subject: a number or latest"}
         maxValueBytes: {type: integer, format: int32, minimum: 0}
       example: {positions: [{topic: orders, partition: 0, offset: 0}], maxRecords: 10}
     # -------------------------------------------------------------- offsets
@@ -3503,6 +3519,7 @@ components:
         keyFormat: {type: string, enum: [auto, json, text, base64, schema]}
         valueFormat: {type: string, enum: [auto, json, text, base64, schema]}
         longs: {type: string, enum: [number, string], description: "How longs and decimals of Avro, and larger numbers of other JSON keys and values, are written. Defaults to number. With string, JavaScript keeps all digits"}
+        readerVersion: {type: string, pattern: '^(auto|latest|[1-9][0-9]{0,8})$', description: "Show values with the field names and defaults of this version of their subject: a number or latest"}
         maxValueBytes: {type: integer, format: int32, minimum: 0}
     PollResult:
       type: object
@@ -3595,6 +3612,7 @@ components:
         keyFormat: {type: string, enum: [auto, json, text, base64, schema]}
         valueFormat: {type: string, enum: [auto, json, text, base64, schema]}
         longs: {type: string, enum: [number, string], description: "How longs and decimals of Avro, and larger numbers of other JSON keys and values, are written. Defaults to number. With string, JavaScript keeps all digits"}
+        readerVersion: {type: string, pattern: '^(auto|latest|[1-9][0-9]{0,8})$', description: "Show values with the field names and defaults of this version of their subject: a number or latest"}
       example: {maxRecords: 10, waitMs: 20000}
     ReceiveResult:
       type: object

@@ -6,7 +6,7 @@ has_cluster() { grep -qs '^local-' "$cluster/id"; }
 # Prints the existing files that have the names of the launcher's own, one per line.
 own_files() {
   for file in id supervisor security/ca.crt security/ca.p12 security/next-ca.p12 security/ca.password security/admin.password \
-      security/users security/mode security/profile security/client.properties security/kcat.conf; do
+      security/users security/mode security/protect-typed-topics security/profile security/client.properties security/kcat.conf; do
     [ ! -e "$cluster/$file" ] || printf '%s\n' "$cluster/$file"
   done
   for id in "$@"; do

@@ -39,6 +39,7 @@ security_mode() {
 security_options() {
   printf -- '-Dlauncher.default.%s\n' "jofka.tls.dir=$safe/node-$1" "jofka.security.mode=$(security_mode)" \
       jofka.security.super-users=User:admin "jofka.security.bootstrap-file=$safe/users"
+  [ ! -f "$safe/protect-typed-topics" ] || printf '%s\n' -Dlauncher.default.jofka.registry.protect-typed-topics=true
 }
 
 # Secures a single node, whose settings are in $options. Adds the defaults to $options.

@@ -35,7 +35,7 @@ test('create a topic, produce a record, follow the live tail and read the record
   await expect(page.getByText('while paused')).toBeHidden();
 
   await page.getByRole('button', { name: 'Oldest' }).click();
-  await page.getByRole('searchbox', { name: 'Value contains' }).fill('tail 4');
+  await page.getByRole('searchbox', { name: 'Contains' }).fill('tail 4');
   await page.keyboard.press('Enter');
   await expect(page.getByText('11 records, end of log')).toBeVisible();
 });

@@ -11,7 +11,7 @@ export const COLUMNS = ['topic', 'partition', 'offset', 'timestamp', 'key', 'val
 const FORMULA = /^'*([\t\r\n]|\s*[-=+@＝＋－＠])/;
 
 function cell(text: string): string {
-  return /^(-?\d+(\.\d+)?|\w*)$/.test(text) ? text : `"${FORMULA.test(text) ? "'" : ''}${text.replaceAll('"', '""')}"`;
+  return /^(-?\d+(\.\d+)?([eE][+-]?\d+)?|\w*)$/.test(text) ? text : `"${FORMULA.test(text) ? "'" : ''}${text.replaceAll('"', '""')}"`;
 }
 
 /** Replaces a key or value that is text by its bytes, if `wanted` says so. */

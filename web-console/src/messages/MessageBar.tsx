@@ -73,7 +73,7 @@ export function MessageBar({ search, change, partitions }: MessageBarProps) {
           <DeferredInput type="search" label="Where" placeholder='Where (CEL), such as value.total > 100 && key == "a"' value={search.where} change={(where) => change({ where })} />
         </div>
         <div style={{ flex: '1 1 180px' }}>
-          <DeferredInput data-filter type="search" label="Value contains" value={search.text} change={(text) => change({ text })} />
+          <DeferredInput data-filter type="search" label="Contains" value={search.text} change={(text) => change({ text })} />
         </div>
         <button type="button" className="button" aria-expanded={more} onClick={() => setMore(!more)}>
           <IconFilter size={15} aria-hidden /> More filters

@@ -30,7 +30,7 @@ export function filterQuery({ where, key, text, header, pointer, equals }: Filte
   return {
     ...(where && { where }),
     ...(key && { keyEquals: key }),
-    ...(text && { valueContains: text }),
+    ...(text && { contains: text }),
     ...(header && { headerEquals: header }),
     ...(pointer && equals !== undefined && { jsonPointer: pointer, equals }),
   };

@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * How {@link TypedTopic} has records encoded.
  *
- * @param schemaId the schema of the values; null for the newest version of the topic's subject
+ * @param schemaId the schema of the values; null to let the node select a version of the topic's subject
  * @param message the Protobuf message of the values; null for the first
  */
 public record JsonEncoding(

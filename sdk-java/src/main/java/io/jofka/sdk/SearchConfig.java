@@ -34,6 +34,16 @@ public final class SearchConfig {
         return with("valueContains", text);
     }
 
+    /** Text in the key, the value or a header, in any case. */
+    public SearchConfig contains(String text) {
+        return with("contains", text);
+    }
+
+    /** Filters and returns values with the field names and defaults of this version: a number, or {@code latest}. */
+    public SearchConfig readerVersion(String version) {
+        return with("readerVersion", version);
+    }
+
     public SearchConfig from(Instant earliest) {
         return with("from", earliest.toString());
     }

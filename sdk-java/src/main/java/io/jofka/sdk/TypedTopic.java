@@ -10,6 +10,7 @@ import io.jofka.sdk.http.HttpRequest;
 import io.jofka.sdk.http.HttpResponse;
 import io.jofka.sdk.http.Nodes;
 import io.jofka.sdk.json.Json;
+import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Collections;
@@ -39,12 +40,24 @@ public final class TypedTopic {
     private final Duration timeout;
     private final String topic;
     private final TopicSchemas schemas;
+    private final String readParameters;
 
     TypedTopic(Nodes nodes, Duration timeout, String topic, TopicSchemas schemas) {
+        this(nodes, timeout, topic, schemas, "");
+    }
+
+    private TypedTopic(Nodes nodes, Duration timeout, String topic, TopicSchemas schemas, String readParameters) {
+        this.readParameters = readParameters;
         this.nodes = nodes;
         this.timeout = timeout;
         this.topic = topic;
         this.schemas = schemas;
+    }
+
+    /** Decodes values with the field names and defaults of this version: a number, or {@code latest}. */
+    public TypedTopic withReaderVersion(String version) {
+        return new TypedTopic(
+                nodes, timeout, topic, schemas, "&readerVersion=" + URLEncoder.encode(version, StandardCharsets.UTF_8));
     }
 
     /** The schemas that the topic had when this object was created. */
@@ -176,7 +189,7 @@ public final class TypedTopic {
         for (Long from = offsets.first(); from != null; ) {
             HttpResponse answer = nodes.call(
                     HttpRequest.get(path("/partitions/" + partition + "/records?isolation=readUncommitted&offset="
-                            + from + "&maxRecords="
+                            + from + readParameters + "&maxRecords="
                             + Math.min(MAX_RECORDS, offsets.tailSet(from).size()))),
                     problem -> problem.code().equals(Fault.OFFSET_OUT_OF_RANGE.name()));
             Map<String, String> page = Json.rawMembers(answer.text());

@@ -18,6 +18,9 @@ final class FirstUser {
     /** The {@code jofka.security.mode} for clusters that begin with this user; the launcher reads it. */
     private static final String MODE = "mode";
 
+    /** While this file exists, the launcher sets {@code jofka.registry.protect-typed-topics}. */
+    private static final String PROTECTION = "protect-typed-topics";
+
     private static final int PASSWORD_BYTES = 16;
 
     private FirstUser() {}
@@ -31,6 +34,7 @@ final class FirstUser {
         new SecureRandom().nextBytes(random);
         String password = HexFormat.of().formatHex(random);
         write(folder, MODE, "enforce\n");
+        write(folder, PROTECTION, "Delete this file to let producers change the schemas of typed topics.\n");
         write(folder, USERS, NAME + ":" + password + "\n");
         write(folder, PASSWORD, password);
         return true;

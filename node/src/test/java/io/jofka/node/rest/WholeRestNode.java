@@ -48,7 +48,7 @@ public final class WholeRestNode extends RestNode {
             Groups.serve(platform, extensions, groups);
             Transactions.serveRest(platform, extensions, new ClusterCoordinators(groups, transactions), records);
             NoQueues.serve(platform, extensions, groups);
-            Registry.serve(platform, extensions, 1 << 20);
+            Registry.serve(platform, extensions, 1 << 20, false);
             DemoLoads demo =
                     new DemoLoads(FakeCluster.NODE, new SystemClock(), live.events(), new NoNetwork(), List::of);
             Observe.serve(platform, extensions, live, demo, lab, new PrometheusRegistry());

@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -74,12 +75,21 @@ final class ConsumeCommand implements Callable<Integer> {
             description = "Stop at the current end of the topics.")
     private boolean end;
 
+    @Option(
+            names = "--reader-version",
+            paramLabel = "N|latest",
+            description = "Print values with the field names and defaults of this version of their schema.")
+    private Optional<String> readerVersion = Optional.empty();
+
     @Mixin
     private OutputOptions output = new OutputOptions();
 
     @Override
     public Integer call() {
         RecordFormat shown = output.format(main);
+        Usage.reject(
+                readerVersion.isPresent() && !output.decodes(main),
+                "--raw and dumps have the stored bytes, so they exclude --reader-version");
         StartOffset start = StartOffset.of(Objects.requireNonNullElse(from, "earliest"));
         Usage.reject(
                 !group.isEmpty() && partitions != null,
@@ -143,7 +153,7 @@ final class ConsumeCommand implements Callable<Integer> {
     }
 
     private void print(Consumer<byte[], byte[]> consumer, StartPosition reading, RecordFormat shown) {
-        PlainRecords plain = new PlainRecords(main);
+        PlainRecords plain = new PlainRecords(main, readerVersion);
         long left = most;
         boolean ended = false;
         long sinceNanos = System.nanoTime();

@@ -35,7 +35,7 @@ final class CsvDump implements RecordFormat {
     private static final Pattern FORMULA =
             Pattern.compile("'*([\\t\\r\\n]|[\\s\\p{Z}\\ufeff]*[-=+@\uff1d\uff0b\uff0d\uff20])");
 
-    private static final Pattern NUMBER = Pattern.compile("-?\\d+(\\.\\d+)?");
+    private static final Pattern NUMBER = Pattern.compile("-?\\d+(\\.\\d+)?([eE][+-]?\\d+)?");
 
     private final @Nullable List<String> members;
 

@@ -48,7 +48,8 @@ final class CsvRecords implements RecordInput {
             @Nullable Integer headerLine,
             @Nullable List<String> columns,
             @Nullable String keyField,
-            boolean hasQuotes) {}
+            boolean hasQuotes,
+            ColumnMapping mapping) {}
 
     CsvRecords(String topic, InputStream in, Options options, Consumer<String> notes) throws IOException {
         this.topic = topic;
@@ -153,6 +154,7 @@ final class CsvRecords implements RecordInput {
                 .ifPresent(name -> {
                     throw new IllegalArgumentException("two columns are named '" + name + "'");
                 });
+        options.mapping().check(names);
         if (options.keyField() != null && !names.contains(options.keyField())) {
             throw new IllegalArgumentException("there is no column '" + options.keyField()
                     + "' for the key; the columns are " + String.join(", ", names));
@@ -172,16 +174,21 @@ final class CsvRecords implements RecordInput {
         for (int i = 0; i < names.size(); i++) {
             row.put(names.get(i), i < cells.size() ? cells.get(i) : "");
         }
-        if (names.equals(CsvDump.COLUMNS) && options.keyField() == null) {
+        if (names.equals(CsvDump.COLUMNS)
+                && options.keyField() == null
+                && !options.mapping().isUsed()) {
             return CsvDump.read(topic, row);
         }
-        String key = row.getOrDefault(options.keyField(), "");
+        String keyCell = row.getOrDefault(options.keyField(), "");
+        String key = options.mapping().isNull(keyCell) ? "" : keyCell;
         if (key.isEmpty() && options.keyField() != null) {
             notes.accept("rows with an empty " + options.keyField() + " have no key");
         }
         return new InputRecord(
                 new ProducerRecord<>(
-                        topic, key.isEmpty() ? null : key.getBytes(StandardCharsets.UTF_8), Json.write(row)),
+                        topic,
+                        key.isEmpty() ? null : key.getBytes(StandardCharsets.UTF_8),
+                        Json.write(options.mapping().fields(row))),
                 null,
                 true);
     }

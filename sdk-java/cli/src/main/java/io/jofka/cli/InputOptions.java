@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The options of {@code produce} that say how to read its input. */
@@ -73,13 +74,16 @@ final class InputOptions {
     @Option(names = "--no-quotes", description = "Quotes in CSV or TSV are text, as many programs write TSV.")
     private boolean withoutQuotes;
 
+    @Mixin
+    private ColumnMapping mapping = new ColumnMapping();
+
     /** The format that is given or that other options imply; null if the content decides. */
     @Nullable
     Format format(String name) {
         if (format != null) {
             return format;
         }
-        if (delimiter != null || headerLine != null || columns != null || withoutQuotes) {
+        if (delimiter != null || headerLine != null || columns != null || withoutQuotes || mapping.isUsed()) {
             return Format.csv;
         }
         return keyField == null ? null : isTable(name) ? Format.csv : Format.values;
@@ -106,6 +110,7 @@ final class InputOptions {
         Usage.reject(
                 (headerLine != null || columns != null || withoutQuotes) && !isTable,
                 "--header-line, --columns and --no-quotes are only for --format csv and tsv");
+        Usage.reject(mapping.isUsed() && !isTable, "--rename, --drop and --null are only for --format csv and tsv");
         Usage.reject(delimiter != null && used != Format.csv, "--delimiter is only for --format csv");
         Usage.reject(
                 headerLine != null && columns != null,
@@ -142,7 +147,8 @@ final class InputOptions {
                                 headerLine,
                                 columns,
                                 keyField,
-                                !withoutQuotes),
+                                !withoutQuotes,
+                                mapping),
                         notes);
             }
         };

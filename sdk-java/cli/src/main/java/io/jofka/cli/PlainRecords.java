@@ -24,10 +24,12 @@ final class PlainRecords {
     private static final int SAMPLES = 4;
 
     private final Main main;
+    private final Optional<String> readerVersion;
     private final Map<String, TypedTopic> typed = new ConcurrentHashMap<>();
     private final Set<String> noted = ConcurrentHashMap.newKeySet();
 
-    PlainRecords(Main main) {
+    PlainRecords(Main main, Optional<String> readerVersion) {
+        this.readerVersion = readerVersion;
         this.main = main;
     }
 
@@ -50,7 +52,10 @@ final class PlainRecords {
         records.stream()
                 .collect(Collectors.groupingBy(ConsumerRecord::topic, LinkedHashMap::new, Collectors.toList()))
                 .forEach((name, own) -> plain.addAll(topic(name, own)
-                        .map(topic -> topic.decode(own, onError))
+                        .map(topic -> readerVersion
+                                .map(topic::withReaderVersion)
+                                .orElse(topic)
+                                .decode(own, onError))
                         .orElse(own)));
         return plain;
     }

@@ -103,7 +103,8 @@ final class ProduceCommand implements Callable<Integer> {
     @Option(
             names = "--schema-id",
             paramLabel = "ID",
-            description = "Encode the values with this schema. Default for a typed topic: the newest version.")
+            description =
+                    "Encode the values with this schema. Default for a typed topic: the newest version that keeps their meaning.")
     private @Nullable Integer schemaId;
 
     @Option(

@@ -358,8 +358,8 @@ final class QueueCommands {
                     boolean isRaw)
             throws IOException, InterruptedException {
         main.interruption().allow(maxJobTime);
-        ProgramHandler handler =
-                new ProgramHandler(program, main.interruption(), isRaw ? null : new PlainRecords(main));
+        ProgramHandler handler = new ProgramHandler(
+                program, main.interruption(), isRaw ? null : new PlainRecords(main, Optional.empty()));
         queues().get(queue);
         try (Worker worker = main.client()
                 .worker(queue, Serde.bytes(), Serde.bytes())

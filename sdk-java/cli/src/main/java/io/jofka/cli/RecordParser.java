@@ -18,6 +18,7 @@ final class RecordParser {
 
     private final Consumer<String> remarks;
     private boolean isRemarked;
+    private boolean hasQuotes;
 
     /** {@code separator} is between key and value; null if lines contain only values. */
     RecordParser(String topic, @Nullable String separator, Consumer<String> remarks) {
@@ -59,6 +60,14 @@ final class RecordParser {
                     "missing '" + new String(separator, StandardCharsets.UTF_8) + "' between key and value");
         }
         byte[] key = Utf8.text(Bytes.part(text, 0, at)).getBytes(StandardCharsets.UTF_8);
+        int value = at + separator.length;
+        if (!hasQuotes
+                && ((at > 0 && text[0] == '"')
+                        || (value < text.length && text[value] == '"' && text[text.length - 1] == '"'))) {
+            hasQuotes = true;
+            remarks.accept(location.text()
+                    + " has quotes, which --key-separator keeps; -f csv with --key-field removes those of cells");
+        }
         return valued(key, Bytes.part(text, at + separator.length, text.length), location);
     }
 

@@ -54,6 +54,18 @@ final class SearchCommand implements Callable<Integer> {
     @Option(names = "--contains", paramLabel = "TEXT", description = "Only values that contain this text.")
     private Optional<String> text = Optional.empty();
 
+    @Option(
+            names = "--text",
+            paramLabel = "TEXT",
+            description = "Only records whose key, value or headers contain this text, in any case.")
+    private Optional<String> anyText = Optional.empty();
+
+    @Option(
+            names = "--reader-version",
+            paramLabel = "N|latest",
+            description = "Read values with the field names and defaults of this version of their schema.")
+    private Optional<String> readerVersion = Optional.empty();
+
     @Option(names = "--from", paramLabel = "TIME", description = "Only records from " + Times.EXAMPLES + ".")
     private Optional<String> from = Optional.empty();
 
@@ -108,6 +120,8 @@ final class SearchCommand implements Callable<Integer> {
         expression.ifPresent(config::where);
         key.ifPresent(config::keyEquals);
         text.ifPresent(config::valueContains);
+        anyText.ifPresent(config::contains);
+        readerVersion.ifPresent(config::readerVersion);
         Optional<Instant> first = from.map(SearchCommand::time);
         Optional<Instant> last = to.map(SearchCommand::time);
         Usage.reject(first.orElse(Instant.MIN).isAfter(last.orElse(Instant.MAX)), "--from is later than --to");

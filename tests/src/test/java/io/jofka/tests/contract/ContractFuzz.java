@@ -65,6 +65,7 @@ final class ContractFuzz implements AutoCloseable {
         values.know("at", "earliest", "latest", "2026-01-01T00:00:00Z");
         values.know("to", "earliest", "latest", "0");
         values.know("from", "earliest", "latest");
+        List.of("keyVersion", "valueVersion", "readerVersion").forEach(name -> values.know(name, "auto", "1"));
         values.know("configName", "retention.ms", "cleanup.policy", "durability", "max.message.bytes", "segment.bytes");
         values.know("configValue", "1", "1000000", "compact", "delete", "forced", 1_000_000);
         values.know("subject", "fuzz-1-value", "../a ü");

@@ -72,6 +72,31 @@ class RegistryRightsIT {
         }
     }
 
+    @Test
+    void aProtectedTopicTakesRecordsButNoVersionsFromItsProducer() {
+        try (TestNode node = TestNode.start(NodeOptions.fresh("protected")
+                .withProperty("jofka.security.super-users", "User:root")
+                .withProperty("jofka.registry.protect-typed-topics", "true"))) {
+            RegistryCalls root = new RegistryCalls(node).as("root");
+            RegistryCalls ann = new RegistryCalls(node).as("ann");
+            node.api().put("/users/root", "{\"password\":\"password\"}").orFail();
+            root.ok("PUT /api/v1/users/ann", "{'password':'password'}");
+            root.ok("POST /api/v1/topics", "{'name':'orders','configs':{'schema.value':'full'}}");
+            root.ok("PATCH /api/v1/nodes/default/configs", "{'configs':{'security.mode':'enforce'}}");
+            int id = root.register("orders-value", symbols("A"));
+
+            permit(root, "describe");
+            assertThat(ann.register("orders-value", symbols("A")), is(id));
+            assertThat(ann.ask("POST /subjects/orders-key/versions", symbols("A")), is("403"));
+            permit(root, "write");
+            ann.ok("POST /api/v1/topics/orders/records", "{'records':[{'value':'A'}]}");
+            assertThat(ann.register("orders-key", symbols("A")), is(id));
+            assertThat(ann.ask("POST /subjects/orders-value/versions", symbols("AB")), is("403"));
+            permit(root, "alterConfigs");
+            assertThat(ann.register("orders-value", symbols("AB")), is(id + 1));
+        }
+    }
+
     private static void importsNeedTheCluster(RegistryCalls root, RegistryCalls ann) {
         permit(root, "all");
         assertThat(ann.ask("PUT /mode/orders", "{'mode':'IMPORT'}"), is("403"));

@@ -7,8 +7,10 @@ import static org.hamcrest.Matchers.is;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.jofka.api.batch.BatchBuilder;
 import io.jofka.tests.harness.Rest;
+import java.net.URLEncoder;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.HashMap;
@@ -66,6 +68,18 @@ record TypedTopic(Rest api, String name, Map<String, String> headers) {
 
     JsonNode read(String parameters) {
         return get("/topics/" + name + "/records?from=earliest" + parameters).required("records");
+    }
+
+    /** The first page of a search. The arguments are names and values of parameters. */
+    JsonNode search(String... parameters) {
+        StringBuilder query = new StringBuilder();
+        for (int i = 0; i < parameters.length; i += 2) {
+            query.append('&')
+                    .append(parameters[i])
+                    .append('=')
+                    .append(URLEncoder.encode(parameters[i + 1], StandardCharsets.UTF_8));
+        }
+        return get("/topics/" + name + "/records?from=earliest&timeoutMs=60000" + query);
     }
 
     /** One member of all records, as JSON. */

@@ -8,6 +8,7 @@ import io.jofka.node.registry.catalog.RegistryChanges;
 import io.jofka.node.registry.catalog.RegistryReads;
 import io.jofka.node.registry.catalog.SchemaCatalog;
 import io.jofka.node.registry.catalog.SchemaParsing;
+import io.jofka.node.registry.rest.RegistrationRights;
 import io.jofka.node.registry.rest.RegistryService;
 import io.jofka.node.registry.typed.TypedTopics;
 import io.jofka.node.rest.RegistryProtocol;
@@ -24,6 +25,7 @@ import java.util.function.Supplier;
 /** The schema registry and typed topics. Its parts are built on first use, so a node without schemas starts no slower. */
 public final class Registry implements NodeFeature {
     private static final String MAX_BYTES = "jofka.registry.max-bytes";
+    private static final String PROTECT = "jofka.registry.protect-typed-topics";
     private static final int HEAP_PER_CACHE = 8;
 
     public static final FeatureType TYPE = new FeatureType(
@@ -33,16 +35,26 @@ public final class Registry implements NodeFeature {
                             "64MiB",
                             1 << 10,
                             1 << 30,
-                            "Maximum size of the schema registry, which every node keeps in its heap. The value of the active controller applies.")),
+                            "Maximum size of the schema registry, which every node keeps in its heap. The value of the active controller applies."),
+                    Setting.flag(
+                            PROTECT,
+                            false,
+                            "Whether a new version for a typed topic needs the right `alter-configs` as well as `write`. Set it on all nodes; `up --secure` does so for a new cluster.")),
             Registry::new);
 
     private Registry(FeatureContext node) {
         TypedTopics.install(
-                node, serve(node.platform(), node.extensions(), node.settings().number(MAX_BYTES)));
+                node,
+                serve(
+                        node.platform(),
+                        node.extensions(),
+                        node.settings().number(MAX_BYTES),
+                        node.settings().flag(PROTECT)));
     }
 
     /** Registers the registry's operations. */
-    public static SchemaCatalog serve(Platform platform, Extensions extensions, long maxBytes) {
+    public static SchemaCatalog serve(
+            Platform platform, Extensions extensions, long maxBytes, boolean protectsTypedTopics) {
         RegistryReads reads = new RegistryReads(platform.images(), platform.clock());
         Supplier<SchemaParsing> parsing =
                 Suppliers.memoize(() -> new SchemaParsing(Runtime.getRuntime().maxMemory() / HEAP_PER_CACHE));
@@ -55,7 +67,9 @@ public final class Registry implements NodeFeature {
                 platform.data(),
                 reads,
                 parsing.get(),
-                new RegistryChanges(reads, parsing.get(), new CommandForwarding(platform, committer.get()))));
+                new RegistryChanges(reads, parsing.get(), new CommandForwarding(platform, committer.get())),
+                new RegistrationRights(subject -> protectsTypedTopics
+                        && TypedTopics.checksWith(platform.images().current(), subject))));
         CommandForwarding.serve(platform.net(), committer);
         for (String root : RegistryProtocol.ROOTS) {
             extensions.service(

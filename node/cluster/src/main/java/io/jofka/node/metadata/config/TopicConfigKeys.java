@@ -15,6 +15,7 @@ import io.jofka.node.metadata.config.ConfigKey.ValueType;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** Configuration keys of topics: the names, defaults and ranges of Kafka 4.4, {@code durability} and {@code schema.*}. */
 public final class TopicConfigKeys {
@@ -33,6 +34,16 @@ public final class TopicConfigKeys {
             .honoured(
                     "Which values the topic accepts: 'off' all, 'id' those with the id of a schema in the topic's subject,"
                             + " 'full' those that are also valid for that schema.");
+    public static final ConfigCheck SCHEMA_VERSIONS = new ConfigCheck.Matching(
+            Pattern.compile("auto|latest|[1-9][0-9]{0,8}"), "auto, latest or a version number");
+    public static final ConfigKey SCHEMA_KEY_VERSION = row(
+                    "schema.key.version", ValueType.STRING, "auto", SCHEMA_VERSIONS)
+            .honoured(
+                    "Like schema.value.version, for keys. With 'auto', a key keeps its version, and so its partition.");
+    public static final ConfigKey SCHEMA_VALUE_VERSION = row(
+                    "schema.value.version", ValueType.STRING, "auto", SCHEMA_VERSIONS)
+            .honoured(
+                    "The version that encodes plain JSON values. 'auto' selects the newest one that accepts a value without changing its meaning.");
     public static final ConfigKey SCHEMA_SUBJECTS = row(
                     "schema.subjects", ValueType.STRING, "topic", new OneOf(List.of("topic", "record", "topic-record")))
             .honoured(
@@ -156,8 +167,10 @@ public final class TopicConfigKeys {
                     .defaultFrom("log.retention.ms")
                     .honoured("Age after which segments are deleted; -1 for no limit."),
             SCHEMA_KEY,
+            SCHEMA_KEY_VERSION,
             SCHEMA_SUBJECTS,
             SCHEMA_VALUE,
+            SCHEMA_VALUE_VERSION,
             intAtLeast("segment.bytes", "1073741824", 1 << 20)
                     .defaultFrom("log.segment.bytes")
                     .honoured("Size in bytes at which a new segment is started."),

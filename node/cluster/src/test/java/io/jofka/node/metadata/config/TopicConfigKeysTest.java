@@ -25,8 +25,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Names, defaults and ranges are Kafka's, held against the table in Kafka's own jar. */
 class TopicConfigKeysTest {
-    private static final Set<String> NOT_KAFKAS =
-            Set.of("durability", "schema.key", "schema.subjects", "schema.value", "message.downconversion.enable");
+    private static final Set<String> NOT_KAFKAS = Set.of(
+            "durability",
+            "schema.key",
+            "schema.key.version",
+            "schema.value.version",
+            "schema.subjects",
+            "schema.value",
+            "message.downconversion.enable");
 
     @Test
     void everyKeyHasKafkasTypeDefaultAndSynonym() {

@@ -54,7 +54,8 @@ public final class WorkerRoutes {
             @Nullable String format,
             @Nullable String keyFormat,
             @Nullable String valueFormat,
-            @Nullable String longs) {}
+            @Nullable String longs,
+            @Nullable String readerVersion) {}
 
     private record AcknowledgeBody(List<AckInput> acks) {}
 
@@ -73,7 +74,16 @@ public final class WorkerRoutes {
     public void receive(ServerRequest request, ServerResponse response, DataAddress address) {
         ReceiveBody body = body(request, ReceiveBody.class);
         RecordFormat format = new ReadOptionFields(
-                        null, null, null, null, body.format, body.keyFormat, body.valueFormat, body.longs, null)
+                        null,
+                        null,
+                        null,
+                        null,
+                        body.format,
+                        body.keyFormat,
+                        body.valueFormat,
+                        body.longs,
+                        body.readerVersion,
+                        null)
                 .recordFormat();
         Exchange.Builder wanted = Exchange.newBuilder()
                 .setMaxRecords(BodyFields.whole("maxRecords", body.maxRecords, 1, MAX_RECORDS, 1))

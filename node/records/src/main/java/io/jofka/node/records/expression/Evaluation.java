@@ -100,6 +100,8 @@ final class Evaluation {
             spend((long) times * text.length());
         } else if (content instanceof CelByteString bytes) {
             spend((long) times * bytes.size());
+        } else if (content instanceof UnionValue union) {
+            spendOn(union.value(), times);
         } else if (content instanceof Map<?, ?> map) {
             spendOn(map.keySet(), times);
             spendOn(map.values(), times);

@@ -22,6 +22,7 @@ import dev.cel.runtime.CelFunctionOverload;
 import dev.cel.runtime.CelStandardFunctions;
 import dev.cel.runtime.RuntimeEquality;
 import dev.cel.runtime.RuntimeHelpers;
+import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -69,6 +70,15 @@ final class ExpressionLanguage {
         // The standard declarations reject 1 == 1.0. ExpressionSource rejects the types that can never be equal.
         declare(cel, "_==_", "equals", SimpleType.BOOL, SimpleType.DYN, SimpleType.DYN);
         declare(cel, "_!=_", "not_equals", SimpleType.BOOL, SimpleType.DYN, SimpleType.DYN);
+        for (String operator : List.of("_<_", "_<=_", "_>_", "_>=_")) {
+            declare(
+                    cel,
+                    operator,
+                    "time" + operator + "string",
+                    SimpleType.BOOL,
+                    SimpleType.TIMESTAMP,
+                    SimpleType.STRING);
+        }
         mixed(cel, "_+_", (a, b) -> a + b);
         mixed(cel, "_-_", (a, b) -> a - b);
         mixed(cel, "_*_", (a, b) -> a * b);
@@ -122,7 +132,8 @@ final class ExpressionLanguage {
         return switch (value) {
             case String _, Pattern _ -> "string";
             case Long _ -> "int";
-            case Double _ -> "double";
+            case UnionValue union -> typeOf(union.value());
+            case Double _, BigDecimal _ -> "double";
             case Boolean _ -> "bool";
             case NullValue _ -> "null_type";
             case Map<?, ?> _ -> "map";

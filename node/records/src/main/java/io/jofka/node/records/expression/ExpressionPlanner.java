@@ -52,7 +52,7 @@ final class ExpressionPlanner {
         Term term = plan(expr, null);
         ExpressionFailure notBoolean = new ExpressionFailure("Expected true or false" + source.at(expr) + ".");
         return evaluation -> {
-            Object value = term.evaluate(evaluation);
+            Object value = UnionValue.bare(term.evaluate(evaluation));
             return value instanceof Boolean || value instanceof ExpressionFailure ? value : notBoolean;
         };
     }
@@ -60,7 +60,11 @@ final class ExpressionPlanner {
     /** @param fields the only fields of the result that are read; null for all */
     private Term plan(CelExpr expr, @Nullable Set<String> fields) {
         return switch (expr.getKind()) {
-            case CONSTANT -> new Constant(constant(expr.constant()));
+            case CONSTANT ->
+                new Constant(
+                        expr.constant().getKind() == CelConstant.Kind.DOUBLE_VALUE
+                                ? source.decimal(expr)
+                                : constant(expr.constant()));
             case IDENT -> variable(expr.ident().name(), fields);
             case SELECT -> select(expr);
             case CALL -> call(expr);
@@ -119,7 +123,7 @@ final class ExpressionPlanner {
         ExpressionFailure ofNull = new ExpressionFailure(reason + ": its parent is null.");
         ExpressionFailure ofOther = new ExpressionFailure(reason + ": its parent is not a JSON object.");
         return evaluation -> {
-            Object parent = operand.evaluate(evaluation);
+            Object parent = UnionValue.holding(operand.evaluate(evaluation), field);
             if (parent instanceof ExpressionFailure) {
                 return parent;
             }
@@ -153,6 +157,7 @@ final class ExpressionPlanner {
                 boolean literal = last.getKind() == CelExpr.ExprKind.Kind.CONSTANT;
                 yield standard(expr, List.of(plan(first, literal ? Set.of() : null), plan(last, null)));
             }
+            case "_<_", "_<=_", "_>_", "_>=_" -> function(expr, List.of(), planAll(arguments));
             case "@in" -> standard(expr, List.of(plan(first, null), plan(last, fieldNamedBy(first))));
             case "_[_]" ->
                 function(expr, index(source.at(expr)), List.of(plan(first, fieldNamedBy(last)), plan(last, null)));
@@ -328,7 +333,7 @@ final class ExpressionPlanner {
                 new ExpressionFailure("Expected a list or map" + source.at(macro.iterRange()) + ".");
         return evaluation -> {
             evaluation.spend(Evaluation.OPERATION);
-            Object over = range.evaluate(evaluation);
+            Object over = UnionValue.bare(range.evaluate(evaluation));
             if (!((over instanceof Map<?, ?> map ? map.keySet() : over) instanceof Collection<?> elements)) {
                 return over instanceof ExpressionFailure ? over : noCollection;
             }

@@ -13,24 +13,44 @@ import dev.cel.common.types.CelKind;
 import dev.cel.common.types.CelType;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.rest.ProblemException;
+import java.math.BigDecimal;
+import java.math.BigInteger;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** An expression after its syntax and types have been checked, and the places of its parts for error messages. */
 final class ExpressionSource {
     private static final int MAX_BYTES = 2048;
     private static final Set<CelKind> NUMBERS = Set.of(CelKind.INT, CelKind.UINT, CelKind.DOUBLE);
 
+    private static final Pattern NUMBER =
+            Pattern.compile("[-\\s]*+((?:\\d*+\\.)?\\d++(?:[eE][+-]?\\d{1,3}+)?)(?![\\deE])");
+
+    /** Strings are matched so that their content stays as it is. */
+    private static final Pattern LARGE_INTEGER =
+            Pattern.compile("\\b[bB]?[rR](?:\"[^\"]*+\"|'[^']*+')|(?s:\"{3}.*?\"{3}|'{3}.*?'{3})"
+                    + "|\"(?:[^\"\\\\]++|\\\\.)*+\"|'(?:[^'\\\\]++|\\\\.)*+'|(?<![\\w.])(-?\\d{19,}+)(?![\\w.])");
+
+    /** JSON escapes a character beyond U+FFFF as a pair, which CEL rejects. */
+    private static final Pattern SURROGATES =
+            Pattern.compile("\\\\\\\\|\\\\u([dD][89abAB]\\p{XDigit}{2})\\\\u([dD][c-fC-F]\\p{XDigit}{2})");
+
+    private final String text;
     private final CelSource positions;
     private final CelAbstractSyntaxTree checked;
 
     ExpressionSource(String text) {
+        this.text = SURROGATES.matcher(text).replaceAll(ExpressionSource::asCodePoint);
         if (text.getBytes(UTF_8).length > MAX_BYTES) {
             throw problem("is longer than " + MAX_BYTES + " bytes.");
         }
         try {
-            CelAbstractSyntaxTree parsed =
-                    ExpressionLanguage.COMPILER.parse(text).getAst();
+            CelAbstractSyntaxTree parsed = ExpressionLanguage.COMPILER
+                    .parse(LARGE_INTEGER.matcher(this.text).replaceAll(ExpressionSource::asFraction))
+                    .getAst();
             positions = parsed.getSource();
             CelNavigableAst.fromAst(parsed).getRoot().allNodes().forEach(node -> checkMapKeys(node.expr()));
             checked = ExpressionLanguage.COMPILER.check(parsed).getAst();
@@ -42,6 +62,35 @@ final class ExpressionSource {
             throw problem("is invalid at " + place(first.getSourceLocation()) + ": "
                     + ExpressionLanguage.plainNames(first.getMessage()) + hint + ".");
         }
+    }
+
+    private static String asCodePoint(MatchResult found) {
+        return found.group(1) == null
+                ? "$0"
+                : "\\\\U%08x".formatted(Character.toCodePoint((char) Integer.parseInt(found.group(1), 16), (char)
+                        Integer.parseInt(found.group(2), 16)));
+    }
+
+    /** The parser rejects integers beyond 64 bits. It gets a fraction of the same length, whose digits {@link #decimal} restores. */
+    private static String asFraction(MatchResult found) {
+        String digits = found.group(1);
+        return digits == null || new BigInteger(digits).bitLength() < Long.SIZE
+                ? "$0"
+                : digits.substring(0, 2) + "." + digits.substring(3);
+    }
+
+    /** A literal of the type double, with all digits that were written. */
+    Number decimal(CelExpr literal) {
+        double parsed = literal.constant().doubleValue();
+        Matcher written = NUMBER.matcher(text)
+                .region(
+                        text.offsetByCodePoints(0, positions.getPositionsMap().getOrDefault(literal.id(), 0)),
+                        text.length());
+        if (!written.lookingAt()) {
+            return parsed;
+        }
+        BigDecimal exact = new BigDecimal(written.group(1));
+        return Decimals.narrow(parsed < 0 ? exact.negate() : exact);
     }
 
     /** Each {@code .map(a, {a: a})} would double the size of a type in the checker. */

@@ -3,25 +3,33 @@ package io.jofka.node.records.expression;
 import com.google.re2j.Pattern;
 import dev.cel.runtime.CelEvaluationException;
 import dev.cel.runtime.CelFunctionBinding;
+import io.jofka.node.rest.data.json.TextValues;
+import java.math.BigDecimal;
+import java.time.Instant;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 
 /** Calls the overload that fits the arguments, after spending the steps that it can take at most. */
 final class FunctionCall implements Term {
     private static final int STEPS_PER_EXCEPTION = 10_000;
-    private static final int STEPS_PER_CONVERSION = 500;
+    static final int STEPS_PER_CONVERSION = 500;
+    private static final int STEPS_PER_DECIMAL = 200;
     private static final int MAX_REASON = 200;
 
     private record Overload(List<Class<?>> types, CelFunctionBinding binding) {}
 
     private final String name;
+    private final boolean isComparison;
     private final String place;
     private final Overload[] overloads;
     private final Term[] arguments;
 
     FunctionCall(String function, String place, List<CelFunctionBinding> bindings, List<Term> arguments) {
         this.name = function.replace("_", "").replace("@", "");
+        this.isComparison = Set.of("==", "!=", "<", "<=", ">", ">=", "in").contains(name);
         this.place = place;
         this.overloads = bindings.stream()
                 .map(binding -> new Overload(List.copyOf(binding.getArgTypes()), binding))
@@ -39,6 +47,28 @@ final class FunctionCall implements Term {
                 return values[i];
             }
         }
+        if (isComparison) {
+            spend(evaluation, values[0], UnionValue.bare(values[1]));
+            Boolean result = Comparisons.test(name, values[0], values[1], evaluation);
+            return result == null ? mismatch(values, evaluation) : result;
+        }
+        int last = values.length - 1;
+        values[last] = UnionValue.bare(values[last]);
+        values[0] = name.equals("[]") ? UnionValue.holding(values[0], values[last]) : UnionValue.bare(values[0]);
+        if (Decimals.isFraction(values[0]) || Decimals.isFraction(values[last])) {
+            evaluation.spend(STEPS_PER_DECIMAL);
+            Object exact = Decimals.apply(name, values);
+            if (exact != null) {
+                return exact;
+            }
+            Arrays.setAll(
+                    values, i -> values[i] instanceof BigDecimal decimal ? (Object) decimal.doubleValue() : values[i]);
+        }
+        Instant time = name.equals("timestamp") && values[0] instanceof String text ? TextValues.time(text) : null;
+        if (time != null) {
+            evaluation.spend(STEPS_PER_CONVERSION);
+            return time;
+        }
         for (Overload overload : overloads) {
             // No function has more than two arguments.
             if (overload.types.getFirst().isInstance(values[0])
@@ -47,7 +77,18 @@ final class FunctionCall implements Term {
                 return apply(overload.binding, values, evaluation);
             }
         }
+        return mismatch(values, evaluation);
+    }
+
+    private ExpressionFailure mismatch(Object[] values, Evaluation evaluation) {
         evaluation.spend(STEPS_PER_CONVERSION);
+        if (isComparison
+                && !name.equals("in")
+                && UnionValue.bare(values[0]) instanceof String
+                && UnionValue.bare(values[1]) instanceof String) {
+            return new ExpressionFailure("Cannot compare these times" + place
+                    + ". Write them as in 2026-01-31T12:30:00Z, and a whole day as a range with >= and <.");
+        }
         String types = ExpressionLanguage.typeOf(values[0])
                 + (values.length == 1 ? "" : " and " + ExpressionLanguage.typeOf(values[1]));
         return new ExpressionFailure(

@@ -9,7 +9,10 @@ import dev.cel.common.values.NullValue;
 import io.jofka.node.rest.data.json.JsonFault;
 import io.jofka.node.rest.data.json.JsonScanner;
 import io.jofka.node.rest.data.json.JsonText;
+import io.jofka.node.rest.data.json.TextValues;
 import io.jofka.node.rest.data.json.Utf8;
+import io.jofka.node.rest.data.schema.JsonView;
+import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -31,6 +34,13 @@ final class PartReader {
     private final String[] names;
     private final byte[][] utf8Names;
 
+    private record Input(byte[] bytes, boolean isDecoded, Evaluation evaluation) {
+        /** See {@link JsonView#marksUnions}. */
+        boolean isAtUnion(JsonScanner json) {
+            return isDecoded && json.peek() == '{' && bytes[json.position() + 1] == ' ';
+        }
+    }
+
     /** @param fields null for all */
     PartReader(@Nullable Set<String> fields) {
         this.fields = fields;
@@ -49,15 +59,29 @@ final class PartReader {
             return NullValue.NULL_VALUE;
         }
         ByteBuffer data = withArray(source);
+        JsonScanner json = scanner(data);
+        return decoded == null && json.peek() != '{' && json.peek() != '['
+                ? textOrBytes(data)
+                : document(data, json, decoded != null, evaluation);
+    }
+
+    /** Any JSON value in an array; other data is text or bytes. */
+    Object json(ByteBuffer data, boolean isDecoded, Evaluation evaluation) {
+        return document(data, scanner(data), isDecoded, evaluation);
+    }
+
+    private static JsonScanner scanner(ByteBuffer data) {
         int from = data.arrayOffset() + data.position();
-        JsonScanner json = new JsonScanner(data.array(), from, from + data.remaining(), MAX_DEPTH);
-        if (decoded == null && json.peek() != '{' && json.peek() != '[') {
-            return textOrBytes(data);
-        }
+        return new JsonScanner(data.array(), from, from + data.remaining(), MAX_DEPTH);
+    }
+
+    @SuppressWarnings("ByteBufferBackingArray") // the scanner has the array offset
+    private Object document(ByteBuffer data, JsonScanner json, boolean isDecoded, Evaluation evaluation) {
         try {
-            Object value = fields != null && json.take('{')
-                    ? namedMembers(json, data.array(), evaluation)
-                    : value(json, data.array(), 0, evaluation);
+            Input input = new Input(data.array(), isDecoded, evaluation);
+            Object value = fields != null && !input.isAtUnion(json) && json.take('{')
+                    ? namedMembers(json, input)
+                    : value(json, input, 0);
             json.expectEnd();
             return value;
         } catch (JsonFault notJson) {
@@ -88,8 +112,8 @@ final class PartReader {
         return new String(utf8.array(), from, utf8.remaining(), UTF_8);
     }
 
-    private Object value(JsonScanner json, byte[] bytes, int depth, Evaluation evaluation) {
-        evaluation.spend(STEPS_PER_VALUE);
+    private Object value(JsonScanner json, Input input, int depth) {
+        input.evaluation.spend(STEPS_PER_VALUE);
         int first = json.peek();
         if (first == '"') {
             json.string();
@@ -99,29 +123,36 @@ final class PartReader {
             if (depth == MAX_DEPTH) {
                 throw new JsonFault("nested too deeply", json.position());
             }
+            boolean isUnion = input.isAtUnion(json);
             json.expect((char) first);
-            return first == '{' ? members(json, bytes, depth, evaluation) : elements(json, bytes, depth, evaluation);
+            if (isUnion) {
+                json.name();
+                UnionValue union = new UnionValue(text(json.text()), value(json, input, depth + 1));
+                json.expect('}');
+                return union;
+            }
+            return first == '{' ? members(json, input, depth) : elements(json, input, depth);
         }
         json.value();
         return switch (first) {
             case 't' -> true;
             case 'f' -> false;
             case 'n' -> NullValue.NULL_VALUE;
-            default -> number(bytes, json.tokenStart(), json.tokenEnd());
+            default -> number(input.bytes, json.tokenStart(), json.tokenEnd());
         };
     }
 
-    private Object members(JsonScanner json, byte[] bytes, int depth, Evaluation evaluation) {
+    private Object members(JsonScanner json, Input input, int depth) {
         Map<String, Object> members = new LinkedHashMap<>(4);
         for (boolean more = !json.take('}'); more; more = json.more('}')) {
             json.name();
-            members.put(text(json.text()), value(json, bytes, depth + 1, evaluation));
+            members.put(text(json.text()), value(json, input, depth + 1));
         }
         return members;
     }
 
-    private Object namedMembers(JsonScanner json, byte[] bytes, Evaluation evaluation) {
-        evaluation.spend(STEPS_PER_VALUE);
+    private Object namedMembers(JsonScanner json, Input input) {
+        input.evaluation.spend(STEPS_PER_VALUE);
         @Nullable Object[] values = new Object[names.length];
         for (boolean more = !json.take('}'); more; more = json.more('}')) {
             json.name();
@@ -129,7 +160,7 @@ final class PartReader {
             if (field < 0) {
                 json.value();
             } else {
-                values[field] = value(json, bytes, 1, evaluation);
+                values[field] = value(json, input, 1);
             }
         }
         return new NamedFields(names, values);
@@ -144,21 +175,21 @@ final class PartReader {
         return -1;
     }
 
-    private Object elements(JsonScanner json, byte[] bytes, int depth, Evaluation evaluation) {
+    private Object elements(JsonScanner json, Input input, int depth) {
         List<Object> elements = new ArrayList<>();
         for (boolean more = !json.take(']'); more; more = json.more(']')) {
-            elements.add(value(json, bytes, depth + 1, evaluation));
+            elements.add(value(json, input, depth + 1));
         }
         return elements;
     }
 
-    /** Integers of up to 64 bits stay exact. */
+    /** All numbers stay exact; a double prints up to 15 digits as they were written. */
     private static Object number(byte[] bytes, int from, int to) {
         if (JsonText.isWholeNumber(bytes, from, to)) {
             return JsonText.wholeNumber(bytes, from, to);
         }
         double real = JsonText.realNumber(bytes, from, to) + 0.0; // CEL takes -0.0 for less than the int 0
-        return to - from <= 18 ? (Object) real : longNumber(bytes, from, to, real);
+        return to - from <= 16 && Double.isFinite(real) ? (Object) real : longNumber(bytes, from, to, real);
     }
 
     private static Object longNumber(byte[] bytes, int from, int to, double real) {
@@ -172,6 +203,7 @@ final class PartReader {
                 return UnsignedLong.valueOf(whole);
             }
         }
-        return real;
+        BigDecimal exact = TextValues.decimal(text);
+        return exact == null ? (Object) real : Decimals.narrow(exact);
     }
 }

@@ -26,7 +26,8 @@ import java.util.Set;
 
 /** Handles requests that write. Each method answers the request or throws a problem. Thread-safe. */
 public final class ProduceRoutes {
-    private static final Set<String> RECORD_PARAMETERS = Set.of("acks", "timeoutMs", "coerce", "dryRun");
+    private static final Set<String> RECORD_PARAMETERS =
+            Set.of("acks", "timeoutMs", "coerce", "dryRun", "keyVersion", "valueVersion");
     private static final List<String> JSON_ONLY = List.of(MediaTypes.JSON);
     private static final List<String> NDJSON_ONLY = List.of(MediaTypes.NDJSON);
     private static final List<String> RECORD_BODIES =

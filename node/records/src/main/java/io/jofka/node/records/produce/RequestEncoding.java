@@ -7,6 +7,7 @@ import io.jofka.node.records.idempotency.IdempotencyKey;
 import io.jofka.node.records.idempotency.IdempotencyService;
 import io.jofka.node.records.idempotency.KeyEntry;
 import io.jofka.node.rest.CallerAccess;
+import io.jofka.node.rest.Parameters;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.data.exchange.DataContext;
 import io.jofka.node.rest.data.json.JsonOut;
@@ -16,6 +17,7 @@ import io.jofka.node.rest.data.schema.RecordEncoder;
 import io.jofka.node.rest.data.schema.RecordPart;
 import io.jofka.node.rest.data.schema.SchemaChoices;
 import io.jofka.node.rest.data.schema.TopicSchemas;
+import io.jofka.node.rest.data.schema.VersionPin;
 import java.nio.ByteBuffer;
 import java.util.EnumMap;
 import java.util.Map;
@@ -34,11 +36,42 @@ public final class RequestEncoding implements AutoCloseable {
     private final DataContext context;
     private final TopicSchemas schemas;
     private final boolean coerce;
-    private SchemaChoices choices = new SchemaChoices();
+    private final Map<RecordPart, VersionPin> pins;
+    private SchemaChoices choices;
     private long addedBytes;
     private boolean hasRejected;
 
-    public RequestEncoding(DataContext context, boolean coerce) {
+    public RequestEncoding(DataContext context) {
+        this(context, false, Map.of());
+    }
+
+    /** With the parameters of a produce request. Throws a problem if they name a version for a part without a schema. */
+    static RequestEncoding of(DataContext context, Parameters params, TopicTarget target) {
+        boolean coerce = params.flag("coerce").orElse(false);
+        if (!params.has("keyVersion") && !params.has("valueVersion")) {
+            return new RequestEncoding(context, coerce, Map.of());
+        }
+        Map<RecordPart, VersionPin> pins = new EnumMap<>(RecordPart.class);
+        for (RecordPart part : RecordPart.values()) {
+            String name = part.text() + "Version";
+            String config = "schema." + part.text();
+            params.text(name).ifPresent(text -> pins.put(part, VersionPin.ofParameter(name, text)));
+            if (!pins.getOrDefault(part, VersionPin.AUTO).isAuto()
+                    && target.topic()
+                            .configs()
+                            .getOrDefault(config, "off")
+                            .strip()
+                            .equals("off")) {
+                throw ProblemException.parameter(
+                        name, "'" + name + "' needs a typed topic, but " + config + " is off.");
+            }
+        }
+        return new RequestEncoding(context, coerce, pins);
+    }
+
+    private RequestEncoding(DataContext context, boolean coerce, Map<RecordPart, VersionPin> pins) {
+        this.pins = pins;
+        this.choices = new SchemaChoices(pins);
         this.context = context;
         this.schemas = context.schemas();
         this.coerce = coerce;
@@ -50,7 +83,7 @@ public final class RequestEncoding implements AutoCloseable {
 
     /** For one batch of a stream, which limits its memory itself and follows changes of the schemas. */
     RecordEncoding ofNextBatch(TopicTarget target) {
-        choices = new SchemaChoices();
+        choices = new SchemaChoices(pins);
         return new ForTopic(target.topic().name(), false);
     }
 

@@ -18,7 +18,7 @@ public final class SingleRecord {
         byte[] body = json.getBytes(StandardCharsets.UTF_8);
         RecordErrors errors = new RecordErrors();
         RecordFields record = new RecordFields();
-        try (RequestEncoding encoding = new RequestEncoding(context, false)) {
+        try (RequestEncoding encoding = new RequestEncoding(context)) {
             new RecordReader(context.limits())
                     .read(
                             JsonScanner.ofBody(

@@ -1,8 +1,10 @@
 package io.jofka.node.records.read;
 
+import io.jofka.node.metadata.config.TopicConfigKeys;
 import io.jofka.node.records.read.RecordFormat.Style;
 import io.jofka.node.rest.body.BodyFields;
 import io.jofka.node.rest.data.exchange.DataLimits;
+import io.jofka.node.rest.data.schema.VersionPin;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +18,7 @@ public record ReadOptionFields(
         @Nullable String keyFormat,
         @Nullable String valueFormat,
         @Nullable String longs,
+        @Nullable String readerVersion,
         @Nullable Integer maxValueBytes) {
     private static final List<String> STYLES = List.of("auto", "json", "text", "base64", "schema");
 
@@ -34,9 +37,20 @@ public record ReadOptionFields(
         return new RecordFormat(
                 keyFormat == null ? both : style("keyFormat", keyFormat),
                 valueFormat == null ? both : style("valueFormat", valueFormat),
-                RecordFormat.view(BodyFields.choice("longs", longs, List.of("number", "string"))),
+                RecordFormat.view(BodyFields.choice("longs", longs, List.of("number", "string")))
+                        .as(version()),
                 BodyFields.whole("maxValueBytes", maxValueBytes, 0, Integer.MAX_VALUE, -1),
                 false);
+    }
+
+    private VersionPin version() {
+        if (readerVersion == null) {
+            return VersionPin.AUTO;
+        }
+        TopicConfigKeys.SCHEMA_VERSIONS.problem(readerVersion).ifPresent(rule -> {
+            throw BodyFields.invalid("/readerVersion", "'readerVersion' " + rule + ".");
+        });
+        return VersionPin.of(readerVersion);
     }
 
     private static Style style(String name, @Nullable String given) {

@@ -2,6 +2,7 @@ package io.jofka.node.records.read;
 
 import io.jofka.node.rest.Parameters;
 import io.jofka.node.rest.data.schema.JsonView;
+import io.jofka.node.rest.data.schema.VersionPin;
 import java.util.Set;
 
 /**
@@ -14,7 +15,8 @@ import java.util.Set;
  */
 public record RecordFormat(Style key, Style value, JsonView view, int maxValueBytes, boolean oneLine) {
     /** Parameters read by {@link #of}. */
-    public static final Set<String> PARAMETERS = Set.of("format", "keyFormat", "valueFormat", "longs", "maxValueBytes");
+    public static final Set<String> PARAMETERS =
+            Set.of("format", "keyFormat", "valueFormat", "longs", "readerVersion", "maxValueBytes");
 
     /** Representations of bytes. */
     public enum Style {
@@ -33,7 +35,10 @@ public record RecordFormat(Style key, Style value, JsonView view, int maxValueBy
         return new RecordFormat(
                 params.has("keyFormat") ? style(params, "keyFormat", "auto") : both,
                 params.has("valueFormat") ? style(params, "valueFormat", "auto") : both,
-                view(params.choice("longs", "number", "number", "string")),
+                view(params.choice("longs", "number", "number", "string"))
+                        .as(params.text("readerVersion")
+                                .map(text -> VersionPin.ofParameter("readerVersion", text))
+                                .orElse(VersionPin.AUTO)),
                 params.whole("maxValueBytes", 0, Integer.MAX_VALUE, -1),
                 oneLine);
     }

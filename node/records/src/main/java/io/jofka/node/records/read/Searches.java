@@ -11,7 +11,16 @@ import java.util.function.Supplier;
 /** Takes over the reads that have a filter, bounds or another order. The methods return empty for all others. */
 public interface Searches {
     Set<String> PARAMETERS = Set.of(
-            "keyEquals", "headerEquals", "valueContains", "jsonPointer", "equals", "where", "order", "to", "timeoutMs");
+            "keyEquals",
+            "headerEquals",
+            "valueContains",
+            "contains",
+            "jsonPointer",
+            "equals",
+            "where",
+            "order",
+            "to",
+            "timeoutMs");
 
     /** @param type media type of the response */
     record Request(

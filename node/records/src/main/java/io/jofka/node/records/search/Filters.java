@@ -3,6 +3,7 @@ package io.jofka.node.records.search;
 import io.jofka.api.batch.BatchReader;
 import io.jofka.api.batch.LogRecord;
 import io.jofka.api.batch.RecordHeader;
+import io.jofka.node.records.expression.ExpectedValue;
 import io.jofka.node.records.expression.ExpressionFailure;
 import io.jofka.node.records.expression.WhereExpression;
 import io.jofka.node.records.read.RecordFormat;
@@ -14,6 +15,7 @@ import io.jofka.node.rest.data.exchange.DataContext;
 import io.jofka.node.rest.data.json.JsonOut;
 import io.jofka.node.rest.data.json.JsonPath;
 import io.jofka.node.rest.data.json.Swar;
+import io.jofka.node.rest.data.json.TextValues;
 import io.jofka.node.rest.data.schema.InvalidValue;
 import io.jofka.node.rest.data.schema.JsonView;
 import io.jofka.node.rest.data.schema.RecordDecoder;
@@ -22,6 +24,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The filters of a request. A record must match all of them. They see data that has a schema as JSON. */
@@ -48,13 +51,15 @@ final class Filters implements RecordFilter {
             throw ProblemException.parameter(
                     params.has("equals") ? "jsonPointer" : "equals", "jsonPointer and equals must be used together.");
         }
-        params.text("valueContains", MAX_TEXT).ifPresent(text -> all.add(valueContains(utf8(text))));
+        params.text("valueContains", MAX_TEXT).ifPresent(text -> all.add(valueContains(text)));
         params.text("keyEquals").ifPresent(key -> all.add(keyEquals(context, key)));
         params.text("headerEquals").ifPresent(header -> all.add(headerEquals(header)));
 
         params.text("jsonPointer")
                 .ifPresent(pointer -> all.add(jsonEquals(
-                        path(context, pointer), utf8(params.text("equals").orElseThrow()))));
+                        path(context, pointer),
+                        new ExpectedValue(params.text("equals").orElseThrow()))));
+        params.text("contains", MAX_TEXT).ifPresent(text -> all.add(contains(new AnyCaseText(text))));
         params.text("where").ifPresent(expression -> all.add(new Where(expression)));
     }
 
@@ -77,12 +82,18 @@ final class Filters implements RecordFilter {
         StoredKey stored = StoredKey.of(context, topic, key);
         byte[] text = utf8(key);
         JsonPath whole = path(context, "");
+        Optional<Failure> mismatch = stored.mismatch(context, topic).map(Failure::new);
         return (partition, record) -> {
             if (stored.accepts(partition, record)) {
                 return true;
             }
             ByteBuffer decoded = decode(RecordPart.KEY, record);
-            return decoded != null && whole.matches(decoded, text);
+            if (decoded == null || whole.matches(decoded, text)) {
+                return decoded != null;
+            } else if (mismatch.isPresent()) {
+                throw mismatch.get();
+            }
+            return false;
         };
     }
 
@@ -99,15 +110,22 @@ final class Filters implements RecordFilter {
                 record.hasHeader(name) && record.record().headers().contains(wanted);
     }
 
-    private RecordFilter valueContains(byte[] text) {
+    private RecordFilter valueContains(String wanted) {
+        byte[] text = utf8(wanted);
         StoredText stored = new StoredText(text);
         storedText = stored;
+        boolean hasDigit = wanted.chars().anyMatch(Character::isDigit);
         return (partition, record) -> {
             try {
                 ByteBuffer decoded = decode(RecordPart.VALUE, record);
-                return decoded == null
-                        ? stored.accepts(partition, record)
-                        : Swar.indexOf(decoded.array(), decoded.position(), decoded.limit(), text) >= 0;
+                if (decoded == null) {
+                    return stored.accepts(partition, record)
+                            || (stored.hasEscapes(record)
+                                    && TextValues.resolved(storedValue(record)).contains(wanted));
+                }
+                return Swar.indexOf(decoded.array(), decoded.position(), decoded.limit(), text) >= 0
+                        || ((hasDigit || Swar.hasBackslash(decoded.array(), decoded.position(), decoded.limit()))
+                                && TextValues.resolved(decoded).contains(wanted));
             } catch (Failure undecodable) {
                 if (stored.accepts(partition, record)) {
                     return true;
@@ -117,13 +135,53 @@ final class Filters implements RecordFilter {
         };
     }
 
-    private RecordFilter jsonEquals(JsonPath path, byte[] wanted) {
+    private static ByteBuffer storedValue(BatchReader.Records record) {
+        return record.data().slice(record.valueStart(), record.valueLength());
+    }
+
+    private RecordFilter contains(AnyCaseText text) {
+        return (_, at) -> {
+            budget.work();
+            LogRecord record = at.record();
+            if (record.headers().stream().anyMatch(header -> text.isIn(header.name()) || text.isIn(header.value()))) {
+                return true;
+            }
+            Failure undecodable = null;
+            for (RecordPart part : RecordPart.values()) {
+                ByteBuffer decoded = null;
+                try {
+                    decoded = decode(part, at);
+                } catch (Failure failure) {
+                    undecodable = failure;
+                }
+                if (text.isIn(decoded != null ? decoded : part == RecordPart.KEY ? record.key() : record.value())) {
+                    return true;
+                }
+            }
+            if (undecodable != null) {
+                throw undecodable;
+            }
+            return false;
+        };
+    }
+
+    private RecordFilter jsonEquals(JsonPath path, ExpectedValue wanted) {
+        Failure missing = new Failure("The value has nothing at the jsonPointer.");
         return (_, record) -> {
-            ByteBuffer decoded = decode(RecordPart.VALUE, record);
-            return record.valueLength() >= 0
-                    && path.matches(
-                            decoded == null ? record.data().slice(record.valueStart(), record.valueLength()) : decoded,
-                            wanted);
+            if (record.valueLength() < 0) {
+                return false;
+            }
+            ByteBuffer decoded = decode(RecordPart.VALUE, record, JsonView.COMPARABLE);
+            ByteBuffer found = path.find(decoded == null ? storedValue(record) : decoded, decoded != null);
+            if (found == null) {
+                throw missing;
+            }
+            try {
+                budget.work();
+                return wanted.matches(found, decoded != null);
+            } catch (ExpressionFailure failure) {
+                throw new Failure(String.valueOf(failure.getMessage()));
+            }
         };
     }
 
@@ -164,11 +222,15 @@ final class Filters implements RecordFilter {
     }
 
     private @Nullable ByteBuffer decode(RecordPart part, BatchReader.Records record) {
+        return decode(part, record, JsonView.PLAIN);
+    }
+
+    private @Nullable ByteBuffer decode(RecordPart part, BatchReader.Records record, JsonView view) {
         if (!mayHaveSchema(part, record)) {
             return null;
         }
         beginSlowStep();
-        return decode(part, record.record(), JsonView.PLAIN);
+        return decode(part, record.record(), view);
     }
 
     /** Null if the key or value has no schema. */
@@ -177,7 +239,14 @@ final class Filters implements RecordFilter {
         boolean anyId = (isKey ? format.key() : format.value()) == RecordFormat.Style.SCHEMA;
         int start = json.length();
         try {
-            return decoder.decode(topic, part, record, anyId, view, json) == RecordDecoder.NO_SCHEMA
+            return decoder.decode(
+                                    topic,
+                                    part,
+                                    record,
+                                    anyId,
+                                    view.as(format.view().version()),
+                                    json)
+                            == RecordDecoder.NO_SCHEMA
                     ? null
                     : ByteBuffer.wrap(json.array(), start, json.length() - start);
         } catch (InvalidValue invalid) {

@@ -22,6 +22,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -54,6 +55,9 @@ final class KeyLookup {
     /** Tells whether a cursor belongs to this key and these groups. */
     private final long fingerprint;
 
+    /** Reported only after the scan, since a record from before the topic was typed may have the key. */
+    private final Optional<String> mismatch;
+
     private final long deadlineNanos;
     private int pass;
     /** Empty before a group's first pass. The bounds are where the partitions ended at its start. */
@@ -64,6 +68,7 @@ final class KeyLookup {
         this.topic = topic;
         StoredKey key = key(node.data(), topic, params);
         this.scanner = new WindowScanner(node, budget, key, Isolation.READ_COMMITTED, TimeRange.ALL);
+        this.mismatch = params.has("key") ? key.mismatch(node.data(), topic.name()) : Optional.empty();
         this.groups = groups(key, topic.partitions().size(), params);
         this.fingerprint = crc((Arrays.deepToString(key.encodings) + groups).getBytes(StandardCharsets.UTF_8));
         this.deadlineNanos = node.data().clock().nanos()
@@ -154,6 +159,9 @@ final class KeyLookup {
                             Fault.SEARCH_INCOMPLETE,
                             stopped.problem().detail() + " Repeat the request with the cursor.")
                     .extra(Map.of("cursor", cursor)));
+        }
+        if (mismatch.isPresent()) {
+            throw ProblemException.parameter("key", mismatch.get());
         }
         throw new ProblemException(
                 Fault.UNKNOWN_KEY, "No committed record with this key was found in topic '" + topic.name() + "'.");

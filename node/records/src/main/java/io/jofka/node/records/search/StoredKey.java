@@ -1,11 +1,11 @@
 package io.jofka.node.records.search;
 
 import io.jofka.api.batch.BatchReader;
-import io.jofka.node.records.read.RecordWriter;
 import io.jofka.node.rest.data.exchange.DataContext;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -35,6 +35,11 @@ final class StoredKey implements RecordFilter {
         objectStarts[encodings.length - 1] = -1;
     }
 
+    /** Why no typed key can match, for a key that was given as text. */
+    Optional<String> mismatch(DataContext context, String topic) {
+        return encodings.length == 1 ? context.schemas().keyMismatch(topic) : Optional.empty();
+    }
+
     /** Whether other bytes than the encodings can match, which may be in any partition. */
     boolean hasOtherSpellings() {
         return IntStream.of(objectStarts).anyMatch(start -> start >= 0);
@@ -47,7 +52,7 @@ final class StoredKey implements RecordFilter {
     /** @param key text, or JSON if it has a schema */
     static StoredKey of(DataContext context, String topic, String key) {
         return new StoredKey(Stream.concat(
-                        context.schemas().keyEncodings(topic, key, RecordWriter.mayDescribe()).stream(),
+                        context.schemas().keyEncodings(topic, key).stream(),
                         Stream.of(key.getBytes(StandardCharsets.UTF_8)))
                 .toArray(byte[][]::new));
     }

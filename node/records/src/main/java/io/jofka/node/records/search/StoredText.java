@@ -14,15 +14,20 @@ final class StoredText implements RecordFilter {
     /** Where the text next occurs in the batch. */
     private int next;
 
+    private boolean hasEscapes;
+
     StoredText(byte[] text) {
         this.text = text;
     }
 
-    /** Never rules out a batch with a value that may have a schema, since its JSON could contain the text. */
+    /** Never rules out a batch with a value that may have a schema or escapes, since its JSON could contain the text. */
     @Override
     public boolean beginBatch(BatchReader.Records records) {
         next = find(records, records.position());
+        int base = records.data().arrayOffset();
+        hasEscapes = Swar.hasBackslash(records.data().array(), base + records.position(), base + records.end());
         return next != NOWHERE
+                || hasEscapes
                 || BatchPrefilter.contains(
                         records, (bytes, _, _, value, valueEnd, end) -> mayHaveSchema(bytes, value, valueEnd, end));
     }
@@ -33,6 +38,12 @@ final class StoredText implements RecordFilter {
             next = find(record, record.valueStart());
         }
         return next <= record.valueStart() + record.valueLength() - text.length;
+    }
+
+    /** Whether the value may contain the text in another spelling. */
+    boolean hasEscapes(BatchReader.Records record) {
+        int from = record.data().arrayOffset() + record.valueStart();
+        return hasEscapes && Swar.hasBackslash(record.data().array(), from, from + record.valueLength());
     }
 
     private int find(BatchReader.Records records, int from) {

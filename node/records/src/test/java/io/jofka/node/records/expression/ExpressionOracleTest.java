@@ -26,7 +26,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** Random expressions give what the CEL library's own interpreter gives: true, false or a failure. */
+/** Random expressions give what the CEL library's own interpreter gives. They do not compare unlike types, for which Jofka has its own rules. */
 class ExpressionOracleTest {
     private static final Cel CEL = CelFactory.plannerCelBuilder()
             .setOptions(CelOptions.current()
@@ -64,11 +64,13 @@ class ExpressionOracleTest {
                             "B || B",
                             "!B",
                             "B ? B : B",
-                            "A == A",
-                            "A != A",
+                            "I == I",
+                            "T != T",
+                            "L == L",
+                            "A != value.n",
                             "I < I",
                             "I >= value.d",
-                            "A in L",
+                            "I in L",
                             "T in value.m",
                             "L.exists(x, B)",
                             "L.all(x, B)",
@@ -77,7 +79,8 @@ class ExpressionOracleTest {
                             "T.contains(T)",
                             "T.matches('b$')",
                             "type(A) == type(A)",
-                            "A > A"),
+                            "T > T",
+                            "B > A"),
             'I',
                     List.of(
                             "x",

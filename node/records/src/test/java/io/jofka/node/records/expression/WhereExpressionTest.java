@@ -94,6 +94,12 @@ class WhereExpressionTest {
                 "value.items.exists(i, i.sku == 'a') && value.items.filter(i, has(i.n)).map(i, i.sku + key) == ['a42']",
                 "value.items.all(value, size(value.sku) == 1) && size(value) == 12",
                 "value.nope > 1 || value.count == 4",
+                "value.id == '9007199254740993' && value.id > '999' && value.id != 9007199254740992.0 && key == 42",
+                "value.exact == 12345678901234567890123.5 && value.exact > 12345678901234567890123 && -value.exact == -12345678901234567890123.50",
+                "'😀' != '12345678901234567890123' && value.big == 18446744073709551615 && value.big != 18446744073709551614",
+                "value.price * 0.1 == 2.55 && 19.90 * 100 == 1990 && 1.000000000000000001 > 1 && 3 -.5 == 2.5 && (-1e2) == -100",
+                "value.at < '2026-01-31T12:00:00.500Z' && value.at == '2026-01-31T13:00:00+01:00' && value.at > '2026-01'",
+                "value.at < timestamp && timestamp > '2026-01-31' && timestamp('2026-01-31T12:00:00') == value.at && '12:30' == '12:30:00'",
                 "key == '42' && int(key) == 42 && string(value.count) == '4' && partition == 3 && offset == 7",
                 "headers.source == 'web' && headers['no-value'] == null && !('other' in headers)",
                 "timestamp > timestamp('2026-01-31T13:00:00+01:00') && timestamp - timestamp(value.at) == duration('30m')",
@@ -144,7 +150,11 @@ class WhereExpressionTest {
             value.note.a == 1       | its parent is null
             key.a == 1              | not a JSON object
             value.note > 1          | Cannot apply '>' to null and int at column 12.
-            value.at > timestamp    | string and timestamp
+            value.name > timestamp  | string and timestamp
+            value.name != 1         | string and int
+            value.count in ['x']    | int and list
+            value.at == '2026-01-31'| a whole day as a range
+            value.at > '31.01.2026' | Cannot compare these times
             value.count             | Expected true or false
             value.items[2] == 1     | out of range
             headers['x'] == 'a'     | No such key at column 8
@@ -245,5 +255,13 @@ class WhereExpressionTest {
                         bytes("x".repeat(1 << 20) + "TIMEOUT")),
                 is(true));
         assertThat(matches("type(value) == string", bytes("[".repeat(100_000) + "]".repeat(100_000))), is(true));
+    }
+
+    @Test
+    void aUnionIsComparedWithAndWithoutItsBranch() {
+        WhereExpression where = WhereExpression.compile(
+                "value.n == 5 && value.n + 1 == 6 && value.n.int == 5 && value.n == {'int': 5} && value.n != {'long': 5}"
+                        + " && !has(value.n.long) && 'int' in value.n && !('long' in value.n) && value['a.B'].n in [5]");
+        assertThat(where.matches(0, record(bytes("x")), null, bytes("{ \"a.B\":{\"n\":{ \"int\":5}}}")), is(true));
     }
 }

@@ -142,7 +142,8 @@ class TopicReadTest {
         assertThat(server.get(base + "headerEquals=n:hc").body(), containsString("\"offset\":2"));
         assertThat(server.get(base + "valueContains=20.5").body(), containsString("\"offset\":3"));
         assertThat(server.get(base + "jsonPointer=/x/y~1z/1&equals=20.50").body(), containsString("\"offset\":3"));
-        assertThat(server.get(base + "jsonPointer=/x/y~1z/1&equals=20.5").body(), containsString("\"records\":[]"));
+        assertThat(server.get(base + "jsonPointer=/x/y~1z/1&equals=20.5").body(), containsString("\"offset\":3"));
+        assertThat(server.get(base + "jsonPointer=/x/y~1z/1&equals=20.51").body(), containsString("\"records\":[]"));
         assertThat(server.get(base + "equals=1").statusCode(), is(400));
     }
 

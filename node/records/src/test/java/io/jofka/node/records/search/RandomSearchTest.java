@@ -218,7 +218,7 @@ class RandomSearchTest {
                     what,
                     found.failed(),
                     is(range.stream()
-                            .filter(record -> filter.query().startsWith("&where")
+                            .filter(record -> filter.query().matches("&(where|jsonPointer).*")
                                     && record.path("value").has("m"))
                             .count()));
             if (!isBounded) {

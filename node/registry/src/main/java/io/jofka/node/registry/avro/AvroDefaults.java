@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.jofka.node.registry.format.InvalidSchema;
 import io.jofka.node.rest.data.schema.InvalidValue;
 import java.util.Arrays;
+import org.apache.avro.Schema;
 import org.apache.avro.util.internal.Accessor;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +38,7 @@ final class AvroDefaults {
                 out.count(out.length());
                 bytes += out.length();
                 record.defaults[i] = out.cut(0);
+                record.defaultsAsDigits.set(i, isDecimalAsDigits(record.children[i], value));
             } catch (InvalidValue invalid) {
                 if (strict) {
                     throw new InvalidSchema("Invalid default for field "
@@ -45,6 +47,15 @@ final class AvroDefaults {
                 out.cut(0);
             }
         }
+    }
+
+    private static boolean isDecimalAsDigits(AvroType type, JsonNode value) {
+        return value.isTextual()
+                && value.textValue().matches("-?\\d+([.,]\\d+)?")
+                && type.branches().stream()
+                        .filter(branch -> branch.kind != Schema.Type.NULL)
+                        .limit(1)
+                        .anyMatch(branch -> branch.logical instanceof AvroDecimal);
     }
 
     private static @Nullable JsonNode declared(AvroType record, int field) {

@@ -22,6 +22,9 @@ final class AvroInput {
 
     private long counted;
 
+    /** Readers show a malformed UUID as the string that it is. */
+    boolean acceptsAnyUuid;
+
     AvroInput(byte[] data, int from, int to) {
         this.data = data;
         at = from;

@@ -1,6 +1,5 @@
 package io.jofka.node.registry.avro;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.jofka.node.rest.data.schema.InvalidValue;
@@ -55,16 +54,22 @@ interface AvroLogical {
     record Uuid() implements AvroLogical {
         @Override
         public void check(AvroType type, AvroInput in) {
-            int from = in.bytes(type);
-            if (type.kind == Schema.Type.STRING) {
+            if (type.kind != Schema.Type.STRING) {
+                in.bytes(type);
+                return;
+            }
+            int from = in.string();
+            if (!in.acceptsAnyUuid) {
                 checkText(in.data, from, in.position());
             }
         }
 
+        /** Python's libraries also write UUIDs without hyphens. */
         private void checkText(byte[] text, int from, int to) {
-            boolean valid = to - from == 36;
-            for (int i = 0; valid && i < 36; i++) {
-                valid = (i == 8 || i == 13 || i == 18 || i == 23)
+            boolean hasHyphens = to - from == 36;
+            boolean valid = hasHyphens || to - from == 32;
+            for (int i = 0; valid && i < to - from; i++) {
+                valid = (hasHyphens && (i == 8 || i == 13 || i == 18 || i == 23))
                         ? text[from + i] == '-'
                         : HexFormat.isHexDigit(text[from + i]);
             }
@@ -73,12 +78,10 @@ interface AvroLogical {
             }
         }
 
+        /** For 16 bytes; a string is printed as it is. */
         @Override
         public String read(AvroType type, AvroInput in) {
-            check(type, in);
-            if (type.kind == Schema.Type.STRING) {
-                return new String(in.data, in.position() - 36, 36, ISO_8859_1);
-            }
+            in.bytes(type);
             ByteBuffer bits = ByteBuffer.wrap(in.data, in.position() - 16, 16);
             return new UUID(bits.getLong(), bits.getLong()).toString();
         }

@@ -9,6 +9,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.apache.avro.Schema;
@@ -26,6 +27,9 @@ final class AvroProjection {
     private final AvroToJson printer;
     private final Map<String, String> classTypes;
     private final long maxLength;
+
+    /** How many unions with several branches enclose the current value. */
+    private int unions;
 
     /** @param renamed the same type with the names of the newer of the two versions */
     record Side(AvroType type, Schema renamed) {
@@ -56,7 +60,7 @@ final class AvroProjection {
         this.out = out;
         this.view = view;
         this.history = history;
-        this.printer = new AvroToJson(in, out, maxBytes, view.longs() == JsonView.Longs.STRINGS);
+        this.printer = new AvroToJson(in, out, maxBytes, view);
         this.classTypes = view.reader().types();
         this.maxLength = out.length() + maxBytes;
     }
@@ -67,14 +71,15 @@ final class AvroProjection {
         }
         List<Side> readers = expected.branches();
         if (readers.size() != 1) {
-            printer.value(declared.type, null, depth);
+            union(declared, expected, path, depth);
             return;
         }
         Side reader = readers.getFirst();
         Side writer = declared.type.kind == Schema.Type.UNION ? declared.child(in.index(declared.type)) : declared;
         Schema.Type kind = writer.type.kind;
         if (kind != Schema.Type.NULL && declared.branches().size() > 1 && isOtherBranch(writer, reader)) {
-            throw new InvalidValue("The value is a " + writer.type + ", which the class does not describe.");
+            throw new InvalidValue("The value is a " + writer.type + ", which the "
+                    + (view.version().isAuto() ? "class" : "reader's version") + " does not describe.");
         }
         if ((writer.type.logical instanceof AvroTime || reader.type.logical instanceof AvroTime)
                 && (kind == Schema.Type.INT || kind == Schema.Type.LONG)
@@ -89,6 +94,29 @@ final class AvroProjection {
             default ->
                 printer.value(isReinterpreted(writer.type, reader.type) ? reader.type : writer.type, null, depth);
         }
+    }
+
+    /** A class gets the branches as they were written. With a reader's version, each record gets the fields of its namesake. */
+    private void union(Side declared, Side expected, String path, int depth) {
+        if (view.version().isAuto() || declared.type.kind != Schema.Type.UNION) {
+            printer.value(declared.type, null, depth);
+            return;
+        }
+        int branch = in.index(declared.type);
+        Side writer = declared.child(branch);
+        unions++;
+        printer.branch(
+                declared.type,
+                branch,
+                () -> value(
+                        writer,
+                        expected.branches().stream()
+                                .filter(reader -> reader.renamed.getFullName().equals(writer.renamed.getFullName()))
+                                .findFirst()
+                                .orElse(writer),
+                        path,
+                        depth));
+        unions--;
     }
 
     private static boolean isOtherBranch(Side writer, Side reader) {
@@ -133,7 +161,7 @@ final class AvroProjection {
                     && !view.reader().aliases().containsKey(prefix + reader.type.names.get(field.pos()))) {
                 String name = reader.type.names.get(field.pos());
                 out.ascii(out.length() > start ? "," : "").string(name).raw(':');
-                defaultValue(reader.type.children[field.pos()], prefix + name, depth);
+                defaultValue(reader.type, field.pos(), prefix + name, depth);
             }
         }
         out.raw('}');
@@ -148,11 +176,16 @@ final class AvroProjection {
                 : reader.renamed.getField(written.name());
     }
 
-    private void defaultValue(AvroType reader, String path, int depth) {
+    private void defaultValue(AvroType record, int field, String path, int depth) {
+        AvroType reader = record.children[field];
         AvroFieldHistory.Declaration first = history.withFirstDefault(path)
+                // the same path may lead to a field of another branch
+                .filter(found -> unions == 0 || found.record().name().equals(record.name()))
+                .or(() -> Optional.of(new AvroFieldHistory.Declaration(record, field))
+                        .filter(own -> unions > 0 && own.defaultData() != null))
                 .orElseThrow(() ->
                         new InvalidValue("The record lacks '" + AvroText.shorten(path) + "', which has no default."));
-        byte[] data = Objects.requireNonNull(first.defaultData());
+        byte[] data = Objects.requireNonNull(first.record().plainDefault(first.index()));
         Schema renamed = Schema.applyAliases(first.type().schema, reader.schema);
         new AvroProjection(new AvroInput(data, 0, data.length), out, maxLength - out.length(), view, history)
                 .value(new Side(first.type(), renamed), new Side(reader, reader.schema), path, depth);

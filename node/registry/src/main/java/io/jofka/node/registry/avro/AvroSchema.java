@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.jofka.node.registry.format.InvalidSchema;
 import io.jofka.node.registry.format.ParsedSchema;
+import io.jofka.node.registry.format.PostedValue;
 import io.jofka.node.registry.format.SchemaFields;
 import io.jofka.node.registry.format.SchemaSource;
 import io.jofka.node.rest.data.json.JsonFault;
@@ -75,6 +76,11 @@ public final class AvroSchema implements ParsedSchema {
     }
 
     @Override
+    public boolean keepsMeaningOf(ParsedSchema older, @Nullable String message, PostedValue value) {
+        return new AvroMeaning().isKept(((AvroSchema) older).root, root, value);
+    }
+
+    @Override
     public List<String> recordNames() {
         return root.branches().stream()
                 .filter(type -> type.kind == Schema.Type.RECORD)
@@ -99,8 +105,7 @@ public final class AvroSchema implements ParsedSchema {
     @Override
     public void toJson(byte[] data, int from, int to, JsonView view, JsonOut out) {
         AvroInput in = input(data, from, to);
-        new AvroToJson(in, out, maxOutput(to - from), view.longs() == JsonView.Longs.STRINGS)
-                .value(root, view.fields(), 0);
+        new AvroToJson(in, out, maxOutput(to - from), view).value(root, view.fields(), 0);
         in.expectEnd();
     }
 
@@ -110,7 +115,11 @@ public final class AvroSchema implements ParsedSchema {
                 .map(field -> new Property(
                         Optional.ofNullable(field.defaultData()).map(data -> {
                             JsonOut out = new JsonOut(data.length + 2);
-                            new AvroToJson(new AvroInput(data, 0, data.length), out, maxOutput(data.length), false)
+                            new AvroToJson(
+                                            new AvroInput(data, 0, data.length),
+                                            out,
+                                            maxOutput(data.length),
+                                            JsonView.PLAIN)
                                     .value(field.type(), null, 0);
                             return new String(out.array(), 0, out.length(), StandardCharsets.UTF_8);
                         }),
@@ -156,13 +165,24 @@ public final class AvroSchema implements ParsedSchema {
     public byte[] fromJson(byte[] json, int from, int to, @Nullable String message, boolean coerce) {
         AvroOutput out = new AvroOutput(to - from, maxOutput(to - from) + defaultBytes);
         try {
-            new JsonToAvro(json, from, to, out, coerce).document(root, 0);
+            new JsonToAvro(json, from, to, out, coerce)
+                    .document(message == null ? root : branch(message, json, from, to, out), 0);
         } catch (JsonFault fault) {
             throw new InvalidValue("Invalid JSON at byte " + fault.position() + ": " + fault.getMessage() + ".");
         }
         byte[] data = stored(out.cut(0));
         check(data, 0, data.length);
         return data;
+    }
+
+    /** Selects a record of a top-level union, unless the JSON names it too. Returns the type that is left to write. */
+    private AvroType branch(String name, byte[] json, int from, int to, AvroOutput out) {
+        int wanted = root.kind == Schema.Type.UNION ? root.indexOf(name) : -1;
+        if (wanted < 0 || root.union().wrapped(json, from, to) == wanted) {
+            return root;
+        }
+        out.number(wanted);
+        return root.children[wanted];
     }
 
     /** Kafka's serializers omit the length of top-level bytes. */

@@ -3,6 +3,7 @@ package io.jofka.node.registry.avro;
 import io.jofka.node.registry.avro.AvroUnion.Shape;
 import io.jofka.node.rest.data.json.JsonOut;
 import io.jofka.node.rest.data.schema.InvalidValue;
+import io.jofka.node.rest.data.schema.JsonView;
 import java.math.BigDecimal;
 import java.util.Arrays;
 import java.util.Set;
@@ -16,13 +17,16 @@ final class AvroToJson {
     private final int origin;
     private final long maxBytes;
     private final boolean longsAsStrings;
+    private final boolean marksUnions;
 
-    AvroToJson(AvroInput in, JsonOut out, long maxBytes, boolean longsAsStrings) {
+    AvroToJson(AvroInput in, JsonOut out, long maxBytes, JsonView view) {
+        in.acceptsAnyUuid = true;
         this.in = in;
         this.out = out;
         this.origin = out.length();
         this.maxBytes = maxBytes;
-        this.longsAsStrings = longsAsStrings;
+        this.longsAsStrings = view.longs() == JsonView.Longs.STRINGS;
+        this.marksUnions = view.marksUnions();
     }
 
     /** @param fields those to print if the value is a record; null for all */
@@ -30,7 +34,7 @@ final class AvroToJson {
         if (out.length() - origin > maxBytes) {
             throw new InvalidValue("The value expands to more than " + maxBytes + " bytes of JSON.");
         }
-        if (type.logical != null) {
+        if (type.logical != null && type.kind != Schema.Type.STRING) {
             scalar(type.logical.read(type, in), Shape.of(type) == Shape.NUMBER && !longsAsStrings);
             return;
         }
@@ -130,6 +134,11 @@ final class AvroToJson {
 
     private void union(AvroType type, @Nullable Set<String> fields, int depth) {
         int branch = in.index(type);
+        branch(type, branch, () -> value(type.children[branch], type.union().ambiguous ? null : fields, depth));
+    }
+
+    /** @param content reads and prints the value, which gets a wrapper if it needs one */
+    void branch(AvroType type, int branch, Runnable content) {
         AvroUnion union = type.union();
         AvroType chosen = type.children[branch];
         boolean looksLikeOther = longsAsStrings && chosen.isLongOrDecimal() && union.bare(Shape.STRING) != branch;
@@ -138,14 +147,14 @@ final class AvroToJson {
             return;
         }
         int start = out.length();
-        value(chosen, union.ambiguous ? null : fields, depth);
+        content.run();
         if (looksLikeOther
                 || (union.ambiguous
                         && (union.bare(Shape.startingWith(out.array()[start])) != branch
                                 || union.wrapped(out.array(), start, out.length()) != AvroUnion.NONE))) {
             // Appends the opening of the wrapper, then moves it in front of the value.
             int end = out.length();
-            out.raw('{');
+            out.ascii(marksUnions ? "{ " : "{");
             label(type, branch).raw(':');
             byte[] opening = Arrays.copyOfRange(out.array(), end, out.length());
             System.arraycopy(out.array(), start, out.array(), start + opening.length, end - start);

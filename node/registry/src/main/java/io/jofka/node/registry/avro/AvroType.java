@@ -3,7 +3,9 @@ package io.jofka.node.registry.avro;
 import io.jofka.node.registry.format.InvalidSchema;
 import io.jofka.node.registry.format.ParsedSchema;
 import io.jofka.node.rest.data.json.JsonOut;
+import io.jofka.node.rest.data.schema.InvalidValue;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -30,6 +32,8 @@ final class AvroType {
 
     /** The data of each field's default; null if it has none. */
     final byte[] @Nullable [] defaults;
+
+    final BitSet defaultsAsDigits = new BitSet(0);
 
     private @Nullable AvroUnion union;
 
@@ -101,6 +105,16 @@ final class AvroType {
     /** The branches of a union; any other type is its own only branch. */
     List<AvroType> branches() {
         return kind == Schema.Type.UNION ? Arrays.asList(children) : List.of(this);
+    }
+
+    /** The default of a field, unless it is a decimal that was written as digits, which Avro would take for bytes. */
+    byte @Nullable [] plainDefault(int field) {
+        if (defaultsAsDigits.get(field)) {
+            throw new InvalidValue(
+                    "The default of " + AvroText.shorten(names.get(field))
+                            + " is written as digits, but Avro reads the default of a decimal as bytes, which gives another amount. Send the field, or correct the default; zero is \"\\u0000\".");
+        }
+        return defaults[field];
     }
 
     /** Position in {@link #names}, or -1. */

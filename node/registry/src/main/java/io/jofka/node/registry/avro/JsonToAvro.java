@@ -21,7 +21,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Encodes plain JSON in one pass. The caller checks the result, which covers defaults and the range of times. */
 final class JsonToAvro {
-    private static final Pattern DAY = Pattern.compile("[1-9]\\d{4,7}(\\.\\d+)?");
+    /** From September 2001 to 2100. A number in another unit, or a date without separators, is outside this range. */
+    private static final double MIN_EPOCH_SECONDS = 1e9;
+
+    private static final double MAX_EPOCH_SECONDS = 4.1e9;
     private static final Pattern LONG = Pattern.compile("-?(0|[1-9]\\d*)");
     private static final Pattern DECIMAL = Pattern.compile(LONG + "(\\.\\d+)?([eE][+-]?\\d+)?");
 
@@ -57,6 +60,11 @@ final class JsonToAvro {
 
     /** A value that may be a CSV cell. */
     private void member(AvroType type, byte @Nullable [] defaultData, int depth) {
+        if (coerce && depth <= 1 && defaultData != null && json.peek() == 'n' && !has(type, Schema.Type.NULL)) {
+            json.value();
+            out.raw(defaultData, 0, defaultData.length);
+            return;
+        }
         if (!coerce
                 || depth > 1
                 || json.peek() != '"'
@@ -78,6 +86,11 @@ final class JsonToAvro {
                 .anyMatch(branch -> branch.kind == Schema.Type.INT || branch.kind == Schema.Type.LONG)) {
             CsvCell.checkInteger(cell);
         }
+        for (AvroType branch : type.branches()) {
+            if (branch.logical instanceof AvroDecimal decimal) {
+                CsvCell.checkDecimal(cell, decimal.scale());
+            }
+        }
         byte[] content = (cell.isEmpty() ? "null" : CsvCell.asJson(cell)).getBytes(UTF_8);
         boolean isText = (!cell.isEmpty() && has(type, Schema.Type.FIXED))
                 || type.branches().stream()
@@ -93,13 +106,15 @@ final class JsonToAvro {
         }
     }
 
-    /** Spreadsheets write a day as 46053 or 20260131, which would be another date, or a timestamp in January 1970. */
+    /** Files have times such as 46053, 20260131, 1230 and epoch seconds, none of which is the number that Avro stores. */
     private static boolean needsText(AvroTime time, String cell) {
-        return switch (time.form()) {
-            case DATE -> true;
-            case TIME -> false;
-            case TIMESTAMP, LOCAL_TIMESTAMP -> DAY.matcher(cell.strip()).matches();
-        };
+        if (time.form() == AvroTime.Form.DATE || time.form() == AvroTime.Form.TIME) {
+            return true;
+        } else if (!DECIMAL.matcher(cell.strip()).matches()) {
+            return false;
+        }
+        double seconds = Double.parseDouble(cell) / time.unitsPerSecond();
+        return seconds < MIN_EPOCH_SECONDS || seconds > MAX_EPOCH_SECONDS;
     }
 
     private static boolean has(AvroType type, Schema.Type kind) {
@@ -246,7 +261,10 @@ final class JsonToAvro {
                     throw new InvalidValue("The field appears twice.");
                 }
                 starts[field] = out.length() - origin;
-                member(type.children[field], type.defaults[field], depth);
+                member(
+                        type.children[field],
+                        coerce && !type.defaultsAsDigits.get(field) ? type.defaults[field] : null,
+                        depth);
                 ends[field] = out.length() - origin;
             } catch (InvalidValue invalid) {
                 throw invalid.within(AvroText.shorten(type.names.get(field)));
@@ -257,7 +275,7 @@ final class JsonToAvro {
         }
         byte[] given = out.cut(ordered ? out.length() : origin);
         for (int field = ordered ? next : 0; field < starts.length; field++) {
-            byte[] defaultData = type.defaults[field];
+            byte[] defaultData = starts[field] >= 0 ? null : type.plainDefault(field);
             if (starts[field] >= 0) {
                 out.raw(given, starts[field], ends[field]);
             } else if (defaultData != null) {

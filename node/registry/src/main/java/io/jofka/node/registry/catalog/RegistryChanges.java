@@ -45,12 +45,16 @@ public final class RegistryChanges {
         this.commands = commands;
     }
 
-    /**
-     * @param importing whether to act as in the mode IMPORT
-     * @param importRight throws if the client may not import
-     */
-    public RegistryReply register(SchemaRequest request, boolean importing, Runnable importRight) {
-        Supplier<Plan> planner = () -> reads.recent(state -> plan(state, request, importing, importRight));
+    /** Each method throws if the client lacks the right. */
+    public interface Rights {
+        void requireImport();
+
+        void requireNewVersion(String subject);
+    }
+
+    /** @param importing whether to act as in the mode IMPORT */
+    public RegistryReply register(SchemaRequest request, boolean importing, Rights rights) {
+        Supplier<Plan> planner = () -> reads.recent(state -> plan(state, request, importing, rights));
         String operation = request.version().getId() > 0 ? "importSchema" : "registerSchema";
         try {
             Plan plan = planner.get();
@@ -72,13 +76,14 @@ public final class RegistryChanges {
     }
 
     /** Like {@link #register}, but stores nothing. An import whose references are missing is only checked for conflicts. */
-    public RegistryReply dryRun(SchemaRequest request, boolean importing, Runnable importRight) {
+    public RegistryReply dryRun(SchemaRequest request, boolean importing, Rights rights) {
         RegistryState state = reads.confirmed();
         if (importing
                 && request.version().getId() > 0
                 && request.schema().getReferencesList().stream()
                         .anyMatch(each -> state.version(each.getSubject(), each.getVersion(), true)
                                 .isEmpty())) {
+            rights.requireNewVersion(request.subject());
             AddVersion unparsed = AddVersion.newBuilder()
                     .setSchema(request.schema().toBuilder().clearReferences())
                     .setVersion(request.version())
@@ -86,16 +91,17 @@ public final class RegistryChanges {
             return done(commands.committer()
                     .dryRun(state, command(request, true).setAdd(unparsed).build()));
         }
-        Plan plan = plan(state, request, importing, importRight);
+        Plan plan = plan(state, request, importing, rights);
         return plan.answer().orElseGet(() -> done(commands.committer().dryRun(state, plan.command())));
     }
 
-    private Plan plan(RegistryState state, SchemaRequest request, boolean importing, Runnable importRight) {
+    private Plan plan(RegistryState state, SchemaRequest request, boolean importing, Rights rights) {
 
         RegistryCommand.Builder command = command(request, importing);
         if (request.version().getId() > 0
                 && (importing || state.mode(request.subject()).equals(RegistryState.IMPORT))) {
-            importRight.run();
+            rights.requireImport();
+            rights.requireNewVersion(request.subject());
             return new Plan(
                     Optional.empty(),
                     command.setAdd(SchemaProposal.with(state, parsing, request, SchemaProposal::imported))
@@ -103,6 +109,9 @@ public final class RegistryChanges {
         }
         return SchemaProposal.with(state, parsing, request, proposal -> {
             Optional<RegistryReply> answer = proposal.registered();
+            if (answer.isEmpty()) {
+                rights.requireNewVersion(request.subject());
+            }
             return new Plan(answer, (answer.isPresent() ? command : command.setAdd(proposal.registration())).build());
         });
     }

@@ -9,8 +9,11 @@ import java.util.function.Predicate;
 
 /** The registry as this node knows it now. Never waits for other nodes. Thread-safe. */
 public interface SchemaCatalog {
-    /** @param deleted whether it is soft-deleted */
-    record Version(String subject, int number, int id, boolean deleted) {}
+    /**
+     * @param deleted whether it is soft-deleted
+     * @param keepsProducers false if all producers of plain JSON were moved to it, so that older versions are out of use
+     */
+    record Version(String subject, int number, int id, boolean deleted, boolean keepsProducers) {}
 
     /** Grows with every change; 0 if the registry was never changed. Quick enough to ask for every record. */
     long revision();

@@ -9,6 +9,8 @@ public final class CsvCell {
     private static final Pattern GROUPED = Pattern.compile("-?[1-9]\\d{0,2}\\.000");
     private static final Pattern ROUNDED = Pattern.compile("-?\\d(\\.\\d{1,20})?[eE]\\+\\d{1,3}");
 
+    private static final Pattern THREE_PLACES = Pattern.compile("-?[1-9]\\d{0,2}\\.\\d{3}");
+
     private CsvCell() {}
 
     /** Spreadsheets write booleans in capitals. */
@@ -24,6 +26,18 @@ public final class CsvCell {
         }
         if (ROUNDED.matcher(text).matches()) {
             throw new InvalidValue("A spreadsheet may have rounded " + text + ". Write all digits of the integer.");
+        }
+    }
+
+    /** The same for a decimal with this many places, or with any number of them if that is negative. */
+    public static void checkDecimal(String cell, int scale) {
+        String text = cell.strip();
+        if (scale >= 0 && scale < 3 && THREE_PLACES.matcher(text).matches()) {
+            throw new InvalidValue("The point in " + text + " may separate thousands, since the field has " + scale
+                    + " decimal places.");
+        }
+        if (ROUNDED.matcher(text).matches()) {
+            throw new InvalidValue("A spreadsheet may have rounded " + text + ". Write all digits of the number.");
         }
     }
 }

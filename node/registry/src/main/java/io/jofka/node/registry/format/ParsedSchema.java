@@ -46,6 +46,18 @@ public interface ParsedSchema {
      */
     List<String> incompatibilities(ParsedSchema writer, boolean readerIsNewer, boolean lenient);
 
+    /**
+     * Whether JSON that both schemas accept means the same with this one as with an older one of the same type.
+     *
+     * @param value that JSON, or {@link PostedValue#ANY}
+     */
+    boolean keepsMeaningOf(ParsedSchema older, @Nullable String message, PostedValue value);
+
+    /** The defaults as JSON by their paths, in a format whose data does not contain them. */
+    default Map<String, String> propertyDefaults() {
+        return Map.of();
+    }
+
     /** Full names of the record (Avro) or of all messages (Protobuf), or the title (JSON Schema); the default first. */
     List<String> recordNames();
 
@@ -95,7 +107,7 @@ public interface ParsedSchema {
     /**
      * Returns the data for one JSON value. It passes {@link #check}.
      *
-     * @param message the Protobuf message, by its full or simple name; null for the first
+     * @param message the Protobuf message, by its full or simple name, or a record of a top-level Avro union; may be null
      * @param coerce for CSV cells: a string in a top-level field, or as the whole value, is read as JSON where the schema
      *     allows no string, and an empty one then as a missing field or null
      */

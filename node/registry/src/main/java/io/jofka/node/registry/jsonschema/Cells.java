@@ -21,7 +21,7 @@ final class Cells {
     private static final int MAX_NAME = 100;
 
     /** @param nullIfEmpty whether an empty cell is null; otherwise it is left out */
-    private record Column(boolean text, boolean integer, boolean nullIfEmpty) {}
+    private record Column(boolean text, boolean integer, boolean nullable, boolean nullIfEmpty) {}
 
     private final Map<String, Column> columns = new ConcurrentHashMap<>();
     private final List<Shape> objects;
@@ -34,7 +34,7 @@ final class Cells {
                 .filter(shape -> shape.kind() == Shape.Kind.OBJECT)
                 .toList();
         objects.forEach(object -> required.addAll(object.required(steps)));
-        whole = new Column(allow(shapes, Shape.Kind.STRING), isInteger(shapes), true);
+        whole = new Column(allow(shapes, Shape.Kind.STRING), isInteger(shapes), true, true);
     }
 
     /** @param row valid, compact JSON */
@@ -86,7 +86,7 @@ final class Cells {
             }
         }
         out.raw(row, start, json.position());
-        return true;
+        return column.nullable || row[start] != 'n';
     }
 
     private Column column(String name, Steps steps) {
@@ -101,6 +101,7 @@ final class Cells {
             column = new Column(
                     shapes.isEmpty() || allow(shapes, Shape.Kind.STRING),
                     isInteger(shapes),
+                    shapes.isEmpty() || allow(shapes, Shape.Kind.NULL),
                     allow(shapes, Shape.Kind.NULL) && required.contains(name));
             if (columns.size() < MAX_COLUMNS && name.length() <= MAX_NAME) {
                 columns.put(name, column);

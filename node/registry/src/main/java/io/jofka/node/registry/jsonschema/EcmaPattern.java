@@ -80,18 +80,18 @@ final class EcmaPattern implements RegularExpression {
         try {
             require(source.length() <= 2 * MAX_PARTS, "it is too large");
             // A lookahead at the start of the text, as zod and pydantic write them, is just one more pattern.
-            String anchor = source.startsWith("^") ? "^" : "";
-            at = anchor.length();
-            while (at > 0 && (source.startsWith("(?=", at) || source.startsWith("(?!", at))) {
+            String flags = take("(?i)") ? "(?i)" : "";
+            String anchor = take("^") ? "^" : "";
+            while (!anchor.isEmpty() && (source.startsWith("(?=", at) || source.startsWith("(?!", at))) {
                 boolean positive = source.startsWith("(?=", at);
                 at += 3;
-                add("^(?:" + translate() + ")", positive);
+                add(flags + "^(?:" + translate() + ")", positive);
                 require(take(")"), "missing closing )");
             }
             String rest = translate();
             require(at == source.length(), "unexpected )");
             require(conditions.isEmpty() || !alternatives, "a lookahead must apply to all alternatives");
-            add(conditions.isEmpty() ? anchor + rest : "^(?:" + rest + ")", true);
+            add(flags + (conditions.isEmpty() ? anchor + rest : "^(?:" + rest + ")"), true);
         } catch (PatternSyntaxException e) {
             problem = "The pattern " + JsonTree.brief(source) + " cannot be used: "
                     + e.getDescription().replace("invalid repeat count", "a repeat count is invalid or above 1000")
@@ -149,7 +149,9 @@ final class EcmaPattern implements RegularExpression {
                 out.append(characterClass());
             } else if (c == '(') {
                 token(GROUP);
-                require(!take("?"), "flags and lookaround are not supported, except for lookahead after a leading ^");
+                require(
+                        !take("?"),
+                        "flags and lookaround are not supported, except for lookahead after a leading ^, and a leading (?i)");
                 out.append("(?:");
                 depth++;
             } else {

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.networknt.schema.Error;
 import io.jofka.node.registry.format.InvalidSchema;
 import io.jofka.node.registry.format.ParsedSchema;
+import io.jofka.node.registry.format.PostedValue;
 import io.jofka.node.registry.format.SchemaSource;
 import io.jofka.node.rest.data.json.JsonFault;
 import io.jofka.node.rest.data.json.JsonOut;
@@ -16,10 +17,13 @@ import io.jofka.node.rest.data.json.LargeNumbers;
 import io.jofka.node.rest.data.json.Utf8;
 import io.jofka.node.rest.data.schema.InvalidValue;
 import io.jofka.node.rest.data.schema.JsonView;
+import java.lang.ref.SoftReference;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -42,6 +46,11 @@ public final class JsonSchema implements ParsedSchema {
     private static final Pattern NOT_ASCII = Pattern.compile("\\P{ASCII}");
     private static final int MAX_VISITS = 32;
 
+    /** A recursive schema has endless paths. */
+    private static final int MAX_PATHS = 5_000;
+
+    private static final int MAX_PATH_LENGTH = 500;
+
     /** A tree takes up to 50 times the bytes of its JSON, so large records take turns in a fifth of the heap. */
     private static final int BYTES_AT_ONCE =
             (int) Math.min(1 << 30, Runtime.getRuntime().maxMemory() / 250);
@@ -54,6 +63,9 @@ public final class JsonSchema implements ParsedSchema {
     private final JsonNode tree;
     private final SchemaGraph graph;
     private volatile @Nullable Cells cells;
+
+    /** Soft, since caches weigh a schema only by its text. */
+    private volatile SoftReference<@Nullable Map<String, String>> defaults = new SoftReference<>(null);
 
     private JsonSchema(SchemaSource source) {
         byte[] bytes = Documents.bytes(source.text());
@@ -125,6 +137,62 @@ public final class JsonSchema implements ParsedSchema {
                 || lists(schema.path("oneOf"), "null")
                 || lists(schema.path("anyOf"), "null");
         return Optional.of(new Property(fallback, isRequired, isNullable));
+    }
+
+    /** The JSON is stored as it is, but its version tells readers the defaults. */
+    @Override
+    public boolean keepsMeaningOf(ParsedSchema older, @Nullable String message, PostedValue value) {
+        Map<String, String> before = older.propertyDefaults();
+        return propertyDefaults().entrySet().stream()
+                .noneMatch(now ->
+                        !before.getOrDefault(now.getKey(), now.getValue()).equals(now.getValue())
+                                && mayLack(value, now.getKey()));
+    }
+
+    private boolean mayLack(PostedValue value, String path) {
+        Map<String, Integer> mapDepths = new HashMap<>();
+        var _ = property(path, mapDepths);
+        List<String> names = List.of(path.split("\\.", -1));
+        Optional<PostedValue> owner =
+                Optional.of(mapDepths.values().stream().anyMatch(depth -> depth > 0) ? PostedValue.ANY : value);
+        for (String name : names.subList(0, names.size() - 1)) {
+            owner = owner.flatMap(above -> above.member(name));
+        }
+        return owner.filter(object -> object.mayLack(names.getLast())).isPresent();
+    }
+
+    @Override
+    public Map<String, String> propertyDefaults() {
+        Map<String, String> known = defaults.get();
+        if (known == null) {
+            Map<String, String> found = new HashMap<>();
+            for (String path : text.contains("\"default\"") ? propertyPaths() : List.<String>of()) {
+                property(path, new HashMap<>())
+                        .flatMap(Property::defaultJson)
+                        .ifPresent(json -> found.put(path, json.intern()));
+            }
+            known = Map.copyOf(found);
+            defaults = new SoftReference<>(known);
+        }
+        return known;
+    }
+
+    private List<String> propertyPaths() {
+        List<String> paths = new ArrayList<>();
+        Deque<Map.Entry<String, JsonNode>> open = new ArrayDeque<>(List.of(Map.entry("", tree)));
+        while (!open.isEmpty() && paths.size() < MAX_PATHS) {
+            Map.Entry<String, JsonNode> owner = open.remove();
+            var _ = find(owner.getValue(), part -> {
+                part.path("properties").forEachEntry((name, property) -> {
+                    paths.add(owner.getKey() + name);
+                    if (paths.getLast().length() < MAX_PATH_LENGTH) {
+                        open.add(Map.entry(paths.getLast() + ".", property));
+                    }
+                });
+                return false;
+            });
+        }
+        return paths;
     }
 
     private static String escaped(MatchResult found) {

@@ -62,10 +62,10 @@ final class SchemaGraph {
     private long size;
 
     /** @param meta whether it only refers to a meta-schema, which is not itself checked */
-    private SchemaGraph(JsonNode tree, SchemaSource source, boolean meta) {
+    private SchemaGraph(JsonNode tree, SchemaSource source, SpecificationVersion implied, boolean meta) {
         imported = source.imported();
         Documents documents = new Documents(tree, source.imports());
-        SpecificationVersion draft = draft(tree.path("$schema").asText(SpecificationVersion.DRAFT_7.getDialectId()));
+        SpecificationVersion draft = draft(tree.path("$schema").asText(implied.getDialectId()));
         Steps steps = new Steps(Long.MAX_VALUE);
         if (!meta) {
             checkSyntax(tree, draft, SchemaLocation.DOCUMENT, steps);
@@ -102,9 +102,21 @@ final class SchemaGraph {
         links.forEach(link -> height(link.from, 0, heights, link));
     }
 
+    /** Pydantic writes draft 2020-12 without saying so. Its tuples show that. */
     static SchemaGraph compile(JsonNode tree, SchemaSource source) {
+        if (!tree.has("$schema") && tree.findValues("prefixItems").stream().anyMatch(JsonNode::isArray)) {
+            try {
+                return compile(tree, source, SpecificationVersion.DRAFT_2020_12);
+            } catch (InvalidSchema notOfThatDraft) {
+                // it may still be valid in draft 7
+            }
+        }
+        return compile(tree, source, SpecificationVersion.DRAFT_7);
+    }
+
+    private static SchemaGraph compile(JsonNode tree, SchemaSource source, SpecificationVersion implied) {
         try {
-            return new SchemaGraph(tree, source, false);
+            return new SchemaGraph(tree, source, implied, false);
         } catch (SchemaException | IllegalArgumentException | IndexOutOfBoundsException e) {
             throw invalid(e, "Invalid JSON Schema: " + JsonTree.brief(String.valueOf(e.getMessage())));
         }
@@ -191,7 +203,7 @@ final class SchemaGraph {
     private static void checkSyntax(JsonNode schema, SpecificationVersion draft, SchemaLocation location, Steps steps) {
         Schema meta = META_SCHEMAS.computeIfAbsent(draft, _ -> {
             JsonNode ref = JsonNodeFactory.instance.objectNode().put("$ref", draft.getDialectId());
-            return new SchemaGraph(ref, SchemaSource.of(""), true).root;
+            return new SchemaGraph(ref, SchemaSource.of(""), SpecificationVersion.DRAFT_7, true).root;
         });
         Error violation = Evaluation.violation(meta, schema, steps);
         if (violation != null) {
@@ -261,7 +273,8 @@ final class SchemaGraph {
         }
         // The library would cut a size such as 2^32 down to its lower bits.
         JsonNode capped = rule.isNumber() && !rule.canConvertToInt() ? IntNode.valueOf(Integer.MAX_VALUE) : rule;
-        KeywordValidator library = keyword.newValidator(location, capped, parent, context);
+        KeywordValidator library =
+                keyword.newValidator(location, name.equals("$ref") ? keepingZeros(rule) : capped, parent, context);
         if (Subschema.REFERENCES.contains(name)) {
             dynamicRefs |= !name.equals("$ref");
             links.add(new Link(owner, name, location, () -> switch (library) {
@@ -275,6 +288,16 @@ final class SchemaGraph {
             library.validate(run, value, value, at);
             return true;
         });
+    }
+
+    /** The library would take the name 007 in a pointer for the index 7, unless it is percent-encoded. */
+    private static JsonNode keepingZeros(JsonNode ref) {
+        String text = ref.asText();
+        int fragment = text.indexOf('#');
+        return fragment < 0
+                ? ref
+                : JsonNodeFactory.instance.textNode(
+                        text.substring(0, fragment) + text.substring(fragment).replaceAll("/0(?=\\d++(/|$))", "/%30"));
     }
 
     private Schema resolve(Link link, Documents documents) {

@@ -28,6 +28,7 @@ import com.squareup.wire.schema.internal.parser.ReservedElement;
 import com.squareup.wire.schema.internal.parser.RpcElement;
 import com.squareup.wire.schema.internal.parser.ServiceElement;
 import com.squareup.wire.schema.internal.parser.TypeElement;
+import io.jofka.node.registry.format.InvalidSchema;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -73,7 +74,7 @@ final class DescriptorMapper {
     DescriptorMapper(ProtoFileElement element, FileDescriptorProto.Builder file, DeclarationBudget budget) {
         this.file = file;
         this.budget = budget;
-        proto3 = element.getSyntax() == Syntax.PROTO_3;
+        proto3 = element.getSyntax() == Syntax.PROTO_3 && !file.hasEdition();
         if (proto3) {
             file.setSyntax("proto3");
         }
@@ -238,7 +239,10 @@ final class DescriptorMapper {
         field.setJsonName(Symbols.camelCase(field.getName()))
                 .setLabel(
                         FieldDescriptorProto.Label.valueOf("LABEL_" + (label == null ? Label.OPTIONAL : label).name()));
-        if (proto3 && label == Label.OPTIONAL) {
+        if (file.hasEdition() && label == Label.OPTIONAL) {
+            throw new InvalidSchema(
+                    scope + "." + field.getName() + ": Editions have no label optional. Use features.field_presence.");
+        } else if (proto3 && label == Label.OPTIONAL) {
             field.setProto3Optional(true);
         }
         if (SCALARS.containsKey(type)) {

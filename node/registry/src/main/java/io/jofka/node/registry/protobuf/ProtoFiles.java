@@ -57,8 +57,8 @@ final class ProtoFiles {
         if (BASE64.matcher(text.strip()).matches()) {
             text = print(text, strict);
         }
-        ProtoFileElement element = ProtoText.parse(text);
         var file = FileDescriptorProto.newBuilder().setName(name);
+        ProtoFileElement element = ProtoText.parse(text, file);
         var imports = new ArrayList<FileDescriptor>();
         var undefined = new ArrayList<String>();
         Set<String> publicImports = new HashSet<>(element.getPublicImports());
@@ -94,8 +94,8 @@ final class ProtoFiles {
             throw new InvalidSchema(
                     "The schema is neither .proto text nor a base64 FileDescriptorProto: " + e.getMessage());
         }
-        if (!List.of("", "proto2", "proto3").contains(file.getSyntax())) {
-            throw new InvalidSchema("The syntax must be proto2 or proto3. Editions are not supported.");
+        if (!(file.hasEdition() ? List.of("editions") : List.of("", "proto2", "proto3")).contains(file.getSyntax())) {
+            throw ProtoEditions.unsupported();
         }
         if (!file.getUnknownFields().asMap().isEmpty() || file.getSerializedSize() == 0) {
             throw new InvalidSchema("The schema is neither .proto text nor a base64 FileDescriptorProto.");

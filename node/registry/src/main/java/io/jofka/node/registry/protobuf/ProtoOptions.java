@@ -108,8 +108,9 @@ record ProtoOptions(Symbols symbols, DeclarationBudget budget, boolean strict, L
 
     private Message message(String scope, Descriptor type, Object aggregate) {
         budget.count("");
-        if (type.equals(DescriptorProtos.FeatureSet.getDescriptor())) {
-            throw new IllegalArgumentException("features need editions, which are not supported.");
+        if (type.equals(DescriptorProtos.FeatureSet.getDescriptor())
+                && !symbols.root().toProto().hasEdition()) {
+            throw new IllegalArgumentException("features need editions.");
         }
         DynamicMessage.Builder message = DynamicMessage.newBuilder(type);
         members(aggregate).forEach((name, value) -> {

@@ -23,18 +23,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Prints a descriptor as {@code .proto} text in which all messages keep their positions. */
+/** Prints a descriptor as {@code .proto} text in which all messages keep their positions. Options come from its protos, since only those have features. */
 final class ProtoPrinter {
     private static final int MAX_TEXT = 1 << 20;
 
     private final StringBuilder out = new StringBuilder();
     private final ExtensionRegistry extensions;
     private final boolean proto3;
+    private final boolean hasEdition;
     private int depth;
 
     private ProtoPrinter(FileDescriptor file) {
         extensions = new Symbols(List.of(file)).extensionRegistry();
         proto3 = file.toProto().getSyntax().equals("proto3");
+        hasEdition = file.toProto().hasEdition();
     }
 
     static String print(FileDescriptor file) {
@@ -42,7 +44,11 @@ final class ProtoPrinter {
     }
 
     private String file(FileDescriptor file) {
-        line(proto3 ? "syntax = \"proto3\";" : "syntax = \"proto2\";");
+        if (hasEdition) {
+            line("edition = \"" + ProtoEditions.year(file.toProto().getEdition()) + "\";");
+        } else {
+            line(proto3 ? "syntax = \"proto3\";" : "syntax = \"proto2\";");
+        }
         if (!file.getPackage().isEmpty()) {
             line("package " + file.getPackage() + ";");
         }
@@ -53,7 +59,7 @@ final class ProtoPrinter {
                     + ProtoLiterals.quote(file.toProto().getDependency(i)) + ";");
         }
         blankLine();
-        statements(file.getOptions());
+        statements(file.toProto().getOptions());
         file.getMessageTypes().forEach(this::message); // before the enums: kafkajs takes the first type for the message
         file.getEnumTypes().forEach(this::enumeration);
         file.getExtensions().forEach(this::extension);
@@ -62,7 +68,7 @@ final class ProtoPrinter {
     }
 
     private void message(Descriptor message) {
-        open("message " + message.getName(), message.getOptions());
+        open("message " + message.getName(), message.toProto().getOptions());
         body(message);
     }
 
@@ -75,7 +81,7 @@ final class ProtoPrinter {
                 field(field, nested);
             } else if (oneof.getField(0).equals(field)) {
                 messagesBefore(oneof.getFields(), nested);
-                open("oneof " + oneof.getName(), oneof.getOptions());
+                open("oneof " + oneof.getName(), oneof.toProto().getOptions());
                 oneof.getFields().forEach(member -> field(member, nested));
                 close();
             }
@@ -83,7 +89,7 @@ final class ProtoPrinter {
         DescriptorProto proto = message.toProto();
         proto.getReservedRangeList()
                 .forEach(r -> line("reserved " + range(r.getStart(), r.getEnd() - 1, ProtoRules.MAX_NUMBER) + ";"));
-        proto.getReservedNameList().forEach(name -> line("reserved " + ProtoLiterals.quote(name) + ";"));
+        proto.getReservedNameList().forEach(this::reserved);
         for (DescriptorProto.ExtensionRange r : proto.getExtensionRangeList()) {
             declaration(
                     "extensions " + range(r.getStart(), r.getEnd() - 1, ProtoRules.MAX_NUMBER),
@@ -108,13 +114,12 @@ final class ProtoPrinter {
     private static boolean declaresType(FieldDescriptor field) {
         return field.isMapField()
                 ? field.getMessageType().getName().equals(Symbols.mapEntryName(field.getName()))
-                : field.getType() == FieldDescriptor.Type.GROUP
-                        && field.getMessageType().getName().equalsIgnoreCase(field.getName());
+                : isGroup(field) && field.getMessageType().getName().equalsIgnoreCase(field.getName());
     }
 
     private void field(FieldDescriptor field, Deque<Descriptor> nested) {
         boolean inPlace = declaresType(field) && field.getMessageType().equals(nested.peekFirst());
-        List<String> options = options(field.getOptions());
+        List<String> options = options(field.toProto().getOptions());
         if (!field.getJsonName().isEmpty() && !field.getJsonName().equals(Symbols.camelCase(field.getName()))) {
             options.addFirst("json_name = " + ProtoLiterals.quote(field.getJsonName()));
         }
@@ -122,11 +127,13 @@ final class ProtoPrinter {
             options.addFirst("default = " + ProtoLiterals.print(field, field.getDefaultValue()));
         }
         String type = label(field) + type(field);
-        if (field.getType() == FieldDescriptor.Type.GROUP) {
+        if (isGroup(field)) {
             ProtoRules.require(
                     inPlace && options.isEmpty(), field, "This kind of group is not supported. Use a message.");
             Descriptor group = nested.removeFirst();
-            open(label(field) + "group " + group.getName() + " = " + field.getNumber(), group.getOptions());
+            open(
+                    label(field) + "group " + group.getName() + " = " + field.getNumber(),
+                    group.toProto().getOptions());
             body(group);
             return;
         } else if (inPlace) {
@@ -136,8 +143,20 @@ final class ProtoPrinter {
         declaration(type + " " + field.getName() + " = " + field.getNumber(), options);
     }
 
+    /** Editions declare a delimited field like any other message. */
+    private static boolean isGroup(FieldDescriptor field) {
+        return field.getType() == FieldDescriptor.Type.GROUP
+                && !field.getFile().toProto().hasEdition();
+    }
+
+    private void reserved(String name) {
+        line("reserved " + (hasEdition && name.matches("[A-Za-z_]\\w*") ? name : ProtoLiterals.quote(name)) + ";");
+    }
+
     private String label(FieldDescriptor field) {
-        if (field.isRepeated() || field.isRequired()) {
+        if (hasEdition) {
+            return field.isRepeated() ? "repeated " : "";
+        } else if (field.isRepeated() || field.isRequired()) {
             return field.isRepeated() ? "repeated " : "required ";
         }
         return field.getRealContainingOneof() == null
@@ -159,14 +178,15 @@ final class ProtoPrinter {
     }
 
     private void enumeration(EnumDescriptor type) {
-        open("enum " + type.getName(), type.getOptions());
+        open("enum " + type.getName(), type.toProto().getOptions());
         type.getValues()
-                .forEach(
-                        value -> declaration(value.getName() + " = " + value.getNumber(), options(value.getOptions())));
+                .forEach(value -> declaration(
+                        value.getName() + " = " + value.getNumber(),
+                        options(value.toProto().getOptions())));
         EnumDescriptorProto proto = type.toProto();
         proto.getReservedRangeList()
                 .forEach(r -> line("reserved " + range(r.getStart(), r.getEnd(), Integer.MAX_VALUE) + ";"));
-        proto.getReservedNameList().forEach(name -> line("reserved " + ProtoLiterals.quote(name) + ";"));
+        proto.getReservedNameList().forEach(this::reserved);
         close();
     }
 
@@ -175,17 +195,17 @@ final class ProtoPrinter {
     }
 
     private void service(ServiceDescriptor service) {
-        open("service " + service.getName(), service.getOptions());
+        open("service " + service.getName(), service.toProto().getOptions());
         for (MethodDescriptor method : service.getMethods()) {
             String input = (method.isClientStreaming() ? "stream ." : ".")
                     + method.getInputType().getFullName();
             String output = (method.isServerStreaming() ? "stream ." : ".")
                     + method.getOutputType().getFullName();
             String head = "rpc %s(%s) returns (%s)".formatted(method.getName(), input, output);
-            if (method.getOptions().getSerializedSize() == 0) {
+            if (method.toProto().getOptions().getSerializedSize() == 0) {
                 line(head + ";");
             } else {
-                open(head, method.getOptions());
+                open(head, method.toProto().getOptions());
                 close();
             }
         }

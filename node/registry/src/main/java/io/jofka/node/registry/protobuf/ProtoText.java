@@ -4,6 +4,7 @@ import static io.jofka.node.registry.format.ParsedSchema.MAX_DEPTH;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
 import com.google.protobuf.TextFormat;
 import com.squareup.wire.schema.Location;
 import com.squareup.wire.schema.internal.parser.ProtoFileElement;
@@ -37,10 +38,14 @@ final class ProtoText {
         out = new StringBuilder(text.length());
     }
 
-    static ProtoFileElement parse(String text) {
+    /** Gives the descriptor its edition, which the syntax tree cannot hold. */
+    static ProtoFileElement parse(String text, FileDescriptorProto.Builder file) {
         String prepared = new ProtoText(text).prepare();
+        ProtoEditions.of(prepared)
+                .ifPresent(edition -> file.setSyntax("editions").setEdition(edition));
         try {
-            return ProtoParser.Companion.parse(Location.get("schema"), prepared);
+            return ProtoParser.Companion.parse(
+                    Location.get("schema"), file.hasEdition() ? ProtoEditions.asProto3(prepared) : prepared);
         } catch (RuntimeException e) {
             throw new InvalidSchema(
                     String.valueOf(e.getMessage()).replaceAll("schema:(\\d+):(\\d+)", "line $1, column $2"));

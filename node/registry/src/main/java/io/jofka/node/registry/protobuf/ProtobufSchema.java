@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
 import io.jofka.node.registry.format.InvalidSchema;
 import io.jofka.node.registry.format.ParsedSchema;
+import io.jofka.node.registry.format.PostedValue;
 import io.jofka.node.registry.format.SchemaFields;
 import io.jofka.node.registry.format.SchemaSource;
 import io.jofka.node.rest.data.json.JsonOut;
@@ -61,6 +62,12 @@ public final class ProtobufSchema implements ParsedSchema {
     }
 
     @Override
+    public boolean keepsMeaningOf(ParsedSchema older, @Nullable String message, PostedValue value) {
+        return new ProtobufMeaning()
+                .isKept(((ProtobufSchema) older).messages.named(message), messages.named(message), value);
+    }
+
+    @Override
     public List<String> recordNames() {
         return messages.names();
     }
@@ -103,7 +110,14 @@ public final class ProtobufSchema implements ParsedSchema {
                 .writeAs(
                         written,
                         other.messages.named("." + written.name()),
-                        history.getFirst().equals(reader));
+                        history.getFirst().equals(reader),
+                        field -> history.stream().anyMatch(version -> ((ProtobufSchema) version).lacks(field)));
+    }
+
+    /** Whether this version has the message of a field, but not its number. */
+    private boolean lacks(MessageType.Field field) {
+        MessageType owner = messages.find(field.descriptor.getContainingType().getFullName());
+        return owner != null && owner.field(field.number) == null;
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.jofka.node.registry.protobuf;
 
 import static com.google.protobuf.WireFormat.WIRETYPE_LENGTH_DELIMITED;
 
+import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import io.jofka.node.registry.format.ParsedSchema;
 import io.jofka.node.registry.protobuf.MessageType.Field;
@@ -14,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -41,6 +43,9 @@ final class WireToJson {
     private int depth;
     private boolean isReaderOlder;
 
+    /** Whether a version between the two lacks the number of a field, which is then reused rather than renamed. */
+    private Predicate<Field> wasRemoved = _ -> false;
+
     /** The current message in the version whose field names are wanted, if that is another one. */
     private @Nullable MessageType expected;
 
@@ -55,7 +60,8 @@ final class WireToJson {
     }
 
     /** Writes the values as they are, with the fields that the message has in another version. */
-    void writeAs(MessageType type, MessageType other, boolean isOtherOlder) {
+    void writeAs(MessageType type, MessageType other, boolean isOtherOlder, Predicate<Field> removed) {
+        wasRemoved = removed;
         isReaderOlder = isOtherOlder;
         expected = other;
         write(type);
@@ -227,8 +233,9 @@ final class WireToJson {
             int to = written == null ? base : starts[written.index + 1];
             Field field = written == null || isReinterpreted(written, wanted, from, to) ? wanted : written;
             // the writer has said nothing of a field that its version lacks; only a new primitive needs a zero
-            boolean isAbsent =
-                    written == null && (isReaderOlder || names(wanted).noneMatch(view.reader()::hasPrimitive));
+            boolean isAbsent = written == null
+                    && view.version().isAuto()
+                    && (isReaderOlder || names(wanted).noneMatch(view.reader()::hasPrimitive));
             if (to > from || wanted.repeated || !(isAbsent || field.presence || field.descriptor.isExtension())) {
                 MessageType inner = wanted.map ? wanted.messageType().fields[1].message : wanted.message;
                 expected = inner != null && inner.shape == MessageType.Shape.OBJECT ? inner : null;
@@ -248,7 +255,7 @@ final class WireToJson {
 
     private @Nullable Field counterpart(MessageType type, Field wanted, MessageType other) {
         Field same = type.counterpart(wanted, other);
-        return same != null
+        return same != null && (same.name.equals(wanted.name) || !wasRemoved.test(same))
                 ? same
                 : names(wanted)
                         .flatMap(view.reader()::aliasesOf)
@@ -270,10 +277,21 @@ final class WireToJson {
         return switch (wanted.type.getJavaType()) {
             case ENUM ->
                 !written.repeated
+                        && !keepsSymbol(written, wanted, (int) lastNumber(from, to))
                         && wanted.descriptor.getEnumType().findValueByNumber((int) lastNumber(from, to)) != null;
             case INT, LONG -> written.type == FieldDescriptor.Type.ENUM || written.type == FieldDescriptor.Type.BOOL;
             default -> written.type != wanted.type;
         };
+    }
+
+    /** A symbol that the reader's version still has was not renamed, whatever its number is there. */
+    private boolean keepsSymbol(Field written, Field wanted, int number) {
+        EnumValueDescriptor symbol = written.type == FieldDescriptor.Type.ENUM
+                ? written.descriptor.getEnumType().findValueByNumber(number)
+                : null;
+        return !view.version().isAuto()
+                && symbol != null
+                && wanted.descriptor.getEnumType().findValueByName(symbol.getName()) != null;
     }
 
     /** The name as it is declared, unless the reader knows the field only by its JSON name. */

@@ -77,10 +77,15 @@ public final class RegistryService {
         }
     }
 
-    public RegistryService(DataContext data, RegistryReads reads, SchemaParsing parsing, RegistryChanges changes) {
+    public RegistryService(
+            DataContext data,
+            RegistryReads reads,
+            SchemaParsing parsing,
+            RegistryChanges changes,
+            RegistrationRights rights) {
         this.data = data;
         new SchemaRoutes(reads, parsing, changes).addTo(this);
-        new SubjectRoutes(reads, parsing, changes).addTo(this);
+        new SubjectRoutes(reads, parsing, changes, rights).addTo(this);
         new SettingRoutes(reads, changes).addTo(this);
     }
 

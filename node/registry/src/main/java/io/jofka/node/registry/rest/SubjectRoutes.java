@@ -24,7 +24,7 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /** The operations below {@code /subjects} and {@code /compatibility}. */
-record SubjectRoutes(RegistryReads reads, SchemaParsing parsing, RegistryChanges changes) {
+record SubjectRoutes(RegistryReads reads, SchemaParsing parsing, RegistryChanges changes, RegistrationRights rights) {
     void addTo(RegistryService service) {
         String versions = "/subjects/{subject}/versions";
         String version = versions + "/{version}";
@@ -138,8 +138,8 @@ record SubjectRoutes(RegistryReads reads, SchemaParsing parsing, RegistryChanges
         SchemaRequest request = RegistryBodies.schema(call);
         boolean dryRun = call.flag("dryRun");
         RegistryReply reply = dryRun
-                ? changes.dryRun(request, call.importing(), SchemaRights::requireImport)
-                : changes.register(request, call.importing(), SchemaRights::requireImport);
+                ? changes.dryRun(request, call.importing(), rights)
+                : changes.register(request, call.importing(), rights);
         // the id from a dry run may since have gone to another schema
         RegistryState state = dryRun ? new RegistryState(FeatureTable.EMPTY) : reads.state();
         return new SchemaViews(state, parsing, call)

@@ -8,7 +8,6 @@ import io.jofka.node.registry.format.SchemaType;
 import io.jofka.node.rest.data.json.JsonOut;
 import io.jofka.node.rest.data.schema.ClassFields;
 import io.jofka.node.rest.data.schema.JsonView;
-import java.nio.ByteBuffer;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -140,7 +139,7 @@ final class ClassReading {
         return new Conversion(to < from ? history.getFirst() : history.getLast(), history);
     }
 
-    private static ParsedSchema parsed(SchemaCatalog catalog, Version version) {
+    static ParsedSchema parsed(SchemaCatalog catalog, Version version) {
         return catalog.parsed(version.id()).orElseThrow(() -> SchemaLookup.behind("schema " + version.id()));
     }
 
@@ -157,9 +156,6 @@ final class ClassReading {
         } else {
             written.toJson(data.array, data.from, data.to, view, out);
         }
-        ByteBuffer json = new FieldRules(defaults, Map.of(), FieldRules.KEEPS_NULLS, mapDepths, aliases, Map.of())
-                .apply(ByteBuffer.wrap(out.array(), start, out.length() - start));
-        out.length(start);
-        out.raw(json.array(), json.position(), json.limit());
+        new FieldRules(defaults, Map.of(), FieldRules.KEEPS_NULLS, mapDepths, aliases, Map.of()).applyFrom(start, out);
     }
 }

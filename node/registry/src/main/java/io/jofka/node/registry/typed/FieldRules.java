@@ -60,6 +60,13 @@ record FieldRules(
         return ByteBuffer.wrap(out.array(), 0, out.length());
     }
 
+    /** Replaces the JSON at the end of an output. */
+    void applyFrom(int start, JsonOut out) {
+        ByteBuffer json = apply(ByteBuffer.wrap(out.array(), start, out.length() - start));
+        out.length(start);
+        out.raw(json.array(), json.position(), json.limit());
+    }
+
     private record Copy(FieldRules rules, byte[] bytes, JsonScanner json, JsonOut out, long maxBytes) {
         void value(String path, int mapDepth) {
             if (out.length() > maxBytes) {

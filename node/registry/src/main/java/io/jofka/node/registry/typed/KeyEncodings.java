@@ -7,6 +7,8 @@ import io.jofka.node.registry.format.SchemaType;
 import io.jofka.node.rest.data.json.JsonOut;
 import io.jofka.node.rest.data.json.JsonText;
 import io.jofka.node.rest.data.schema.InvalidValue;
+import io.jofka.node.rest.data.schema.JsonView;
+import io.jofka.node.rest.data.schema.VersionPin;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -15,12 +17,16 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Collects the bytes as which producers may have stored one key. Single use. */
 final class KeyEncodings {
+
+    private static final JsonView CONVERTING = JsonView.PLAIN.as(VersionPin.LATEST);
+
+    private record Fit(Version version, @Nullable String message, byte[] data) {}
+
     private final SchemaCatalog catalog;
     private final List<byte[]> readings = new ArrayList<>();
     private final Set<ByteBuffer> usual = new LinkedHashSet<>();
@@ -37,30 +43,77 @@ final class KeyEncodings {
         readings.add(Arrays.copyOf(quoted.array(), quoted.length()));
     }
 
-    List<byte[]> in(TopicRule rule, Predicate<String> mayDescribe) {
+    /** Uses all versions, whatever the caller may read: the bytes only select among records that it may read. */
+    List<byte[]> in(TopicRule rule) {
         for (String subject : rule.hasOneSubject() ? List.of(rule.subject()) : catalog.subjects(rule.subject())) {
             // spares parsing the schemas of all other topics
             if (!rule.hasOneSubject() && (subject.endsWith("-key") || subject.endsWith("-value"))) {
                 continue;
             }
-            for (Version version : catalog.versions(subject).reversed()) {
-                if (catalog.mayRead(version.id(), mayDescribe)) {
-                    catalog.parsed(version.id()).ifPresent(schema -> addVersion(rule, version, schema));
-                }
+            List<Version> versions = catalog.versions(subject);
+            List<Fit> fits = new ArrayList<>();
+            for (Version version : versions.reversed()) {
+                catalog.parsed(version.id()).ifPresent(schema -> addVersion(rule, version, schema, fits));
+            }
+            if (!fits.isEmpty()) {
+                addConversions(versions, fits);
             }
         }
         usual.addAll(rare);
         return usual.stream().map(ByteBuffer::array).toList();
     }
 
-    private void addVersion(TopicRule rule, Version version, ParsedSchema schema) {
+    private void addVersion(TopicRule rule, Version version, ParsedSchema schema, List<Fit> fits) {
         SchemaType type = catalog.type(version.id()).orElse(SchemaType.AVRO);
         for (String name : schema.recordNames().isEmpty() ? List.of("") : schema.recordNames()) {
             if (rule.subject(name).equals(version.subject())) {
-                encode(schema, type == SchemaType.PROTOBUF ? name : null)
-                        .ifPresent(data -> addForms(version.id(), type, data));
+                String message = type == SchemaType.PROTOBUF ? name : null;
+                encode(schema, message).ifPresent(data -> {
+                    fits.add(new Fit(version, message, data));
+                    addForms(version.id(), type, data);
+                });
             }
         }
+    }
+
+    /** Adds the versions that have the same key under other names, or without a field that has its default. */
+    private void addConversions(List<Version> all, List<Fit> fits) {
+        Fit given = fits.getFirst();
+        SchemaType type = catalog.type(given.version().id()).orElse(SchemaType.AVRO);
+        List<Version> versions = all.stream()
+                .filter(version -> catalog.type(version.id()).equals(Optional.of(type)))
+                .toList();
+        List<ParsedSchema> schemas = versions.stream()
+                .map(version -> ClassReading.parsed(catalog, version))
+                .toList();
+        Set<Version> done = fits.stream().map(Fit::version).collect(Collectors.toSet());
+        int from = versions.indexOf(given.version());
+        for (int to = 0; from >= 0 && to < versions.size(); to++) {
+            try {
+                if (!done.contains(versions.get(to))) {
+                    byte[] data = convert(schemas, from, to, given.message(), given.data());
+                    if (Arrays.equals(convert(schemas, to, from, given.message(), data), given.data())) {
+                        addForms(versions.get(to).id(), type, data);
+                    }
+                }
+            } catch (InvalidValue doesNotFit) {
+                // that version cannot hold this key
+            }
+        }
+    }
+
+    private static byte[] convert(List<ParsedSchema> schemas, int from, int to, @Nullable String message, byte[] data) {
+        JsonOut json = new JsonOut(data.length);
+        schemas.get(from)
+                .toJsonAs(
+                        schemas.get(to),
+                        schemas.subList(Math.min(from, to), Math.max(from, to) + 1),
+                        data,
+                        0,
+                        data.length,
+                        CONVERTING,
+                        json);
+        return schemas.get(to).fromJson(json.array(), 0, json.length(), message, false);
     }
 
     private Optional<byte[]> encode(ParsedSchema schema, @Nullable String message) {

@@ -11,6 +11,7 @@ import io.jofka.node.rest.data.schema.InvalidValue;
 import io.jofka.node.rest.data.schema.JsonView;
 import io.jofka.node.rest.data.schema.RecordDecoder;
 import io.jofka.node.rest.data.schema.RecordPart;
+import io.jofka.node.rest.data.schema.VersionPin;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.EnumMap;
@@ -38,6 +39,7 @@ final class PlainJsonDecoder implements RecordDecoder {
     /** A reader has the same class for all its keys, and for all its values. */
     private final Map<Written, ClassReading> readings = new HashMap<>();
 
+    private final Map<Written, VersionReading> projections = new HashMap<>();
     private final Map<String, FieldRules> untyped = new HashMap<>();
 
     private record Written(TopicSchema schema, String recordName) {}
@@ -76,8 +78,7 @@ final class PlainJsonDecoder implements RecordDecoder {
                 return NO_SCHEMA;
             }
             mayBeNumber &= !(schema.isOwn && subjects.rule.isTyped());
-            write(schema, data, view, out);
-            return schema.id;
+            return write(schema, data, part == RecordPart.KEY ? view.as(VersionPin.AUTO) : view, out);
         } catch (InvalidValue invalid) {
             out.length(length);
             if (mayBeNumber) {
@@ -128,6 +129,7 @@ final class PlainJsonDecoder implements RecordDecoder {
             recent.clear();
             rights.clear();
             readings.clear();
+            projections.clear();
             untyped.clear();
         }
         SchemaLookup.Subjects known = recent.get(part);
@@ -161,7 +163,8 @@ final class PlainJsonDecoder implements RecordDecoder {
         return subjects.isUnused && mayBeNumber ? null : subjects.search(wire, schema, isLikely);
     }
 
-    private void write(TopicSchema schema, ByteBuffer data, JsonView view, JsonOut out) {
+    /** Returns the id of the schema that describes the JSON. */
+    private int write(TopicSchema schema, ByteBuffer data, JsonView view, JsonOut out) {
         if (!rights.computeIfAbsent(schema, one -> lookup.catalog.mayRead(one.id, mayDescribe))) {
             throw new InvalidValue(
                     "Decoding with schema " + schema.id + " requires the right to describe one of its subjects.");
@@ -169,7 +172,9 @@ final class PlainJsonDecoder implements RecordDecoder {
         ParsedSchema parsed = schema.parsed();
         wire.load(data, data.position(), data.remaining(), schema.type);
         isExact = Optional.empty();
-        if (view.reader().isKnown()) {
+        if (!view.version().isAuto()) {
+            return writeAsVersion(schema, view, out);
+        } else if (view.reader().isKnown()) {
             String name = schema.type == SchemaType.JSON
                     ? ""
                     : parsed.recordName(wire.array, wire.from, wire.to).orElse("");
@@ -185,6 +190,23 @@ final class PlainJsonDecoder implements RecordDecoder {
                 ? parsed.recordName(wire.array, wire.from, wire.to)
                         .filter(name -> !name.equals(parsed.recordNames().getFirst()))
                 : Optional.empty();
+        return schema.id;
+    }
+
+    private int writeAsVersion(TopicSchema schema, JsonView view, JsonOut out) {
+        String name = schema.parsed().recordName(wire.array, wire.from, wire.to).orElse("");
+        VersionReading reading = projections.computeIfAbsent(new Written(schema, name), _ -> {
+            VersionReading found = VersionReading.of(lookup.catalog, schema, name, view.version());
+            if (!lookup.catalog.mayRead(found.id(), mayDescribe)) {
+                throw new InvalidValue("readerVersion requires the right to describe the subject.");
+            }
+            return found;
+        });
+        reading.write(schema.parsed(), wire, view, out);
+        message = Optional.of(name)
+                .filter(_ -> schema.type == SchemaType.PROTOBUF
+                        && !name.equals(reading.reader().recordNames().getFirst()));
+        return reading.id();
     }
 
     @Override

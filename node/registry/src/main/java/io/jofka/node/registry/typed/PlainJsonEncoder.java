@@ -1,5 +1,6 @@
 package io.jofka.node.registry.typed;
 
+import com.google.common.base.Strings;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.registry.catalog.SchemaCatalog.Version;
 import io.jofka.node.registry.format.ParsedSchema;
@@ -12,10 +13,13 @@ import io.jofka.node.rest.data.schema.InvalidValue;
 import io.jofka.node.rest.data.schema.RecordEncoder;
 import io.jofka.node.rest.data.schema.RecordPart;
 import io.jofka.node.rest.data.schema.SchemaChoices;
+import io.jofka.node.rest.data.schema.VersionPin;
 import java.nio.ByteBuffer;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -23,6 +27,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Encodes the keys or the values that one request posts to a topic. Not thread-safe. */
 final class PlainJsonEncoder implements RecordEncoder {
+    private static final String SEPARATOR = "\n";
+
+    private record Selecting(VersionSelection rule, BitSet noted) {}
+
     private final SchemaLookup lookup;
     private final Rejections rejections;
     private final TopicRule rule;
@@ -30,7 +38,7 @@ final class PlainJsonEncoder implements RecordEncoder {
     private final SchemaChoices choices;
     private final PartCheck check;
     private final boolean isTyped;
-    private final Map<String, Integer> newestByName = new HashMap<>();
+    private final Map<String, Selecting> byMessage = new HashMap<>();
     private final Map<Integer, TopicSchema> permitted = new HashMap<>();
     private List<Target> targets = List.of();
     private long stableSince = -1;
@@ -55,6 +63,10 @@ final class PlainJsonEncoder implements RecordEncoder {
 
     private String choiceName() {
         return rule.topic() + "-" + rule.part().text();
+    }
+
+    private String choiceName(String message) {
+        return choiceName() + " " + message;
     }
 
     @Override
@@ -82,9 +94,12 @@ final class PlainJsonEncoder implements RecordEncoder {
         InvalidValue first = null;
         try {
             if (targets.isEmpty()) {
-                targets = targets(
-                        permitted.computeIfAbsent(newestByName.computeIfAbsent("", this::newest), this::readable),
-                        fields);
+                var _ = byMessage.computeIfAbsent("", this::selecting);
+                int newest = lookup.catalog
+                        .latest(rule.subject())
+                        .orElseThrow(() -> SchemaLookup.behind("subject '" + rule.subject() + "'"))
+                        .id();
+                targets = targets(permitted.computeIfAbsent(newest, this::readable), fields);
             }
         } catch (InvalidValue invalid) {
             throw reported(invalid);
@@ -146,8 +161,12 @@ final class PlainJsonEncoder implements RecordEncoder {
             throw ClassBinding.unknownVersion(fields);
         }
         boolean hasProperties = newest.type == SchemaType.JSON && fields.isKnown();
-        if (rule.part() == RecordPart.VALUE && fields.version() == 0) {
-            ids = hasProperties ? withSameProperties(newest, ids.reversed(), fields) : List.of(newest.id);
+        if (fields.version() == 0
+                && !hasProperties
+                && (rule.part() == RecordPart.VALUE || !rule.version().isAuto())) {
+            ids = List.of(DEFAULT_SCHEMA);
+        } else if (rule.part() == RecordPart.VALUE && fields.version() == 0) {
+            ids = withSameProperties(newest, ids.reversed(), fields);
         }
         return ids.stream()
                 .flatMap(id -> hasProperties ? jsonTargets(id, fields) : Stream.of(new Target(id, null)))
@@ -185,25 +204,55 @@ final class PlainJsonEncoder implements RecordEncoder {
 
     private Encoded encoded(
             ByteBuffer json, int schemaId, @Nullable String message, boolean coerce, @Nullable ByteBuffer idHeader) {
-        int id = schemaId;
-        if (id == DEFAULT_SCHEMA) {
-            id = idHeader == null
-                    ? newestByName.computeIfAbsent(message == null ? "" : message, this::newest)
-                    : check.schema(idHeader).id;
+        Encoded encoded;
+        if (schemaId == DEFAULT_SCHEMA && idHeader == null) {
+            VersionSelection.Result chosen = select(json, Objects.requireNonNullElse(message, ""), coerce);
+            encoded = new Encoded(WireFormat.withId(chosen.id(), chosen.data(), chosen.data().length), null);
+        } else if (idHeader == null) {
+            byte[] data = data(json, schemaId, message, coerce);
+            encoded = new Encoded(WireFormat.withId(schemaId, data, data.length), null);
+        } else {
+            int id = schemaId == DEFAULT_SCHEMA ? check.schema(idHeader).id : schemaId;
+            encoded = withHeader(
+                    permitted.computeIfAbsent(id, this::readable), data(json, id, message, coerce), idHeader);
         }
+        checkUnlessRetry(encoded.data(), encoded.idHeader(), true);
+        return encoded;
+    }
+
+    /** Notes the candidates that have accepted a record. A retry that has only these makes the same choices. */
+    private VersionSelection.Result select(ByteBuffer json, String message, boolean coerce) {
+        Selecting selecting = byMessage.computeIfAbsent(message, this::selecting);
+        return selecting
+                .rule()
+                .select(
+                        json,
+                        (rank, candidate) -> {
+                            byte[] data = data(json, candidate.id(), candidate.message(), coerce);
+                            if (!selecting.noted().get(rank) && !choices.isRetry()) {
+                                selecting.noted().set(rank);
+                                choices.put(
+                                        choiceName(message)
+                                                + SEPARATOR
+                                                + candidate.id()
+                                                + SEPARATOR
+                                                + Objects.requireNonNullElse(candidate.message(), ""),
+                                        rank);
+                            }
+                            return data;
+                        },
+                        coerce);
+    }
+
+    private byte[] data(ByteBuffer json, int id, @Nullable String message, boolean coerce) {
         TopicSchema schema = permitted.computeIfAbsent(id, this::readable);
-        boolean hasMessages = schema.type == SchemaType.PROTOBUF;
-        if (message != null && !hasMessages && !schema.parsed().recordNames().contains(message)) {
+        if (message != null
+                && schema.type != SchemaType.PROTOBUF
+                && !schema.parsed().recordNames().contains(message)) {
             throw new InvalidValue("Schema " + id + " has no record named '" + Parameters.shown(message) + "'.");
         }
         int from = json.arrayOffset() + json.position();
-        byte[] data = schema.parsed()
-                .fromJson(json.array(), from, from + json.remaining(), hasMessages ? message : null, coerce);
-        Encoded encoded = idHeader == null
-                ? new Encoded(WireFormat.withId(id, data, data.length), null)
-                : withHeader(schema, data, idHeader);
-        checkUnlessRetry(encoded.data(), encoded.idHeader(), true);
-        return encoded;
+        return schema.parsed().fromJson(json.array(), from, from + json.remaining(), message, coerce);
     }
 
     @Override
@@ -252,32 +301,46 @@ final class PlainJsonEncoder implements RecordEncoder {
         return schema;
     }
 
-    private int newest(String recordName) {
+    /** What the first request with this idempotency key has used. Earlier builds noted a single id. */
+    private List<VersionSelection.Candidate> earlierCandidates(String message) {
+        return choices.get(choiceName(message))
+                .map(id -> List.of(new VersionSelection.Candidate(id, Strings.emptyToNull(message))))
+                .orElseGet(() -> choices.withPrefix(choiceName(message) + SEPARATOR).entrySet().stream()
+                        .sorted(Map.Entry.comparingByValue())
+                        .map(entry -> entry.getKey().split(SEPARATOR, 2))
+                        .map(parts -> new VersionSelection.Candidate(
+                                Integer.parseInt(parts[0]), Strings.emptyToNull(parts[1])))
+                        .toList());
+    }
+
+    private Selecting selecting(String recordName) {
         String member = rule.part().text();
         if (!isTyped) {
             throw new InvalidValue(member + "Message requires " + member + "SchemaId, because schema." + member
                     + " of the topic is off.");
         }
-        String choice = choiceName() + " " + recordName;
-        Optional<Integer> earlier = choices.get(choice);
-        if (earlier.isPresent()) {
-            return earlier.get();
+        List<VersionSelection.Candidate> earlier = choices.isRetry() ? earlierCandidates(recordName) : List.of();
+        if (!earlier.isEmpty()) {
+            return new Selecting(new VersionSelection(lookup.catalog, rule.part(), earlier), new BitSet());
         }
         if (!rule.hasOneSubject() && recordName.isEmpty()) {
             throw new InvalidValue("The subjects of the topic are named after records. Give " + member
                     + "SchemaId, or the full name of the record as " + member + "Message.");
         }
         boolean isCurrent = choices.catchUp(lookup::catchUp);
-        String subject = rule.subject(recordName);
-        Optional<Version> newest = lookup.catalog.latest(subject);
-        stableSince = Math.max(stableSince, lookup.subjects(rule).stableSince);
-        if (newest.isEmpty()) {
+        SchemaLookup.Subjects subjects = lookup.subjects(rule);
+        stableSince = Math.max(stableSince, subjects.stableSince);
+        VersionPin pin = choices.pin(rule.part()).orElse(rule.version());
+        Optional<VersionSelection> selection = subjects.selection(pin, Strings.emptyToNull(recordName));
+        if (selection.isEmpty()) {
             String shown = "'" + rule.subject(Parameters.shown(recordName)) + "'";
             throw isCurrent
-                    ? new InvalidValue("Subject " + shown + " has no version. Register a schema first.")
+                    ? new InvalidValue("Subject " + shown + " has no version"
+                            + (pin.number() > 0
+                                    ? " " + pin.number() + ", which the request or schema." + member + ".version names."
+                                    : ". Register a schema first."))
                     : SchemaLookup.behind("subject " + shown);
         }
-        choices.put(choice, newest.get().id());
-        return newest.get().id();
+        return new Selecting(selection.get(), new BitSet());
     }
 }

@@ -8,8 +8,10 @@ import io.jofka.node.registry.catalog.SchemaCatalog;
 import io.jofka.node.registry.catalog.SchemaCatalog.Version;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.data.schema.RecordPart;
+import io.jofka.node.rest.data.schema.VersionPin;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
@@ -22,6 +24,7 @@ final class SchemaLookup {
     /** Entries in each of the two caches; one takes less than 500 bytes. */
     private static final int CACHED = 1 << 14;
 
+    private static final int SELECTIONS_PER_RULE = 16;
     private static final int CATCH_UP_MS = 2_000;
     private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -35,6 +38,8 @@ final class SchemaLookup {
             return in == subjects && low == id.low && high == id.high && isGuid == id.isGuid;
         }
     }
+
+    private record Wish(VersionPin pin, @Nullable String message) {}
 
     private record Change(long revision, long index) {}
 
@@ -119,6 +124,11 @@ final class SchemaLookup {
         final boolean isUnused;
 
         private final int hash;
+
+        /** Tells whether versions were added or deleted. */
+        private final int versionsHash;
+
+        private final Map<Wish, VersionSelection> selections = new ConcurrentHashMap<>();
         /** Apart from the shared cache, which bytes that merely look like ids would flush. */
         private volatile @Nullable Found lastMiss;
 
@@ -128,14 +138,32 @@ final class SchemaLookup {
             this.rule = rule;
             hash = rule.hashCode() * 0x9E3779B1;
             newest = rule.hasOneSubject() ? catalog.latest(rule.subject()) : Optional.empty();
+            versionsHash = rule.isTyped() && rule.hasOneSubject()
+                    ? catalog.versions(rule.subject()).hashCode()
+                    : 0;
             nextSearchNanos = before == null ? clock.nanos() : before.nextSearchNanos;
-            stableSince = before != null && rule.hasOneSubject() && before.newest.equals(newest)
+            stableSince = before != null
+                            && rule.hasOneSubject()
+                            && before.newest.equals(newest)
+                            && before.versionsHash == versionsHash
                     ? before.stableSince
                     : changedIndex();
             isUnused = !rule.isTyped()
                     && rule.hasOneSubject()
                     && newest.isEmpty()
                     && catalog.versions(rule.subject()).isEmpty();
+        }
+
+        /** Empty if the subject has no such version. */
+        Optional<VersionSelection> selection(VersionPin pin, @Nullable String message) {
+            if (selections.size() >= SELECTIONS_PER_RULE) {
+                selections.clear();
+            }
+            String subject = rule.subject(Objects.requireNonNullElse(message, ""));
+            return Optional.ofNullable(selections.computeIfAbsent(
+                    new Wish(pin, message),
+                    _ -> VersionSelection.of(catalog, rule.part(), catalog.versions(subject), pin, message)
+                            .orElse(null)));
         }
 
         /** Null if the registry has no such schema. */

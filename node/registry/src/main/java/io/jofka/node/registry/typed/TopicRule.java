@@ -3,6 +3,7 @@ package io.jofka.node.registry.typed;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.metadata.config.TopicConfigKeys;
 import io.jofka.node.rest.data.schema.RecordPart;
+import io.jofka.node.rest.data.schema.VersionPin;
 import java.util.Map;
 
 /**
@@ -11,14 +12,19 @@ import java.util.Map;
  * @param validation {@code off}, {@code id} or {@code full}
  * @param strategy {@code topic}, {@code record} or {@code topic-record}
  */
-record TopicRule(String topic, RecordPart part, String validation, String strategy) {
+record TopicRule(String topic, RecordPart part, String validation, String strategy, VersionPin version) {
     static TopicRule of(String topic, Map<String, String> configs, RecordPart part) {
         return new TopicRule(
                 topic,
                 part,
                 validation(configs, part),
                 configs.getOrDefault(TopicConfigKeys.SCHEMA_SUBJECTS.name(), "topic")
-                        .strip());
+                        .strip(),
+                VersionPin.of(configs.getOrDefault(
+                        part == RecordPart.KEY
+                                ? TopicConfigKeys.SCHEMA_KEY_VERSION.name()
+                                : TopicConfigKeys.SCHEMA_VALUE_VERSION.name(),
+                        "auto")));
     }
 
     private static String validation(Map<String, String> configs, RecordPart part) {

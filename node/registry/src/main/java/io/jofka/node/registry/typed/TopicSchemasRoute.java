@@ -33,7 +33,11 @@ record TopicSchemasRoute(SchemaLookup lookup, ResponseSender answers) implements
             out.ascii(":{\"validation\":").string(rule.validation());
             if (rule.hasOneSubject()) {
                 out.ascii(",\"subject\":").string(rule.subject());
-                Optional<Version> newest = lookup.catalog.latest(rule.subject());
+                Optional<Version> newest =
+                        VersionSelection.usable(lookup.catalog.versions(rule.subject()), rule.version())
+                                .reversed()
+                                .stream()
+                                .findFirst();
                 if (newest.isEmpty() && rule.isTyped() && !isCurrent) {
                     throw SchemaLookup.behind("subject '" + rule.subject() + "'");
                 }

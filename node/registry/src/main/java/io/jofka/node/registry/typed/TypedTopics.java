@@ -5,6 +5,7 @@ import io.jofka.node.broker.RecordCheck;
 import io.jofka.node.common.NodeContext;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.controller.MetadataImages;
+import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.registry.catalog.SchemaCatalog;
 import io.jofka.node.rest.data.schema.RecordDecoder;
@@ -15,6 +16,7 @@ import io.jofka.node.rest.data.schema.TopicSchemas;
 import io.jofka.node.server.FeatureContext;
 import io.jofka.node.server.Platform;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +42,22 @@ public final class TypedTopics implements TopicSchemas, RecordCheck.Source {
                         "topics/{topic}/schemas",
                         "getTopicSchemas",
                         new TopicSchemasRoute(topics.lookup, platform.data().answers()));
+    }
+
+    /** Whether a version of this subject could change what some topic accepts. */
+    public static boolean checksWith(ClusterImage image, String subject) {
+        for (TopicImage topic : image.topics()) {
+            for (RecordPart part : RecordPart.values()) {
+                TopicRule rule = TopicRule.of(topic.name(), topic.configs(), part);
+                if (rule.isTyped()
+                        && (rule.hasOneSubject()
+                                ? subject.equals(rule.subject())
+                                : subject.startsWith(rule.subject()))) {
+                    return true;
+                }
+            }
+        }
+        return false;
     }
 
     @Override
@@ -75,7 +93,7 @@ public final class TypedTopics implements TopicSchemas, RecordCheck.Source {
     }
 
     @Override
-    public List<byte[]> keyEncodings(String topic, String key, Predicate<String> mayDescribe) {
+    public List<byte[]> keyEncodings(String topic, String key) {
         TopicRule rule = lookup.rule(topic, RecordPart.KEY);
         if (lookup.subjects(rule).isUnused) {
             return List.of();
@@ -83,6 +101,20 @@ public final class TypedTopics implements TopicSchemas, RecordCheck.Source {
         if (!lookup.catchUp()) {
             throw SchemaLookup.behind("the versions of the key schema");
         }
-        return new KeyEncodings(lookup.catalog, key).in(rule, mayDescribe);
+        return new KeyEncodings(lookup.catalog, key).in(rule);
+    }
+
+    @Override
+    public Optional<String> keyMismatch(String topic) {
+        TopicRule rule = lookup.rule(topic, RecordPart.KEY);
+        if (!rule.isTyped()) {
+            return Optional.empty();
+        }
+        return Optional.of("The key fits no version of the topic's key schema."
+                + lookup.subjects(rule)
+                        .newest
+                        .flatMap(version -> lookup.catalog.parsed(version.id()))
+                        .map(schema -> " Keys have the form " + schema.example(null) + ".")
+                        .orElse(""));
     }
 }

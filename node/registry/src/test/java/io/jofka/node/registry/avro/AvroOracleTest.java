@@ -122,6 +122,9 @@ class AvroOracleTest {
         try {
             parsed.check(data, 0, data.length);
         } catch (InvalidValue rejected) {
+            if (rejected.rule().startsWith("Expected a uuid")) {
+                return; // reads show such a field as it is
+            }
             assertThat(
                     assertThrows(InvalidValue.class, () -> print(parsed, data)).pointer(), is(rejected.pointer()));
             return;

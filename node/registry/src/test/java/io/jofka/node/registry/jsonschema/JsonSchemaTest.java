@@ -38,7 +38,11 @@ final class JsonSchemaTest {
         {@4,minimum:1,exclusiveMinimum:true}; 1; The number must be greater than 1 (minimum).
         {@6,if:true,then:false}; 1; ok
         {if:true,then:false}; 1; The schema allows no value here.
-        {prefixItems:[false],contains:{},minContains:2}; [1]; ok
+        {contains:{},minContains:2}; [1]; ok
+            {prefixItems:[{}],items:false}; [1,2]; The array has more items
+            {prefixItems:[false],items:[{}]}; [1]; ok
+            {$ref:'#/definitions/007/a',definitions:{'007':{a:{type:'null'}}}}; null; ok
+            {pattern:'(?i)^(?!b)ä+$'}; 'Ää'; ok
         {@2020,prefixItems:[{}],items:false}; [1,2]; The array has more items
         {@2020,contains:{const:1},maxContains:1}; [1,1]; Too many items match {"const":1} (maxContains).
         {@2020,allOf:[{properties:{a:{}}}],unevaluatedProperties:false}; {a:1,b:1}; /b The schema does not allow

@@ -223,11 +223,11 @@ class ProtobufSchemaTest {
     void whatIsNoSupportedSchemaIsRejected() {
         assertThat(rejection(" "), containsString("empty"));
         assertThat(rejection("nonsense"), containsString("neither .proto text nor"));
-        assertThat(rejection("edition = '2023';"), containsString("edition is not"));
+        assertThat(rejection("edition = '2019';"), containsString("2023 or 2024"));
         assertThat(
                 rejection(Protos.base64(
                         FileDescriptorProto.newBuilder().setSyntax("editions").build())),
-                containsString("Editions"));
+                containsString("2023 or 2024"));
         assertThat(rejection("import 'a';", new Import("a", "import 'a';")), containsString("imports itself"));
     }
 

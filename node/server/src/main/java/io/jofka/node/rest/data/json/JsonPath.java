@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** A JSON pointer (RFC 6901) that is evaluated on bytes without building a tree. Thread-safe. */
 public final class JsonPath {
@@ -70,6 +71,38 @@ public final class JsonPath {
             return found.equals(ByteBuffer.wrap(expected));
         } catch (JsonFault notJson) {
             return false;
+        }
+    }
+
+    /**
+     * The JSON at this path; null if there is none. The path may leave out the wrappers of unions.
+     *
+     * @param data in an array
+     * @param marksUnions whether a space follows the brace of each wrapper, and of no other object
+     */
+    public @Nullable ByteBuffer find(ByteBuffer data, boolean marksUnions) {
+        byte[] bytes = data.array();
+        int to = data.arrayOffset() + data.limit();
+        JsonScanner json = new JsonScanner(bytes, to - data.remaining(), to, maxDepth);
+        try {
+            for (Step step : steps) {
+                if (marksUnions && json.peek() == '{' && bytes[json.position() + 1] == ' ') {
+                    json.expect('{');
+                    json.name();
+                    if (json.text().equals(step.name())) {
+                        continue;
+                    }
+                }
+                if (!enter(json, step)) {
+                    return null;
+                }
+            }
+            json.peek();
+            int start = json.position();
+            json.value();
+            return ByteBuffer.wrap(bytes, start, json.position() - start);
+        } catch (JsonFault notJson) {
+            return null;
         }
     }
 

@@ -56,6 +56,20 @@ public final class Swar {
         return find(bytes, at, to, wanted);
     }
 
+    /** Whether a range has a backslash. The main loop has no branch, so the compiler vectorizes it. */
+    public static boolean hasBackslash(byte[] bytes, int from, int to) {
+        long marks = 0;
+        int at = from;
+        for (int end = to - Long.BYTES; at <= end; at += Long.BYTES) {
+            long differs = get(bytes, at) ^ BACKSLASHES;
+            marks |= (differs - ONES) & ~differs;
+        }
+        while (at < to && bytes[at] != '\\') {
+            at++;
+        }
+        return at < to || (marks & HIGHS) != 0;
+    }
+
     /** Compares the first, middle and last byte. The loop has no branch, so the compiler vectorizes it. */
     private static boolean mayStartInBlock(byte[] bytes, int from, byte[] wanted) {
         int half = wanted.length / 2;

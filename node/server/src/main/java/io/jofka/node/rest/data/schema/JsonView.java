@@ -8,8 +8,13 @@ import org.jspecify.annotations.Nullable;
  *
  * @param fields the top-level fields that are needed, or null for all; others may be left out
  * @param reader the fields that the reader expects
+ * @param version the version as which values are shown; by default, each has its own
  */
-public record JsonView(@Nullable Set<String> fields, Longs longs, ClassFields reader) {
+public record JsonView(@Nullable Set<String> fields, Longs longs, ClassFields reader, VersionPin version) {
+    public JsonView(@Nullable Set<String> fields, Longs longs, ClassFields reader) {
+        this(fields, longs, reader, VersionPin.AUTO);
+    }
+
     public JsonView(@Nullable Set<String> fields, Longs longs) {
         this(fields, longs, ClassFields.UNKNOWN);
     }
@@ -18,6 +23,18 @@ public record JsonView(@Nullable Set<String> fields, Longs longs, ClassFields re
 
     /** For readers that would round large numbers, as JavaScript does. */
     public static final JsonView LONGS_AS_STRINGS = new JsonView(null, Longs.STRINGS);
+
+    /** For filters. */
+    public static final JsonView COMPARABLE = new JsonView(null, Longs.NUMBERS);
+
+    public JsonView as(VersionPin other) {
+        return other.equals(version) ? this : new JsonView(fields, longs, reader, other);
+    }
+
+    /** Filters see through the wrappers of unions, which they know by a space after the brace. Decoded JSON has no other spaces. */
+    public boolean marksUnions() {
+        return longs == Longs.NUMBERS;
+    }
 
     /** How 64-bit integers are written. */
     public enum Longs {

@@ -30,7 +30,7 @@ public interface RecordEncoder {
 
     /**
      * Encodes with a version that a new one does not displace: the oldest that describes the class or, for a key without a class,
-     * that it fits. Other values, and those with a JSON Schema, get the newest.
+     * that it fits. Values without a class are encoded as by {@link #encode}.
      *
      * @param fields the same for all calls
      */

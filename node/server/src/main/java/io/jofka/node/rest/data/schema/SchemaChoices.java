@@ -1,5 +1,6 @@
 package io.jofka.node.rest.data.schema;
 
+import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
@@ -14,12 +15,34 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SchemaChoices {
     private final Map<String, Integer> choices = new TreeMap<>();
+    private final Map<RecordPart, VersionPin> pins;
     private boolean isRetry;
     private @Nullable Boolean isCurrent;
 
+    /** @param pins the versions that the request names */
+    public SchemaChoices(Map<RecordPart, VersionPin> pins) {
+        this.pins = pins;
+    }
+
+    public Optional<VersionPin> pin(RecordPart part) {
+        return Optional.ofNullable(pins.get(part));
+    }
+
+    /** The choices whose names have this prefix, by the rest of their names. */
+    public Map<String, Integer> withPrefix(String prefix) {
+        Map<String, Integer> found = new TreeMap<>();
+        choices.forEach((encoded, choice) -> {
+            String name = URLDecoder.decode(encoded, StandardCharsets.UTF_8);
+            if (name.startsWith(prefix)) {
+                found.put(name.substring(prefix.length()), choice);
+            }
+        });
+        return found;
+    }
+
     /** @param text the {@link #text} of the first request */
     public static SchemaChoices ofRetry(String text) {
-        SchemaChoices earlier = new SchemaChoices();
+        SchemaChoices earlier = new SchemaChoices(Map.of());
         earlier.isRetry = true;
         text.lines()
                 .map(line -> line.split("=", 2))

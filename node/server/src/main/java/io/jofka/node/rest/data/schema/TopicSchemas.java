@@ -1,6 +1,7 @@
 package io.jofka.node.rest.data.schema;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /** The schemas of topics. The default methods are those of a node without a registry. Thread-safe. */
@@ -33,7 +34,12 @@ public interface TopicSchemas {
      *
      * @param key JSON, or the text of a string without quotes
      */
-    default List<byte[]> keyEncodings(String topic, String key, Predicate<String> mayDescribe) {
+    default List<byte[]> keyEncodings(String topic, String key) {
         return List.of();
+    }
+
+    /** The error for a key without encodings, with the expected form. Empty unless the keys of the topic are typed. */
+    default Optional<String> keyMismatch(String topic) {
+        return Optional.empty();
     }
 }

@@ -1,0 +1,88 @@
+package io.jofka.node.registry.format;
+
+import io.jofka.node.rest.data.json.JsonFault;
+import io.jofka.node.rest.data.json.JsonScanner;
+import io.jofka.node.rest.data.json.JsonText;
+import java.nio.ByteBuffer;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** Which members the objects of a JSON value have and lack. The elements of an array are merged into one outline. */
+public final class PostedValue {
+    /** May have and lack every member. */
+    public static final PostedValue ANY = new PostedValue();
+
+    private static final int MAX_NAMES = 10_000;
+
+    private final Map<String, PostedValue> members = new HashMap<>();
+    private int objects;
+    private int occurrences;
+
+    /** A string may be a cell that contains JSON, or an empty one that stands for the default. */
+    private boolean hasString;
+
+    private boolean hasBlank;
+
+    private PostedValue() {}
+
+    /** {@link #ANY} if the JSON is too large for an outline. */
+    public static PostedValue of(ByteBuffer data) {
+        int from = data.arrayOffset() + data.position();
+        PostedValue root = new PostedValue();
+        try {
+            int _ = root.add(JsonScanner.ofBody(data.array(), from, from + data.remaining(), 1), 0, 0);
+            return root;
+        } catch (JsonFault tooLarge) {
+            return ANY;
+        }
+    }
+
+    /** Returns the number of names in the whole outline. */
+    private int add(JsonScanner json, int depth, int namesBefore) {
+        int names = namesBefore;
+        if (depth > ParsedSchema.MAX_DEPTH || names > MAX_NAMES) {
+            throw new JsonFault("too large", json.position());
+        } else if (json.take('{')) {
+            objects++;
+            for (boolean more = !json.take('}'); more; more = json.more('}')) {
+                json.name();
+                PostedValue member = members.computeIfAbsent(JsonText.string(json.text()), _ -> new PostedValue());
+                names = member.add(json, depth + 1, member.occurrences++ == 0 ? names + 1 : names);
+            }
+        } else if (json.take('[')) {
+            for (boolean more = !json.take(']'); more; more = json.more(']')) {
+                names = add(json, depth + 1, names);
+            }
+        } else if (json.peek() == '"') {
+            json.string();
+            hasString = true;
+            hasBlank |= json.tokenLength() == 0;
+        } else {
+            hasBlank |= json.peek() == 'n';
+            json.value();
+        }
+        return names;
+    }
+
+    private boolean isUnknown() {
+        return equals(ANY) || hasString;
+    }
+
+    /** Empty if no object has the member. */
+    public Optional<PostedValue> member(String name) {
+        return isUnknown() ? Optional.of(ANY) : Optional.ofNullable(members.get(name));
+    }
+
+    /** Whether some object may take the default of this member. */
+    public boolean mayLack(String name) {
+        PostedValue member = members.get(name);
+        return isUnknown() || (member == null ? objects > 0 : (member.occurrences < objects || member.hasBlank));
+    }
+
+    /** {@link #ANY} if it has a member that is no field, such as the wrapper of a union. */
+    public PostedValue withOnly(Predicate<String> isField) {
+        return members.keySet().stream().allMatch(isField) ? this : ANY;
+    }
+}

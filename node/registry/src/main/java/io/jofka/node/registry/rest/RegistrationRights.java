@@ -1,0 +1,29 @@
+package io.jofka.node.registry.rest;
+
+import io.jofka.node.access.AclOperation;
+import io.jofka.node.access.ResourceType;
+import io.jofka.node.registry.catalog.RegistryChanges;
+import io.jofka.node.rest.CallerAccess;
+import io.jofka.node.rest.OperationRight;
+import java.util.function.Predicate;
+
+/**
+ * What the current caller needs to add a version. Registering one that exists is only a look-up.
+ *
+ * @param isProtected whether a subject guards a topic against those who may only write to it
+ */
+public record RegistrationRights(Predicate<String> isProtected) implements RegistryChanges.Rights {
+    @Override
+    public void requireImport() {
+        SchemaRights.requireImport();
+    }
+
+    @Override
+    public void requireNewVersion(String subject) {
+        CallerAccess caller = CallerAccess.current();
+        caller.require(AclOperation.WRITE, ResourceType.TOPIC, OperationRight.topicOf(subject));
+        if (isProtected.test(subject)) {
+            caller.require(AclOperation.ALTER_CONFIGS, ResourceType.TOPIC, OperationRight.topicOf(subject));
+        }
+    }
+}

@@ -1,0 +1,168 @@
+package io.jofka.node.registry.typed;
+
+import io.jofka.node.registry.catalog.SchemaCatalog;
+import io.jofka.node.registry.catalog.SchemaCatalog.Version;
+import io.jofka.node.registry.format.ParsedSchema;
+import io.jofka.node.registry.format.PostedValue;
+import io.jofka.node.registry.format.SchemaType;
+import io.jofka.node.rest.data.schema.InvalidValue;
+import io.jofka.node.rest.data.schema.RecordPart;
+import io.jofka.node.rest.data.schema.VersionPin;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The rule for the version that encodes plain JSON. A value gets the newest version that accepts it, unless an older one
+ * accepts it with another meaning. A key gets the oldest, so that it keeps its bytes. Thread-safe.
+ */
+final class VersionSelection {
+    /** @param message a full name, or the one that the request has given; null if there is no choice */
+    record Candidate(int id, @Nullable String message) {}
+
+    record Result(int id, byte[] data) {}
+
+    /** Encodes one key or value, or throws {@link InvalidValue}. */
+    @FunctionalInterface
+    interface Encoder {
+        byte[] encode(int rank, Candidate candidate);
+    }
+
+    private final SchemaCatalog catalog;
+    private final RecordPart part;
+
+    /** The preferred one first. */
+    private final List<Candidate> candidates;
+
+    /** For each candidate, the later ones that read some JSON differently. */
+    private final Map<Integer, BitSet> conflicts = new ConcurrentHashMap<>();
+
+    VersionSelection(SchemaCatalog catalog, RecordPart part, List<Candidate> candidates) {
+        this.catalog = catalog;
+        this.part = part;
+        this.candidates = candidates;
+    }
+
+    /** The versions that are not deleted, or the one of them that is pinned; oldest first. */
+    static List<Version> usable(List<Version> all, VersionPin pin) {
+        List<Version> live = all.stream().filter(version -> !version.deleted()).toList();
+        return live.stream()
+                .filter(version -> pin.isAuto()
+                        || version.number()
+                                == (pin.equals(VersionPin.LATEST)
+                                        ? live.getLast().number()
+                                        : pin.number()))
+                .toList();
+    }
+
+    /** Empty if no version is usable. A message that was the first of any version stays a default. */
+    static Optional<VersionSelection> of(
+            SchemaCatalog catalog, RecordPart part, List<Version> versions, VersionPin pin, @Nullable String message) {
+        Set<Version> usable = Set.copyOf(usable(versions, pin));
+        Set<String> defaults = new LinkedHashSet<>();
+        List<Candidate> oldestFirst = new ArrayList<>();
+        int firstInUse = 0;
+        for (Version version : versions) {
+            List<String> names = message == null && catalog.type(version.id()).equals(Optional.of(SchemaType.PROTOBUF))
+                    ? catalog.parsed(version.id())
+                            .map(ParsedSchema::recordNames)
+                            .orElse(List.of())
+                    : List.of();
+            if (!version.keepsProducers() && !version.deleted()) {
+                // producers have already moved to this version and its first message
+                defaults.clear();
+                firstInUse = usable.contains(version) ? oldestFirst.size() : firstInUse;
+            }
+            names.stream().findFirst().ifPresent(defaults::add);
+            if (usable.contains(version)) {
+                defaults.stream()
+                        .filter(names::contains)
+                        .forEach(name -> oldestFirst.add(new Candidate(version.id(), name)));
+                if (names.isEmpty()) {
+                    oldestFirst.add(new Candidate(version.id(), message));
+                }
+            }
+        }
+        List<Candidate> current = oldestFirst.subList(firstInUse, oldestFirst.size());
+        return current.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new VersionSelection(
+                        catalog, part, List.copyOf(part == RecordPart.KEY ? current : current.reversed())));
+    }
+
+    /** Throws the error of the newest version if none accepts the JSON. */
+    Result select(ByteBuffer json, Encoder encoder, boolean coerce) {
+        int newest = (part == RecordPart.KEY ? candidates.getLast() : candidates.getFirst()).id();
+        InvalidValue reported = null;
+        for (int rank = 0; rank < candidates.size(); rank++) {
+            Candidate candidate = candidates.get(rank);
+            try {
+                byte[] data = encoder.encode(rank, candidate);
+                if (part == RecordPart.KEY
+                        || rank == candidates.size() - 1
+                        || !changesMeaning(rank, json, data, encoder, coerce)) {
+                    return new Result(candidate.id(), data);
+                }
+            } catch (InvalidValue invalid) {
+                reported = reported == null || candidate.id() == newest ? invalid : reported;
+            }
+        }
+        throw Objects.requireNonNull(reported);
+    }
+
+    /** A JSON Schema stores JSON, so the data itself shows whether cells were converted differently. */
+    private boolean changesMeaning(int rank, ByteBuffer json, byte[] data, Encoder encoder, boolean coerce) {
+        boolean comparesData = coerce && isJson(rank);
+        BitSet others = conflicts.computeIfAbsent(rank, this::findConflicts);
+        PostedValue value = others.isEmpty() ? PostedValue.ANY : PostedValue.of(json);
+        for (int older = candidates.size() - 1; older > rank; older--) {
+            boolean isConflict = others.get(older) && isConflict(candidates.get(older), candidates.get(rank), value);
+            try {
+                if (isConflict || (comparesData && isJson(older))) {
+                    byte[] before = encoder.encode(older, candidates.get(older));
+                    if (isConflict || !Arrays.equals(before, data)) {
+                        return true;
+                    }
+                }
+            } catch (InvalidValue rejected) {
+                // no producer can have sent this JSON with that version
+            }
+        }
+        return false;
+    }
+
+    private boolean isJson(int rank) {
+        return catalog.type(candidates.get(rank).id()).equals(Optional.of(SchemaType.JSON));
+    }
+
+    private BitSet findConflicts(int rank) {
+        BitSet found = new BitSet();
+        for (int older = rank + 1; older < candidates.size(); older++) {
+            found.set(older, isConflict(candidates.get(older), candidates.get(rank), PostedValue.ANY));
+        }
+        return found;
+    }
+
+    /** Nobody changes the schema language by accident, so a new one takes effect. */
+    private boolean isConflict(Candidate older, Candidate newer, PostedValue value) {
+        try {
+            return catalog.type(older.id()).equals(catalog.type(newer.id()))
+                    && !(Objects.equals(older.message(), newer.message())
+                            && catalog.parsed(older.id())
+                                    .flatMap(before -> catalog.parsed(newer.id())
+                                            .map(after -> after.keepsMeaningOf(before, newer.message(), value)))
+                                    .orElse(true));
+        } catch (InvalidValue olderLacksTheMessage) {
+            return false;
+        }
+    }
+}

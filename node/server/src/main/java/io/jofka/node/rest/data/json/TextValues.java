@@ -1,0 +1,116 @@
+package io.jofka.node.rest.data.json;
+
+import java.math.BigDecimal;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalTime;
+import java.time.ZoneOffset;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the numbers and times that JSON holds as text, so that they can be compared by value. */
+public final class TextValues {
+    private static final Pattern NUMBER =
+            Pattern.compile("-?(0|[1-9]\\d{0,1100}+)(\\.\\d{1,1100}+)?([eE][+-]?\\d{1,3})?");
+    private static final Pattern TIME = Pattern.compile(
+            "\\d{4}-\\d\\d-\\d\\d(?:[T ](\\d\\d:\\d\\d(?::\\d\\d(?:\\.\\d{1,9})?)?)(Z|[+-]\\d\\d(?::?\\d\\d)?)?)?");
+    private static final Pattern TIME_OF_DAY = Pattern.compile("([01]\\d|2[0-3]):[0-5]\\d(:[0-5]\\d(\\.\\d{1,9})?)?");
+    private static final int DATE_LENGTH = 10;
+
+    private static final int MAX_ZEROS = 30;
+
+    private TextValues() {}
+
+    /** Null unless the text is a JSON number of ordinary size. */
+    public static @Nullable BigDecimal decimal(String text) {
+        return NUMBER.matcher(text).matches() ? new BigDecimal(text) : null;
+    }
+
+    /** Null unless the text is a date or timestamp in ISO 8601. Without an offset, it is in UTC. */
+    public static @Nullable Instant time(String text) {
+        if (text.length() < DATE_LENGTH || text.charAt(4) != '-') {
+            return null;
+        }
+        Matcher parts = TIME.matcher(text);
+        try {
+            return parts.matches()
+                    ? LocalDate.parse(text.substring(0, DATE_LENGTH))
+                            .atTime(parts.group(1) == null ? LocalTime.MIDNIGHT : LocalTime.parse(parts.group(1)))
+                            .toInstant(parts.group(2) == null ? ZoneOffset.UTC : ZoneOffset.of(parts.group(2)))
+                    : null;
+        } catch (DateTimeException noSuchTime) {
+            return null;
+        }
+    }
+
+    /** For a text that has a {@link #time}. */
+    public static boolean isDate(String text) {
+        return text.length() == DATE_LENGTH;
+    }
+
+    public static @Nullable LocalTime timeOfDay(String text) {
+        return text.length() > 2
+                        && text.charAt(2) == ':'
+                        && TIME_OF_DAY.matcher(text).matches()
+                ? LocalTime.parse(text)
+                : null;
+    }
+
+    /** The same JSON with the escapes of its strings resolved and its exponents written out. Other text stays as it is. */
+    public static String resolved(ByteBuffer data) {
+        byte[] bytes = data.array();
+        int from = data.arrayOffset() + data.position();
+        int to = from + data.remaining();
+        StringBuilder text = new StringBuilder();
+        int copied = from;
+        for (int at = from; at < to; ) {
+            int start = at++;
+            if (bytes[start] == '"') {
+                while (at < to && bytes[at] != '"') {
+                    at += bytes[at] == '\\' ? 2 : 1;
+                }
+                at++;
+            } else if (bytes[start] >= '0' && bytes[start] <= '9') {
+                while (at < to && "0123456789+-.eE".indexOf(bytes[at]) >= 0) {
+                    at++;
+                }
+            }
+            String plain = at > to || at == start + 1 ? null : resolvedToken(bytes, start, at);
+            if (plain != null) {
+                text.append(new String(bytes, copied, start - copied, StandardCharsets.UTF_8))
+                        .append(plain);
+                copied = at;
+            }
+        }
+        return text.append(new String(bytes, copied, to - copied, StandardCharsets.UTF_8))
+                .toString();
+    }
+
+    /** Null if there is nothing to resolve. */
+    private static @Nullable String resolvedToken(byte[] bytes, int from, int to) {
+        boolean isString = bytes[from] == '"';
+        for (int at = from; at < to; at++) {
+            if (isString && bytes[at] == '\\') {
+                return unescaped(bytes, from, to);
+            } else if (!isString && (bytes[at] | ' ') == 'e') {
+                BigDecimal number = decimal(new String(bytes, from, to - from, StandardCharsets.US_ASCII));
+                return number == null || Math.abs(number.scale()) > MAX_ZEROS ? null : number.toPlainString();
+            }
+        }
+        return null;
+    }
+
+    private static @Nullable String unescaped(byte[] bytes, int from, int to) {
+        try {
+            JsonScanner json = new JsonScanner(bytes, from, to, 1);
+            json.string();
+            return '"' + JsonText.string(json.text()) + '"';
+        } catch (JsonFault invalid) {
+            return null;
+        }
+    }
+}
