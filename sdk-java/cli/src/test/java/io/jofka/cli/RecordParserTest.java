@@ -1,10 +1,12 @@
 package io.jofka.cli;
 
 import static org.hamcrest.MatcherAssert.assertThat;
+import static org.hamcrest.Matchers.allOf;
 import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.nullValue;
+import static org.hamcrest.Matchers.startsWith;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.jofka.sdk.ProducerRecord;
@@ -71,5 +73,15 @@ class RecordParserTest {
     @Test
     void aMarkInFrontOfAKeyIsNoPartOfIt() {
         assertThat(record(parser(":"), utf8("\uFEFFo-17:paid")).key(), is(utf8("o-17")));
+    }
+
+    @Test
+    void quotedCellsGetOneNote() {
+        List<String> notes = new ArrayList<>();
+        RecordParser parser = new RecordParser("t", ";", notes::add);
+        for (String line : List.of("a;{\"b\":1}", "\"a\";\"b\"", "c;\"d\"")) {
+            parser.record(line.getBytes(StandardCharsets.UTF_8), () -> line);
+        }
+        assertThat(notes, contains(allOf(startsWith("\"a\";\"b\" has quotes"), containsString("-f csv"))));
     }
 }

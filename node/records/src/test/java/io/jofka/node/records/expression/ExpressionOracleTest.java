@@ -93,7 +93,7 @@ class ExpressionOracleTest {
                             "-I",
                             "size(L)",
                             "L[I]",
-                            "value.m[T]",
+                            "int(value.m[T])",
                             "value.z",
                             "int(A)"),
             'T', List.of("value.s", "'i'", "value['m'].i", "T + T", "string(I)", "B ? T : T"),
@@ -113,7 +113,7 @@ class ExpressionOracleTest {
 
     @Test
     void theLibraryAgrees() {
-        Seeds.of(400).forEach(seed -> {
+        Seeds.of(400, 4_231_940_818L).forEach(seed -> {
             String text = "[0].all(x, " + generate('B', 3, new Random(seed)) + ")";
             LogRecord record = new LogRecord(0, 0, null, UTF_8.encode(JSON), List.of());
             try {
