@@ -10,6 +10,7 @@ x-settings: &settings
   JOFKA_SECURITY_MODE: enforce
   JOFKA_SECURITY_SUPER_USERS: User:admin
   JOFKA_SECURITY_BOOTSTRAP_FILE: security/users
+  JOFKA_REGISTRY_PROTECT_TYPED_TOPICS_FILE: security/protect-typed-topics
 services:
   certificates:
     image: ${JOFKA_IMAGE:-jofka}
@@ -20,6 +21,7 @@ services:
         jofka certs security 1=node1 2=node2 3=node3 --cluster '${JOFKA_CLUSTER_ID:-compose}' --admin
         for node in node-1 node-2 node-3; do
           cp -r security/$$node security/ca.crt security/users security/admin.password /$$node/
+          if [ -f security/protect-typed-topics ]; then echo true; else echo false; fi >/$$node/protect-typed-topics
           chown -R 10001:0 /$$node
         done
     volumes: ["authority:/var/lib/jofka", "security1:/node-1", "security2:/node-2", "security3:/node-3"]

@@ -1,5 +1,6 @@
 # Clients log in, and ACLs decide what they may do. Needs the component tls, and a secret jofka-users whose key "users" has
 # lines of the form user:password, one of them for admin. The network policy protects the ports between the nodes.
+# For a new cluster, also give the secret the key "protect-typed-topics" with the value true: producers then cannot change schemas.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 patches:
@@ -18,6 +19,8 @@ patches:
                   - {name: JOFKA_SECURITY_MODE, value: enforce}
                   - {name: JOFKA_SECURITY_SUPER_USERS, value: "User:admin"}
                   - {name: JOFKA_SECURITY_BOOTSTRAP_FILE, value: /etc/jofka/users/users}
+                  - name: JOFKA_REGISTRY_PROTECT_TYPED_TOPICS
+                    valueFrom: {secretKeyRef: {name: jofka-users, key: protect-typed-topics, optional: true}}
                   - {name: JOFKA_PEER_TLS, value: "false"}
                 volumeMounts:
                   - {name: users, mountPath: /etc/jofka/users, readOnly: true}
