@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -157,7 +158,10 @@ class HostileIT {
     @Test
     @Order(2)
     void badTopicNamesAreRefusedAndCreateNoFiles() {
-        for (String name : List.of("../../x", "", "x".repeat(300), ".", "..", "a\u0001b", "a/b", "a b", "\u00e9")) {
+        // other programs have files in the temporary directory too
+        String escaped = UUID.randomUUID().toString();
+        for (String name :
+                List.of("../../" + escaped, "", "x".repeat(300), ".", "..", "a\u0001b", "a/b", "a b", "\u00e9")) {
             var body = Rest.JSON.createObjectNode().put("name", name).put("partitions", 1);
             Rest.Answer answer = node.api().post("/topics", Rest.text(body));
             assertThat(name + " " + answer.text(), answer.status(), is(422));
@@ -168,7 +172,7 @@ class HostileIT {
                 .post("/topics/dot.ted/records", "{\"records\":[{\"value\":1}]}")
                 .orFail();
         for (String place : List.of("log", ".", "..", "../..")) {
-            assertThat(place, Files.exists(node.options().data().resolve(place).resolve("x")), is(false));
+            assertThat(place, Files.exists(node.options().data().resolve(place).resolve(escaped)), is(false));
         }
     }
 
