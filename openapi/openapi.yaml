@@ -305,6 +305,9 @@ paths:
         the log when no new record arrives within `waitMs`. The last line is a `StreamEnd` with the cursor to continue
         from. A gap of deleted records is reported as a line `{"lagged": OffsetGap}`.
 
+        `text/plain` streams only the values, each followed by a line feed, and ends like NDJSON. A tombstone is an empty
+        line. A read that would leave out a record gets a problem or, once the response has begun, a broken connection.
+
         `text/event-stream` is the live tail. The id of each event is the cursor after it, so `Last-Event-ID` resumes
         the stream on any node. A comment every 15 seconds keeps the connection open. Events:
 
@@ -316,7 +319,7 @@ paths:
         * `problem`: no partition can be read, and the stream ends.
       parameters:
         - {name: cursor, in: query, description: Cursor from a previous response, schema: {type: string, maxLength: 65536}}
-        - {name: from, in: query, description: "Where to start without a cursor: earliest, latest or a time (RFC 3339, or milliseconds since 1970). By default, pages and NDJSON streams start at earliest, the live tail at latest", schema: {type: string, maxLength: 64}}
+        - {name: from, in: query, description: "Where to start without a cursor: earliest, latest or a time (RFC 3339, a date, a time ago such as -5m, or milliseconds since 1970). By default, pages and NDJSON streams start at earliest, the live tail at latest", schema: {type: string, maxLength: 64}}
         - {name: Last-Event-ID, in: header, description: Cursor from which to resume a stream, schema: {type: string, maxLength: 65536}}
         - {$ref: '#/components/parameters/MaxRecords'}
         - {$ref: '#/components/parameters/MaxBytes'}
@@ -335,7 +338,7 @@ paths:
         - {$ref: '#/components/parameters/Where'}
         - {$ref: '#/components/parameters/Order'}
         - {$ref: '#/components/parameters/SearchTimeoutMs'}
-        - {name: to, in: query, description: "Return only records up to this time (RFC 3339, or milliseconds since 1970); latest for all that exist now. The cursor keeps the current end offsets", schema: {type: string, maxLength: 64}}
+        - {name: to, in: query, description: "Return only records up to this time (RFC 3339, a date, a time ago such as -5m, or milliseconds since 1970); latest for all that exist now. The cursor keeps the current end offsets", schema: {type: string, maxLength: 64}}
         - {name: progress, in: query, description: Whether a stream reports its progress every second, schema: {type: boolean, default: false}}
         - {$ref: '#/components/parameters/ReaderVersion'}
         - {$ref: '#/components/parameters/Contains'}
@@ -349,6 +352,7 @@ paths:
               schema: {type: string, format: binary, description: "One record per line, followed by a StreamEnd"}
               x-item-schema: {$ref: '#/components/schemas/LogRecord'}
               x-end-schema: {$ref: '#/components/schemas/StreamEnd'}
+            text/plain: {schema: {type: string, description: One value per line}}
             text/event-stream:
               schema: {type: string, description: Events whose id is the cursor after them}
               x-item-schema: {$ref: '#/components/schemas/LogRecord'}
@@ -384,6 +388,42 @@ paths:
         - {$ref: '#/components/parameters/ReaderVersion'}
       responses:
         '200': {description: The record, content: {application/json: {schema: {$ref: '#/components/schemas/LogRecord'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/topics/{topic}/records/copy:
+    parameters: [{$ref: '#/components/parameters/Topic'}, {$ref: '#/components/parameters/MinMetadataIndex'}]
+    post:
+      operationId: copyRecords
+      x-right: read topic, inside
+      tags: [Records]
+      summary: Copy selected records, or the result of a search, to a topic
+      description: |
+        Copies one page of the committed records that existed at the first request. Repeat the request with `cursor` until
+        `atEnd` is true. It needs the right to write to the target, which may be the topic itself.
+
+        A copy has the key, value and headers of its original and a new timestamp. Its key selects the partition. A typed
+        target encodes plain JSON; if it rejects a record, nothing of that page is stored.
+
+        Send a new `Idempotency-Key` with each page, so that a retry stores no record twice.
+      parameters:
+        - {name: cursor, in: query, description: Cursor from the previous response, schema: {type: string, maxLength: 65536}}
+        - {name: from, in: query, description: "Copy only records from this time on (RFC 3339, a date, a time ago such as -5m, or milliseconds since 1970)", schema: {type: string, maxLength: 64}}
+        - {name: to, in: query, description: Copy only records up to this time, schema: {type: string, maxLength: 64}}
+        - {$ref: '#/components/parameters/Where'}
+        - {$ref: '#/components/parameters/Contains'}
+        - {$ref: '#/components/parameters/KeyEquals'}
+        - {$ref: '#/components/parameters/HeaderEquals'}
+        - {$ref: '#/components/parameters/ValueContains'}
+        - {$ref: '#/components/parameters/JsonPointer'}
+        - {$ref: '#/components/parameters/Equals'}
+        - {$ref: '#/components/parameters/SearchTimeoutMs'}
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+        - {$ref: '#/components/parameters/DryRun'}
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/CopySpec'}}}}
+      responses:
+        '200':
+          description: The page was copied, or would be (dry run)
+          headers: {Idempotent-Replayed: {$ref: '#/components/headers/IdempotentReplayed'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/CopyResult'}}}
         default: {$ref: '#/components/responses/Problem'}
   /api/v1/topics/{topic}/schemas:
     parameters: [{$ref: '#/components/parameters/Topic'}, {$ref: '#/components/parameters/MinMetadataIndex'}]
@@ -505,7 +545,7 @@ paths:
         records before `offset` (by default the latest), and `at` is the earliest time.
       parameters:
         - {name: offset, in: query, description: "An offset, earliest (the default), latest, or -K for the last K records", schema: {type: string, pattern: '^(earliest|latest|-?[0-9]{1,19})$'}}
-        - {name: at, in: query, description: "Start at the first record with this timestamp or a later one (RFC 3339, or milliseconds since 1970). Use instead of offset", schema: {type: string, maxLength: 64}}
+        - {name: at, in: query, description: "Start at the first record with this timestamp or a later one (RFC 3339, a date, a time ago such as -5m, or milliseconds since 1970). Use instead of offset", schema: {type: string, maxLength: 64}}
         - {$ref: '#/components/parameters/MaxRecords'}
         - {$ref: '#/components/parameters/MaxBytes'}
         - {$ref: '#/components/parameters/WaitMs'}
@@ -523,7 +563,7 @@ paths:
         - {$ref: '#/components/parameters/Where'}
         - {$ref: '#/components/parameters/Order'}
         - {$ref: '#/components/parameters/SearchTimeoutMs'}
-        - {name: to, in: query, description: "Last offset to return, or last time (RFC 3339)", schema: {type: string, maxLength: 64}}
+        - {name: to, in: query, description: "Last offset to return, or last time (RFC 3339, a date, or a time ago such as -5m)", schema: {type: string, maxLength: 64}}
         - {$ref: '#/components/parameters/ReaderVersion'}
         - {$ref: '#/components/parameters/Contains'}
       responses:
@@ -559,7 +599,7 @@ paths:
         within `waitMs`. Use `readPartition` to get the records as JSON.
       parameters:
         - {name: offset, in: query, description: "An offset, earliest (the default), latest, or -K for the last K records", schema: {type: string, pattern: '^(earliest|latest|-?[0-9]{1,19})$'}}
-        - {name: at, in: query, description: "Start at the first record with this timestamp or a later one (RFC 3339, or milliseconds since 1970). Use instead of offset", schema: {type: string, maxLength: 64}}
+        - {name: at, in: query, description: "Start at the first record with this timestamp or a later one (RFC 3339, a date, a time ago such as -5m, or milliseconds since 1970). Use instead of offset", schema: {type: string, maxLength: 64}}
         - {$ref: '#/components/parameters/MaxBytes'}
         - {$ref: '#/components/parameters/WaitMs'}
         - {$ref: '#/components/parameters/Isolation'}
@@ -610,10 +650,22 @@ paths:
       tags: [Offsets]
       summary: List the offsets of all partitions at a position or time
       parameters:
-        - {name: at, in: query, description: "earliest, latest, maxTimestamp, or a time (RFC 3339, or milliseconds since 1970)", schema: {type: string, maxLength: 64, default: latest}}
+        - {name: at, in: query, description: "earliest, latest, maxTimestamp, or a time (RFC 3339, a date, a time ago such as -5m, or milliseconds since 1970)", schema: {type: string, maxLength: 64, default: latest}}
         - {$ref: '#/components/parameters/Isolation'}
       responses:
         '200': {description: One entry per partition, content: {application/json: {schema: {$ref: '#/components/schemas/TopicOffsets'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/topics/{topic}/truncate:
+    parameters: [{$ref: '#/components/parameters/Topic'}, {$ref: '#/components/parameters/MinMetadataIndex'}]
+    post:
+      operationId: emptyTopic
+      x-right: delete topic
+      tags: [Offsets]
+      summary: Delete all records of a topic
+      description: The topic keeps its configuration and its groups, and new records continue its offsets.
+      parameters: [{$ref: '#/components/parameters/DryRun'}]
+      responses:
+        '200': {description: "What was deleted, or would be (dry run)", content: {application/json: {schema: {$ref: '#/components/schemas/EmptiedTopic'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /api/v1/topics/{topic}/partitions/{partition}/truncate:
     parameters: [{$ref: '#/components/parameters/Topic'}, {$ref: '#/components/parameters/Partition'}]
@@ -2813,6 +2865,7 @@ components:
         groups: {type: integer, format: int32, description: Number of groups with committed offsets in the topic}
         lagRecords: {type: integer, format: int64, description: Lag of the group that is furthest behind. Absent if there is none or the lag is unknown}
         lagGroup: {type: string, description: The group that is furthest behind}
+        records: {type: integer, format: int64, description: "Offsets in use. This includes transaction markers and records that compaction has removed"}
       example: {sizeBytes: 1048576, recordsPerSecond: 120.4, groups: 2, lagRecords: 37, lagGroup: billing}
     TopicPage:
       type: object
@@ -2872,6 +2925,19 @@ components:
       properties:
         items: {type: array, items: {$ref: '#/components/schemas/ConfigEntry'}}
         total: {type: integer, format: int32}
+        effect: {$ref: '#/components/schemas/RetentionEffect'}
+    RetentionEffect:
+      type: object
+      description: |
+        In a dry run: the stored records that the change lets the cluster delete. The numbers are upper bounds, since
+        retention deletes whole segments and waits for queues.
+      required: [topics, records, expiredRecords, compactedRecords, unavailablePartitions]
+      properties:
+        topics: {type: integer, format: int32, description: "Topics whose retention becomes shorter, or that become compacted"}
+        records: {type: integer, format: int64, description: All records of those topics}
+        expiredRecords: {type: integer, format: int64, description: Records beyond the new limits of age or size}
+        compactedRecords: {type: integer, format: int64, description: Records of which compaction will keep only the newest for each key}
+        unavailablePartitions: {type: integer, format: int32, description: Partitions that the numbers do not include}
     ConfigPatch:
       type: object
       required: [configs]
@@ -3032,9 +3098,9 @@ components:
         keyBase64: {type: string, format: byte}
         value: {description: A string or any other JSON. null is a tombstone}
         valueBase64: {type: string, format: byte}
-        keySchemaId: {type: integer, format: int32, minimum: 0, description: "Encode the key with this schema. On a typed topic, defaults to the newest version of its subject"}
+        keySchemaId: {type: integer, format: int32, minimum: 0, description: "Encode the key with this schema. On a typed topic, the node selects a version of its subject by default"}
         keyMessage: {type: string, description: Protobuf message of the key. Defaults to the first}
-        valueSchemaId: {type: integer, format: int32, minimum: 0, description: "Encode the value with this schema. On a typed topic, defaults to the newest version of its subject"}
+        valueSchemaId: {type: integer, format: int32, minimum: 0, description: "Encode the value with this schema. On a typed topic, the node selects a version of its subject by default"}
         valueMessage: {type: string, description: Protobuf message of the value. Defaults to the first}
         headers: {type: array, items: {$ref: '#/components/schemas/HeaderInput'}}
         partition: {type: integer, format: int32, minimum: 0}
@@ -3338,6 +3404,35 @@ components:
       properties:
         beforeOffset: {type: integer, format: int64, minimum: -1, description: "First offset to keep, or -1 for the high watermark"}
       example: {beforeOffset: 1000}
+    CopySpec:
+      type: object
+      required: [target]
+      properties:
+        target: {type: string, description: The topic that gets the copies}
+        records: {type: array, maxItems: 10000, items: {$ref: '#/components/schemas/PartitionRecord'}, description: "The records to copy, in this order. Use instead of filters"}
+      example: {target: orders}
+    PartitionRecord:
+      type: object
+      required: [partition, offset]
+      properties:
+        partition: {type: integer, format: int32, minimum: 0}
+        offset: {type: integer, format: int64, minimum: 0}
+    CopyResult:
+      type: object
+      required: [copied, cursor, atEnd, progress, missedOffsets]
+      properties:
+        copied: {type: integer, format: int32, description: Number of records that this request has copied}
+        cursor: {type: string, description: Continues the copy}
+        atEnd: {type: boolean, description: Whether the copy is complete}
+        progress: {$ref: '#/components/schemas/SearchProgress'}
+        missedOffsets: {type: integer, format: int64, description: Offsets whose records were deleted before the copy reached them}
+    EmptiedTopic:
+      type: object
+      required: [deletedOffsets, partitions, dryRun]
+      properties:
+        deletedOffsets: {type: integer, format: int64, description: Total of all partitions}
+        partitions: {type: array, items: {$ref: '#/components/schemas/TruncateResult'}}
+        dryRun: {type: boolean, description: "Whether this was a dry run, which deletes nothing"}
     TruncateResult:
       type: object
       required: [partition, logStartOffset, deletedOffsets, highWatermark, dryRun]
@@ -3441,10 +3536,11 @@ components:
     OffsetReset:
       type: object
       properties:
-        to: {type: string, maxLength: 64, description: "earliest, latest, an offset, or a time (RFC 3339, or milliseconds since 1970)"}
+        to: {type: string, maxLength: 64, description: "earliest, latest, an offset, or a time (RFC 3339, a date, a time ago such as -5m, or milliseconds since 1970)"}
         shiftBy: {type: integer, format: int64, description: Number of records to skip. Negative values go back}
         topics: {type: array, maxItems: 1000, items: {type: string}, description: Reset all partitions of these topics}
         offsets: {type: array, maxItems: 10000, items: {$ref: '#/components/schemas/FetchPosition'}, description: New offset of each partition}
+        partitions: {type: array, minItems: 1, items: {type: integer, format: int32, minimum: 0}, description: Reset only these partitions of the one topic in topics}
       example: {to: earliest, topics: [orders]}
     OffsetMove:
       type: object
@@ -4591,9 +4687,9 @@ components:
         keyBase64: {type: string, format: byte}
         value: {description: A string or any other JSON. null is a tombstone}
         valueBase64: {type: string, format: byte}
-        keySchemaId: {type: integer, format: int32, minimum: 0, description: "Encode the key with this schema. On a typed topic, defaults to the newest version of its subject"}
+        keySchemaId: {type: integer, format: int32, minimum: 0, description: "Encode the key with this schema. On a typed topic, the node selects a version of its subject by default"}
         keyMessage: {type: string, description: Protobuf message of the key. Defaults to the first}
-        valueSchemaId: {type: integer, format: int32, minimum: 0, description: "Encode the value with this schema. On a typed topic, defaults to the newest version of its subject"}
+        valueSchemaId: {type: integer, format: int32, minimum: 0, description: "Encode the value with this schema. On a typed topic, the node selects a version of its subject by default"}
         valueMessage: {type: string, description: Protobuf message of the value. Defaults to the first}
         headers: {type: array, items: {$ref: '#/components/schemas/HeaderInput'}}
         partition: {type: integer, format: int32, minimum: 0}

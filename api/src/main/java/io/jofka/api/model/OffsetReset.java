@@ -8,4 +8,14 @@ public record OffsetReset(
         @Nullable String to,
         @Nullable Long shiftBy,
         @Nullable List<String> topics,
-        @Nullable List<FetchPosition> offsets) {}
+        @Nullable List<FetchPosition> offsets,
+        @Nullable List<Integer> partitions) {
+    /** For all partitions of the topics. */
+    public OffsetReset(
+            @Nullable String to,
+            @Nullable Long shiftBy,
+            @Nullable List<String> topics,
+            @Nullable List<FetchPosition> offsets) {
+        this(to, shiftBy, topics, offsets, null);
+    }
+}

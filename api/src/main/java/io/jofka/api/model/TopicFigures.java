@@ -8,4 +8,15 @@ public record TopicFigures(
         @Nullable Double recordsPerSecond,
         @Nullable Integer groups,
         @Nullable Long lagRecords,
-        @Nullable String lagGroup) {}
+        @Nullable String lagGroup,
+        @Nullable Long records) {
+    /** Without the number of records. */
+    public TopicFigures(
+            @Nullable Long sizeBytes,
+            @Nullable Double recordsPerSecond,
+            @Nullable Integer groups,
+            @Nullable Long lagRecords,
+            @Nullable String lagGroup) {
+        this(sizeBytes, recordsPerSecond, groups, lagRecords, lagGroup, null);
+    }
+}

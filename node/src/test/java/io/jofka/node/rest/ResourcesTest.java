@@ -50,8 +50,18 @@ class ResourcesTest {
             "PUT /api/v1/groups/{group}/members/{member}",
             "DELETE /api/v1/groups/{group}/members/{member}");
 
-    private static final Set<String> DATA_ENDS =
-            Set.of("records", "latest", "schemas", "raw", "batches", "truncate", "poll", "heartbeat", "commit", "seek");
+    private static final Set<String> DATA_ENDS = Set.of(
+            "records",
+            "latest",
+            "schemas",
+            "raw",
+            "copy",
+            "batches",
+            "truncate",
+            "poll",
+            "heartbeat",
+            "commit",
+            "seek");
 
     @Test
     void everyResourceMethodIsInTheDocumentAndTheOtherWayRound() {

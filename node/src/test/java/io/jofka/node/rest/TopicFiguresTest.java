@@ -27,7 +27,9 @@ class TopicFiguresTest {
                 assertThat("measured in time", System.nanoTime() - deadline, lessThan(0L));
                 figures = first(node, "?figures=true").path("figures");
             } while (!figures.has("recordsPerSecond"));
-            assertThat(figures.toString(), is("{\"groups\":0,\"recordsPerSecond\":0.0,\"sizeBytes\":2400}"));
+            assertThat(
+                    figures.toString(),
+                    is("{\"groups\":0,\"records\":20,\"recordsPerSecond\":0.0,\"sizeBytes\":2400}"));
         }
     }
 

@@ -3,9 +3,11 @@ package io.jofka.cli;
 import static io.jofka.cli.Column.text;
 
 import io.jofka.api.model.ConfigEntry;
+import io.jofka.api.model.RetentionEffect;
 import io.jofka.sdk.admin.Admin;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
@@ -17,6 +19,8 @@ import picocli.CommandLine.ParentCommand;
 
 @Command(name = "config", addMethodSubcommands = false, description = "Show and change topic and node configurations.")
 final class ConfigCommands {
+    private static final String DRY_RUN = "Only check the change, and show how many records it would delete.";
+
     @SuppressWarnings("NullAway.Init")
     @ParentCommand
     private Main main;
@@ -43,6 +47,15 @@ final class ConfigCommands {
             return choice.node != null
                     ? admin.nodes().updateConfigs(choice.node, changes)
                     : admin.nodes().updateCommonConfigs(changes);
+        }
+
+        RetentionEffect plan(Admin admin, Map<String, @Nullable Object> changes) {
+            if (choice.topic != null) {
+                return admin.topics().planConfigs(choice.topic, changes);
+            }
+            return choice.node != null
+                    ? admin.nodes().planConfigs(choice.node, changes)
+                    : admin.nodes().planCommonConfigs(changes);
         }
     }
 
@@ -81,18 +94,51 @@ final class ConfigCommands {
     void set(
             @Mixin Target target,
             @Parameters(paramLabel = "NAME=VALUE", arity = "1..*", description = "For example, retention.ms=86400000.")
-                    Map<String, String> values) {
-        change(target, new HashMap<>(values));
+                    Map<String, String> values,
+            @Option(names = "--dry-run", description = DRY_RUN) boolean dryRun) {
+        change(target, new HashMap<>(values), dryRun);
     }
 
     @Command(description = "Reset configurations to their defaults.")
-    void reset(@Mixin Target target, @Parameters(paramLabel = "NAME", arity = "1..*") List<String> names) {
+    void reset(
+            @Mixin Target target,
+            @Parameters(paramLabel = "NAME", arity = "1..*") List<String> names,
+            @Option(names = "--dry-run", description = DRY_RUN) boolean dryRun) {
         Map<String, @Nullable Object> changes = new HashMap<>();
         names.forEach(name -> changes.put(name, null));
-        change(target, changes);
+        change(target, changes, dryRun);
     }
 
-    private void change(Target target, Map<String, @Nullable Object> changes) {
+    private void preview(RetentionEffect effect) {
+        if (main.out().json()) {
+            main.out().json(effect);
+            return;
+        }
+        main.out()
+                .say(
+                        effect.expiredRecords() == 0
+                                ? "The change is valid, and no stored record would expire."
+                                : String.format(
+                                        Locale.ROOT,
+                                        "Up to %,d of %s would expire.",
+                                        effect.expiredRecords(),
+                                        NumberFormat.of(effect.records(), "record")));
+        if (effect.compactedRecords() > 0) {
+            main.out()
+                    .say("Of " + NumberFormat.of(effect.compactedRecords(), "record")
+                            + ", only the newest for each key would stay.");
+        }
+        if (effect.unavailablePartitions() > 0) {
+            main.warn("This does not include "
+                    + NumberFormat.of(effect.unavailablePartitions(), "unavailable partition") + ".");
+        }
+    }
+
+    private void change(Target target, Map<String, @Nullable Object> changes, boolean dryRun) {
+        if (dryRun) {
+            preview(target.plan(main.admin(), changes));
+            return;
+        }
         show(target.change(main.admin(), changes).stream()
                 .filter(entry -> changes.containsKey(entry.name()))
                 .toList());

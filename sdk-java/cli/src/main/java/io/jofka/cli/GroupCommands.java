@@ -98,15 +98,23 @@ final class GroupCommands {
     @Command(
             name = "reset",
             description = "Reset the offsets of a group that currently has no members.",
-            footer = "%nWithout --topic, all partitions with a committed offset are reset.")
+            footer = "%nWithout --topic, all partitions of the topics in which the group has committed are reset.")
     void reset(
             @Parameters(paramLabel = GROUP) String group,
             @ArgGroup(exclusive = true, multiplicity = "1") Target target,
             @Option(names = "--topic", paramLabel = "TOPIC", description = "Only this topic; can be repeated.")
                     @Nullable
                     List<String> topics,
+            @Option(
+                            names = {"-p", "--partition"},
+                            paramLabel = "N",
+                            description = "Only this partition of the one topic; can be repeated.")
+                    @Nullable
+                    List<Integer> partitions,
             @Option(names = "--dry-run", description = "Only show what would change.") boolean dryRun) {
-        OffsetReset reset = new OffsetReset(target(group, target.to, topics), target.shiftBy, topics, null);
+        Usage.reject(
+                partitions != null && (topics == null || topics.size() != 1), "--partition needs exactly one --topic");
+        OffsetReset reset = new OffsetReset(target(group, target.to, topics), target.shiftBy, topics, null, partitions);
         OffsetResetResult result = dryRun ? groups().planReset(group, reset) : groups().resetOffsets(group, reset);
         main.out()
                 .list(

@@ -7,9 +7,6 @@ import io.jofka.sdk.SearchConfig;
 import io.jofka.sdk.Serde;
 import io.jofka.sdk.error.JofkaException;
 import java.io.ByteArrayOutputStream;
-import java.time.Clock;
-import java.time.Instant;
-import java.time.ZoneId;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -38,39 +35,17 @@ final class SearchCommand implements Callable<Integer> {
     @Parameters(index = "0", paramLabel = "TOPIC")
     private String topic = "";
 
-    @Parameters(
-            index = "1",
-            arity = "0..1",
-            paramLabel = "EXPRESSION",
-            description = "CEL over key, value, headers, partition, offset and timestamp.")
+    @Parameters(index = "1", arity = "0..1", paramLabel = "EXPRESSION", description = SearchFilters.EXPRESSION)
     private Optional<String> expression = Optional.empty();
 
-    @Option(
-            names = {"-k", "--key"},
-            paramLabel = "KEY",
-            description = "Only records with this key.")
-    private Optional<String> key = Optional.empty();
-
-    @Option(names = "--contains", paramLabel = "TEXT", description = "Only values that contain this text.")
-    private Optional<String> text = Optional.empty();
-
-    @Option(
-            names = "--text",
-            paramLabel = "TEXT",
-            description = "Only records whose key, value or headers contain this text, in any case.")
-    private Optional<String> anyText = Optional.empty();
+    @Mixin
+    private SearchFilters filters = new SearchFilters();
 
     @Option(
             names = "--reader-version",
             paramLabel = "N|latest",
             description = "Read values with the field names and defaults of this version of their schema.")
     private Optional<String> readerVersion = Optional.empty();
-
-    @Option(names = "--from", paramLabel = "TIME", description = "Only records from " + Times.EXAMPLES + ".")
-    private Optional<String> from = Optional.empty();
-
-    @Option(names = "--to", paramLabel = "TIME", description = "Only records up to this time.")
-    private Optional<String> to = Optional.empty();
 
     @Option(names = "--newest", description = "Search backwards from the newest record.")
     private boolean newestFirst;
@@ -118,24 +93,12 @@ final class SearchCommand implements Callable<Integer> {
         Usage.reject(most < 1, "--max must be at least 1");
         SearchConfig config = new SearchConfig(topic).maxRecords((int) Math.min(most, PAGE));
         expression.ifPresent(config::where);
-        key.ifPresent(config::keyEquals);
-        text.ifPresent(config::valueContains);
-        anyText.ifPresent(config::contains);
+        filters.addTo(config);
         readerVersion.ifPresent(config::readerVersion);
-        Optional<Instant> first = from.map(SearchCommand::time);
-        Optional<Instant> last = to.map(SearchCommand::time);
-        Usage.reject(first.orElse(Instant.MIN).isAfter(last.orElse(Instant.MAX)), "--from is later than --to");
-        first.ifPresent(config::from);
-        last.ifPresent(config::to);
         if (newestFirst) {
             config.newestFirst();
         }
         return output.decodes(main) ? config : config.storedBytes();
-    }
-
-    private static Instant time(String typed) {
-        return Times.parse(typed, Clock.system(ZoneId.systemDefault()))
-                .orElseThrow(() -> new IllegalArgumentException("'" + typed + "' is not " + Times.EXAMPLES));
     }
 
     private static String incomplete(Search<?, ?> search) {

@@ -6,6 +6,7 @@ import static io.jofka.cli.Column.text;
 import io.jofka.api.VisibleText;
 import io.jofka.api.fault.Fault;
 import io.jofka.api.model.DamageReport;
+import io.jofka.api.model.EmptiedTopic;
 import io.jofka.api.model.Node;
 import io.jofka.api.model.Partition;
 import io.jofka.api.model.ReassignmentPage;
@@ -21,13 +22,15 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 
-@Command(name = "topic", addMethodSubcommands = false, description = "List, create, change and delete topics.")
+@Command(name = "topic", addMethodSubcommands = false, description = "List, create, change, copy and delete topics.")
 final class TopicCommands {
     private static final String TOPIC = "TOPIC";
 
@@ -215,6 +218,37 @@ final class TopicCommands {
                 main.out().say("Deleted " + topic + ".");
             }
         }
+    }
+
+    @Command(description = "Delete all records of a topic, and keep the topic.")
+    void empty(
+            @Parameters(paramLabel = TOPIC) String topic,
+            @Option(names = "--dry-run", description = "Only show what would be deleted.") boolean dryRun) {
+        EmptiedTopic result = dryRun ? topics().planEmpty(topic) : topics().empty(topic);
+        if (main.out().json()) {
+            main.out().json(result);
+        }
+        main.out()
+                .say((dryRun ? "Would delete " : "Deleted ") + NumberFormat.of(result.deletedOffsets(), "record")
+                        + " of " + topic + ".");
+    }
+
+    @Command(
+            description = "Copy records to a topic: all, selected ones, or those that pass all filters.",
+            footer = {
+                "%nExamples:",
+                "  jofka topic copy orders.dead orders",
+                "  jofka topic copy orders.dead orders --record 0:17 --record 2:4",
+                "  jofka topic copy orders audit 'value.total > 100' --from 1d"
+            })
+    int copy(
+            @Parameters(index = "0", paramLabel = TOPIC) String topic,
+            @Parameters(index = "1", paramLabel = "TARGET") String target,
+            @Parameters(index = "2", arity = "0..1", paramLabel = "EXPRESSION", description = SearchFilters.EXPRESSION)
+                    Optional<String> expression,
+            @Mixin SearchFilters filters,
+            @Mixin RecordCopy copy) {
+        return copy.run(main, topic, target, filters.parameters(expression)).number();
     }
 
     @Command(description = "Delete the oldest records of a partition.")

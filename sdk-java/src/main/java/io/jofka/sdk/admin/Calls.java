@@ -1,5 +1,8 @@
 package io.jofka.sdk.admin;
 
+import io.jofka.api.model.ConfigPage;
+import io.jofka.api.model.ConfigPatch;
+import io.jofka.api.model.RetentionEffect;
 import io.jofka.sdk.error.DataException;
 import io.jofka.sdk.error.ProblemException;
 import io.jofka.sdk.error.UnknownOutcomeException;
@@ -9,6 +12,7 @@ import io.jofka.sdk.http.Nodes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -60,6 +64,17 @@ record Calls(Nodes nodes) {
         return nodes.call(body == null ? request : request.json(body));
     }
 
+    /** The dry run of a change of configurations. */
+    RetentionEffect planConfigs(String path, Map<String, @Nullable Object> changes) {
+        RetentionEffect effect = repeatable(ConfigPage.class, "PATCH", path + "?dryRun=true", new ConfigPatch(changes))
+                .effect();
+        if (effect == null) {
+            throw new DataException(
+                    "The change is valid, but the node does not say which records it would delete.", null);
+        }
+        return effect;
+    }
+
     /** Posts a change that may take up to an hour. */
     <T extends Record> T lengthy(Class<T> type, String path, @Nullable Object body) {
         // without a reachable node, fail within the usual timeout
@@ -81,7 +96,7 @@ record Calls(Nodes nodes) {
     }
 
     /** Reads the response to a change. If it is unreadable, the outcome is unknown. */
-    private static <T extends Record> T read(HttpResponse answer, Class<T> type) {
+    static <T extends Record> T read(HttpResponse answer, Class<T> type) {
         try {
             return answer.as(type);
         } catch (DataException e) {

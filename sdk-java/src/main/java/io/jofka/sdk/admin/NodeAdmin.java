@@ -11,6 +11,7 @@ import io.jofka.api.model.NodePage;
 import io.jofka.api.model.ReassignmentPage;
 import io.jofka.api.model.ReassignmentSpec;
 import io.jofka.api.model.Resilience;
+import io.jofka.api.model.RetentionEffect;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -63,6 +64,16 @@ public final class NodeAdmin {
     /** Changes the configurations that apply to all nodes. Null restores the default. */
     public List<ConfigEntry> updateCommonConfigs(Map<String, @Nullable Object> changes) {
         return updateConfigs(ALL, changes);
+    }
+
+    /** Checks a change for {@link #updateConfigs}, and returns the records that it would let the cluster delete. */
+    public RetentionEffect planConfigs(int node, Map<String, @Nullable Object> changes) {
+        return calls.planConfigs(path("/nodes/{}/configs", node), changes);
+    }
+
+    /** Like {@link #planConfigs}, for {@link #updateCommonConfigs}. */
+    public RetentionEffect planCommonConfigs(Map<String, @Nullable Object> changes) {
+        return calls.planConfigs(path("/nodes/{}/configs", ALL), changes);
     }
 
     private List<ConfigEntry> updateConfigs(String node, Map<String, @Nullable Object> changes) {

@@ -6,14 +6,18 @@ import io.jofka.api.fault.Fault;
 import io.jofka.api.model.ConfigEntry;
 import io.jofka.api.model.ConfigPage;
 import io.jofka.api.model.ConfigPatch;
+import io.jofka.api.model.CopyResult;
+import io.jofka.api.model.CopySpec;
 import io.jofka.api.model.DamageReport;
 import io.jofka.api.model.ElectionResult;
 import io.jofka.api.model.ElectionSpec;
+import io.jofka.api.model.EmptiedTopic;
 import io.jofka.api.model.Partition;
 import io.jofka.api.model.PartitionPage;
 import io.jofka.api.model.PartitionProducer;
 import io.jofka.api.model.PartitionProducerPage;
 import io.jofka.api.model.RepairSpec;
+import io.jofka.api.model.RetentionEffect;
 import io.jofka.api.model.Segment;
 import io.jofka.api.model.SegmentPage;
 import io.jofka.api.model.Topic;
@@ -30,6 +34,7 @@ import io.jofka.sdk.json.Json;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** Topics, their partitions, configurations and offsets. See {@link Admin} for what all calls have in common. */
@@ -108,6 +113,11 @@ public final class TopicAdmin {
     public List<ConfigEntry> updateConfigs(String topic, Map<String, @Nullable Object> changes) {
         return calls.change(ConfigPage.class, "PATCH", path("/topics/{}/configs", topic), new ConfigPatch(changes))
                 .items();
+    }
+
+    /** Checks a change for {@link #updateConfigs}, and returns the records that it would let the cluster delete. */
+    public RetentionEffect planConfigs(String topic, Map<String, @Nullable Object> changes) {
+        return calls.planConfigs(path("/topics/{}/configs", topic), changes);
     }
 
     public List<Partition> partitions(String topic) {
@@ -191,6 +201,30 @@ public final class TopicAdmin {
                 "POST",
                 path(PARTITION, topic, partition) + "/truncate",
                 Map.of("beforeOffset", beforeOffset));
+    }
+
+    /** Deletes all records of a topic. */
+    public EmptiedTopic empty(String topic) {
+        return calls.change(EmptiedTopic.class, "POST", path("/topics/{}/truncate", topic), null);
+    }
+
+    /** Returns what {@link #empty} would delete. */
+    public EmptiedTopic planEmpty(String topic) {
+        return calls.repeatable(EmptiedTopic.class, "POST", path("/topics/{}/truncate?dryRun=true", topic), null);
+    }
+
+    /**
+     * Copies one page of records to a topic. Retries store no record twice.
+     *
+     * @param parameters those of the REST operation {@code copyRecords}: filters, and the {@code cursor} of the page before
+     */
+    public CopyResult copy(String topic, CopySpec copy, Map<String, String> parameters) {
+        String query = parameters.isEmpty() ? "" : HttpRequest.query(parameters);
+        HttpRequest request = HttpRequest.of("POST", Calls.address(path("/topics/{}/records/copy", topic)) + query)
+                .header("Idempotency-Key", UUID.randomUUID().toString())
+                .json(copy)
+                .asRepeatable();
+        return Calls.read(calls.nodes().call(request), CopyResult.class);
     }
 
     /** Returns what {@link #truncate} would delete. */

@@ -111,6 +111,9 @@ final class Examples {
         send("readTopic", "from=earliest", "");
         send("readPartition", "offset=0", "");
         send("fetchRecords", "", "{'positions':[{'topic':'box','partition':0,'offset':0}]}");
+        send("createTopic", "", "{'name':'copies','partitions':1}");
+        send("copyRecords", "", "{'target':'copies','records':[{'partition':0,'offset':0}]}");
+        send("emptyTopic", "topic=copies", "");
         send("truncatePartition", "partition=1", "{'beforeOffset':1}");
         send("repairPartition", "", "{'scrub':true}");
         send("pinPartitions", "", "");

@@ -3,6 +3,7 @@ package io.jofka.node.records;
 import io.helidon.http.Method;
 import io.jofka.node.broker.PartitionServices;
 import io.jofka.node.records.convert.ConversionRoutes;
+import io.jofka.node.records.copy.CopyRoute;
 import io.jofka.node.records.idempotency.IdempotencyConfig;
 import io.jofka.node.records.idempotency.IdempotencyService;
 import io.jofka.node.records.kafka.RecordApis;
@@ -63,14 +64,10 @@ public final class Records implements NodeFeature {
                 platform.clock(),
                 keys);
         this.sticky = new StickyPartitions(platform.node().random());
+        TopicTargets targets =
+                new TopicTargets(platform.images(), platform.metadata().configs(), platform.data()::isHeld);
         ProduceRoutes produce = new ProduceRoutes(
-                platform.data(),
-                new TopicTargets(platform.images(), platform.metadata().configs(), platform.data()::isHeld),
-                platform.images(),
-                log,
-                platform.producerIds(),
-                idempotency,
-                sticky);
+                platform.data(), targets, platform.images(), log, platform.producerIds(), idempotency, sticky);
         register(extensions.routes(), produce);
         SearchRoutes search = new SearchRoutes(new SearchContext(
                 platform.data(),
@@ -80,14 +77,26 @@ public final class Records implements NodeFeature {
                 new ScanSlots(platform.clock(), appendedBatches)));
         register(
                 extensions.routes(),
-                new ReadRoutes(platform.data(), platform.images(), log.fetch(), log.offsets(), search));
+                new ReadRoutes(
+                        platform.data(),
+                        platform.images(),
+                        platform.metadata().configs(),
+                        log.fetch(),
+                        log.offsets(),
+                        search));
+        CopyRoute copy = new CopyRoute(platform.data(), platform.images(), log, search, targets, produce);
         extensions
                 .routes()
                 .add(
                         Method.GET,
                         TOPIC + "records/latest",
                         "readLatest",
-                        (in, out, at) -> search.latest(in, out, at.topic()));
+                        (in, out, at) -> search.latest(in, out, at.topic()))
+                .add(
+                        Method.POST,
+                        TOPIC + "records/copy",
+                        "copyRecords",
+                        (in, out, at) -> copy.serve(in, out, at.topic()));
         register(extensions.routes(), new ConversionRoutes(platform.data(), platform.images()));
         extensions.kafkaApis(RecordApis.of(platform));
     }
@@ -147,6 +156,7 @@ public final class Records implements NodeFeature {
                         PARTITION + "truncate",
                         "truncatePartition",
                         (in, out, at) -> read.truncate(in, out, at.topic(), at.partition()))
+                .add(Method.POST, TOPIC + "truncate", "emptyTopic", (in, out, at) -> read.empty(in, out, at.topic()))
                 .add(Method.POST, "records/fetch", "fetchRecords", (in, out, _) -> read.fetch(in, out));
     }
 

@@ -9,6 +9,7 @@ import io.jofka.api.model.Endpoint;
 import io.jofka.api.model.LogDirectory;
 import io.jofka.api.model.Node;
 import io.jofka.api.model.NodePage;
+import io.jofka.api.model.RetentionEffect;
 import io.jofka.node.broker.ReplicaDescriptions;
 import io.jofka.node.controller.TopicAdmin.ConfigChange;
 import io.jofka.node.controller.TopicAdmin.Resource;
@@ -245,7 +246,8 @@ public final class NodesResource {
         int timeoutMs = MetadataChanges.timeoutMs(parameters);
         String name = resource(id);
         if (patch.configs().isEmpty()) {
-            return Response.ok(page(name)).build();
+            return Response.ok(dryRun ? page(name).withEffect(RetentionEffect.NONE) : page(name))
+                    .build();
         }
         if (!ModeChange.isAllowed(
                 CallerAccess.current().isSuperUser(), patch.configs().keySet())) {
@@ -264,10 +266,11 @@ public final class NodesResource {
                         timeoutMs,
                         "/configs")
                 .index();
-        Response.ResponseBuilder answer = Response.ok(page(name));
         return dryRun
-                ? answer.build()
-                : answer.header(MetadataIndexFilter.METADATA_INDEX.defaultCase(), index)
+                ? Response.ok(page(name).withEffect(RetentionPreview.ofNode(platform, name, patch.configs())))
+                        .build()
+                : Response.ok(page(name))
+                        .header(MetadataIndexFilter.METADATA_INDEX.defaultCase(), index)
                         .build();
     }
 

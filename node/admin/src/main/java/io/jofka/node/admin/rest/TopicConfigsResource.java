@@ -3,6 +3,7 @@ package io.jofka.node.admin.rest;
 import io.jofka.api.model.ConfigEntry;
 import io.jofka.api.model.ConfigPage;
 import io.jofka.api.model.ConfigPatch;
+import io.jofka.api.model.RetentionEffect;
 import io.jofka.api.model.TopicPatch;
 import io.jofka.node.metadata.EffectiveConfig;
 import io.jofka.node.metadata.TopicImage;
@@ -62,7 +63,8 @@ public final class TopicConfigsResource {
                 new TopicChange(platform.metadata().topics(), changes, topic, asTopic, expected, timeoutMs);
         if (dryRun) {
             change.check();
-            return answer(topic).build();
+            RetentionEffect effect = RetentionPreview.ofTopic(platform, topic, patch.configs());
+            return answer(topic).entity(page(topic).withEffect(effect)).build();
         }
         long index = change.apply();
         Response.ResponseBuilder answer = answer(views.find(name));
@@ -73,9 +75,12 @@ public final class TopicConfigsResource {
     }
 
     private Response.ResponseBuilder answer(TopicImage topic) {
+        return Response.ok(page(topic)).header(HttpHeaders.ETAG, TopicVersions.tag(topic));
+    }
+
+    private ConfigPage page(TopicImage topic) {
         List<ConfigEntry> entries = TopicViews.configs(
                 platform.metadata().configs().topic(platform.images().current(), topic), EffectiveConfig.Source.TOPIC);
-        return Response.ok(new ConfigPage(entries, null, entries.size()))
-                .header(HttpHeaders.ETAG, TopicVersions.tag(topic));
+        return new ConfigPage(entries, null, entries.size());
     }
 }

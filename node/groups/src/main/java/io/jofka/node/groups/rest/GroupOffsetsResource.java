@@ -34,7 +34,7 @@ public final class GroupOffsetsResource {
     public GroupOffsetsResource(Platform platform, GroupCalls groups) {
         this.offsets = new GroupOffsets(groups, new GroupViews(platform.images()), platform.images());
         this.resets = new OffsetResets(
-                groups, platform.images(), platform.partitions().offsets());
+                groups, platform.images(), platform.partitions().offsets(), platform.clock());
     }
 
     @GET

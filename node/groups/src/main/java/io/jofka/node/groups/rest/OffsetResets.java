@@ -9,6 +9,7 @@ import io.jofka.node.access.ResourceType;
 import io.jofka.node.broker.FetchService.Isolation;
 import io.jofka.node.broker.OffsetService;
 import io.jofka.node.broker.ParallelLookups;
+import io.jofka.node.common.Clock;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.controller.MetadataImages;
@@ -32,11 +33,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Plans and applies resets of committed offsets. Thread-safe; blocks. */
-record OffsetResets(GroupCalls groups, MetadataImages images, OffsetService offsets) {
+record OffsetResets(GroupCalls groups, MetadataImages images, OffsetService offsets, Clock clock) {
 
     /** A partition, its committed offset (-1 if there is none), and the new offset. */
     private record Move(String topic, TopicPartition partition, long from, long position, long to) {}
@@ -47,6 +49,13 @@ record OffsetResets(GroupCalls groups, MetadataImages images, OffsetService offs
                 (wanted.to() == null ? 0 : 1) + (wanted.shiftBy() == null ? 0 : 1) + (wanted.offsets() == null ? 0 : 1);
         if (ways != 1) {
             throw BodyFields.invalid("/to", "Specify exactly one of 'to', 'shiftBy' and 'offsets'.");
+        }
+        if (wanted.partitions() != null
+                && (wanted.offsets() != null
+                        || wanted.topics() == null
+                        || wanted.topics().size() != 1)) {
+            throw BodyFields.invalid(
+                    "/partitions", "'partitions' needs exactly one topic in 'topics', and no 'offsets'.");
         }
         boolean exists = checkEmpty(group);
         if (!exists && wanted.offsets() == null && wanted.topics() == null) {
@@ -112,7 +121,7 @@ record OffsetResets(GroupCalls groups, MetadataImages images, OffsetService offs
             }
             return moves;
         }
-        Collection<TopicPartition> partitions = partitions(committed, wanted.topics());
+        Collection<TopicPartition> partitions = only(wanted.partitions(), partitions(committed, wanted.topics()));
         OffsetSpec to = wanted.to() == null
                 ? new OffsetSpec.Earliest()
                 : parse(wanted.to()).among(offsets, partitions, Isolation.READ_COMMITTED);
@@ -135,10 +144,11 @@ record OffsetResets(GroupCalls groups, MetadataImages images, OffsetService offs
         return offset == null ? new OffsetSpec.Earliest().within(offsets, partition, Isolation.READ_COMMITTED) : offset;
     }
 
-    private static OffsetSpec parse(String to) {
-        return OffsetSpec.parse(to)
+    private OffsetSpec parse(String to) {
+        return OffsetSpec.parse(to, clock.wallMs())
                 .orElseThrow(() -> BodyFields.invalid(
-                        "/to", "'to' must be earliest, latest, an offset, or a time such as 2026-01-01T00:00:00Z."));
+                        "/to",
+                        "'to' must be earliest, latest, an offset, or a time such as 2026-01-01T00:00:00Z or -1h."));
     }
 
     private TopicPartition partition(FetchPosition at, String pointer) {
@@ -173,6 +183,26 @@ record OffsetResets(GroupCalls groups, MetadataImages images, OffsetService offs
             topic.partitions().forEach(one -> partitions.add(new TopicPartition(topic.id(), one.partition())));
         }
         return partitions;
+    }
+
+    /** The partitions with these numbers, or all. */
+    private static Collection<TopicPartition> only(@Nullable List<Integer> numbers, Collection<TopicPartition> all) {
+        if (numbers == null) {
+            return all;
+        }
+        if (numbers.isEmpty()) {
+            throw BodyFields.invalid("/partitions", "Name at least one partition, or leave 'partitions' out.");
+        }
+        for (int i = 0; i < numbers.size(); i++) {
+            if (numbers.get(i) < 0 || numbers.get(i) >= all.size()) {
+                throw ProblemException.at(
+                        Fault.UNKNOWN_TOPIC_OR_PARTITION,
+                        "/partitions/" + i,
+                        "The topic has no partition " + numbers.get(i) + "; it has " + all.size() + ".");
+            }
+        }
+        Set<Integer> wanted = Set.copyOf(numbers);
+        return all.stream().filter(one -> wanted.contains(one.partition())).toList();
     }
 
     private Move move(Map<TopicPartition, Long> committed, TopicPartition partition, OffsetSpec to) {

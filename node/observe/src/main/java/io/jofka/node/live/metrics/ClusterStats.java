@@ -86,6 +86,8 @@ public final class ClusterStats implements ClusterMetrics {
         long size = 0;
         double rate = 0;
         boolean rated = true;
+        long records = 0;
+        boolean counted = true;
         int shards = 0;
         GreatestLag greatest = new GreatestLag(0, null, null, true);
         for (Report node : valid(image)) {
@@ -95,6 +97,8 @@ public final class ClusterStats implements ClusterMetrics {
                 size += part.getSizeBytes();
                 rate += part.getRate();
                 rated &= part.hasRate();
+                records += part.getRecords();
+                counted &= part.hasRecords();
             }
             shards += node.shards();
             TopicGroups topicGroups = node.topicGroups().get(topic.id());
@@ -111,7 +115,8 @@ public final class ClusterStats implements ClusterMetrics {
                 allPartitions && rated ? Math.round(rate * 10) / 10.0 : null,
                 allGroups ? greatest.groups() : null,
                 allGroups && greatest.known() ? greatest.lag() : null,
-                allGroups && greatest.known() ? greatest.group() : null);
+                allGroups && greatest.known() ? greatest.group() : null,
+                allPartitions && counted ? records : null);
     }
 
     /** The group with the greatest lag, and the number of groups; unknown if the lag of any group is unknown. */

@@ -6,6 +6,7 @@ import io.jofka.node.common.Clock;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.live.proto.TopicStats;
 import io.jofka.node.metadata.ClusterImage;
+import io.jofka.node.metadata.OffsetGaps;
 import io.jofka.node.metadata.PartitionImage;
 import io.jofka.node.metadata.TopicImage;
 import java.util.ArrayList;
@@ -46,7 +47,7 @@ public final class TopicMeter {
                     .map(number -> new TopicPartition(topic.id(), number))
                     .toList();
             if (!here.isEmpty() && parts.size() < MAX_TOPICS) {
-                parts.add(part(topic, here, seconds, newest));
+                parts.add(part(image, topic, here, seconds, newest));
             }
         }
         ends = newest;
@@ -54,10 +55,15 @@ public final class TopicMeter {
     }
 
     private TopicStats part(
-            TopicImage topic, List<TopicPartition> here, double seconds, Map<TopicPartition, Long> newest) {
+            ClusterImage image,
+            TopicImage topic,
+            List<TopicPartition> here,
+            double seconds,
+            Map<TopicPartition, Long> newest) {
         List<Optional<Led>> led = replicas.led(here);
         int measured = 0;
         long size = 0;
+        long records = 0;
         long written = 0;
         boolean rated = true;
         for (int i = 0; i < led.size(); i++) {
@@ -69,6 +75,8 @@ public final class TopicMeter {
                 newest.put(partition, end);
                 measured++;
                 size += found.get().sizeBytes();
+                records +=
+                        OffsetGaps.used(image, partition, found.get().offsets().logStartOffset(), end);
                 written += before == null ? 0 : Math.max(0, end - before);
                 rated &= before != null;
             }
@@ -77,7 +85,8 @@ public final class TopicMeter {
                 .setTopicHigh(topic.id().getMostSignificantBits())
                 .setTopicLow(topic.id().getLeastSignificantBits())
                 .setPartitions(measured)
-                .setSizeBytes(size);
+                .setSizeBytes(size)
+                .setRecords(records);
         return rated ? part.setRate(written / seconds).build() : part.build();
     }
 }

@@ -258,10 +258,10 @@ public final class QueuesResource {
                     admin.seekTo(partition, admin.offset(name, partition, new OffsetSpec.At(given.getOffset()))));
         }
         if (to != null) {
-            OffsetSpec spec = OffsetSpec.parse(to)
+            OffsetSpec spec = OffsetSpec.parse(to, platform.clock().wallMs())
                     .filter(parsed -> !(parsed instanceof OffsetSpec.At))
-                    .orElseThrow(
-                            () -> BodyFields.invalid("/to", "'to' must be earliest, latest or a time in RFC 3339."));
+                    .orElseThrow(() -> BodyFields.invalid(
+                            "/to", "'to' must be earliest, latest or a time such as 2026-01-01T00:00:00Z or -1h."));
             seek.setReplays(spec instanceof OffsetSpec.AtTime);
             queue.topics().stream()
                     .flatMap(topic -> platform.images().current().topic(topic).stream())

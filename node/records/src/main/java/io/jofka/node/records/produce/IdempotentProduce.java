@@ -22,12 +22,14 @@ import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.data.exchange.HeaderText;
 import io.jofka.node.rest.data.exchange.MediaTypes;
 import io.jofka.node.rest.data.exchange.RequestBody;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -36,8 +38,7 @@ import java.util.stream.Stream;
  * follow from what was stored when the key was first used. A retry after a crash therefore builds the same batches,
  * which the log recognizes as duplicates. Thread-safe.
  */
-public record IdempotentProduce(
-        IdempotencyService idempotency, Clock clock, BatchAppends appends, ProduceResults answer) {
+public record IdempotentProduce(IdempotencyService idempotency, Clock clock, BatchAppends appends, Answer answer) {
     public static final HeaderName KEY = HeaderNames.create("Idempotency-Key");
     private static final Header REPLAYED = HeaderValues.createCached(HeaderNames.create("Idempotent-Replayed"), "true");
     private static final int MAX_KEY = 255;
@@ -45,7 +46,21 @@ public record IdempotentProduce(
     private static final List<String> RECORD_HEADERS =
             List.of("content-type", CloudEventHeaders.PREFIX, RawRecord.PREFIX);
 
+    /** Takes the outcomes of a request, which may be those of an earlier one with its key. */
+    @FunctionalInterface
+    public interface Answer {
+        void send(ProduceCall call, BatchCollector records, List<ProduceOutcome> outcomes);
+    }
+
     void serve(ProduceCall call, RequestBody body, RecordSource source) {
+        serve(call, ByteBuffer.wrap(body.array(), 0, body.length()), records -> source.read(body, records));
+    }
+
+    /**
+     * @param body what a retry must repeat
+     * @param source adds the records; may be called more than once
+     */
+    void serve(ProduceCall call, ByteBuffer body, Consumer<BatchCollector> source) {
         String key = key(call.request());
         check(call);
         TopicTarget target = call.target();
@@ -55,7 +70,7 @@ public record IdempotentProduce(
         // Read the records before storing the key: a rejected request must leave no trace.
         BatchCollector records = call.encoding().readKeyed(idempotency, scoped, () -> {
             BatchCollector read = records(call, key, target.partitions(), now);
-            source.read(body, read);
+            source.accept(read);
             return read;
         });
         switch (begin(call, body, scoped, now)) {
@@ -63,7 +78,7 @@ public record IdempotentProduce(
             case KeyedRequest.Resumed(Ticket ticket) -> {
                 boolean read = false;
                 try {
-                    BatchCollector rebuilt = rebuilt(call, key, body, source, ticket.entry());
+                    BatchCollector rebuilt = rebuilt(call, key, source, ticket.entry());
                     read = true;
                     append(call, rebuilt, ticket);
                 } finally {
@@ -72,13 +87,13 @@ public record IdempotentProduce(
                     }
                 }
             }
-            case KeyedRequest.Replay(KeyEntry entry) -> replay(call, rebuilt(call, key, body, source, entry), entry);
+            case KeyedRequest.Replay(KeyEntry entry) -> replay(call, rebuilt(call, key, source, entry), entry);
             case KeyedRequest.Refused(Fault fault, String detail) -> throw new ProblemException(fault, detail);
         }
     }
 
     /** Earlier versions have a digest that covers less. It is stored while such nodes run, and recognized always. */
-    private KeyedRequest begin(ProduceCall call, RequestBody body, IdempotencyKey key, long nowMs) {
+    private KeyedRequest begin(ProduceCall call, ByteBuffer body, IdempotencyKey key, long nowMs) {
         String query = call.request().query().rawValue();
         boolean isRaw = call.request().path().rawPath().endsWith("/records/raw");
         String content = "\n" + isRaw + "\n"
@@ -135,10 +150,10 @@ public record IdempotentProduce(
     }
 
     private static BatchCollector rebuilt(
-            ProduceCall call, String key, RequestBody body, RecordSource source, KeyEntry entry) {
+            ProduceCall call, String key, Consumer<BatchCollector> source, KeyEntry entry) {
         call.encoding().repeat(entry);
         BatchCollector records = records(call, key, entry.partitions(), entry.timeMs());
-        source.read(body, records);
+        source.accept(records);
         return records;
     }
 
@@ -201,14 +216,14 @@ public record IdempotentProduce(
         answer.send(call, records, outcomes);
     }
 
-    private byte[] digest(ProduceCall call, String parameters, RequestBody body) {
+    private byte[] digest(ProduceCall call, String parameters, ByteBuffer body) {
         try {
             MessageDigest digest = MessageDigest.getInstance("SHA-256");
             String head = idempotency.identity(call.target().topic()) + "\n" + call.partition() + "\n"
                     + MediaTypes.bare(call.request().headers()) + "\n"
                     + parameters + "\n";
             digest.update(head.getBytes(StandardCharsets.UTF_8));
-            digest.update(body.array(), 0, body.length());
+            digest.update(body.duplicate());
             return digest.digest();
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("every JVM has SHA-256", e);

@@ -49,6 +49,25 @@ public record ProduceResults(ResponseSender answers) {
         answers.json(call.response(), status, out);
     }
 
+    /** Throws a problem unless all records are stored. */
+    static void requireStored(BatchCollector records, List<ProduceOutcome> outcomes) {
+        int failed = failed(records, outcomes);
+        if (failed == 0) {
+            return;
+        }
+        if (failed == records.size()) {
+            throw new ProblemException(wholeProblem(records, outcomes).errors(List.of()));
+        }
+        ProduceOutcome first = outcomes.stream()
+                .filter(outcome -> !(outcome instanceof Appended))
+                .findFirst()
+                .orElseThrow();
+        throw new ProblemException(
+                Fault.OUTCOME_UNKNOWN,
+                "Only some of the records were stored; a retry with the same Idempotency-Key stores the others. "
+                        + slotProblem(first, -1).detail());
+    }
+
     private static int failed(BatchCollector records, List<ProduceOutcome> outcomes) {
         int failed = 0;
         for (int i = 0; i < outcomes.size(); i++) {

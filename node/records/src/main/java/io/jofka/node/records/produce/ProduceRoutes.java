@@ -22,7 +22,9 @@ import io.jofka.node.rest.data.exchange.RequestBody;
 import io.jofka.node.rest.data.json.JsonOut;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /** Handles requests that write. Each method answers the request or throws a problem. Thread-safe. */
 public final class ProduceRoutes {
@@ -44,6 +46,7 @@ public final class ProduceRoutes {
     private final BatchAppends appends;
     private final ProduceResults results;
     private final IdempotentProduce idempotent;
+    private final IdempotentProduce idempotentCopies;
     private final TransactionalProduce transactional;
     private final RecordSource json;
     private final RecordSource event;
@@ -69,7 +72,9 @@ public final class ProduceRoutes {
         this.sticky = sticky;
         this.appends = new BatchAppends(partitions.produce(), context.metrics());
         this.results = new ProduceResults(context.answers());
-        this.idempotent = new IdempotentProduce(idempotency, clock, appends, results);
+        this.idempotent = new IdempotentProduce(idempotency, clock, appends, results::send);
+        this.idempotentCopies = new IdempotentProduce(
+                idempotency, clock, appends, (_, records, outcomes) -> ProduceResults.requireStored(records, outcomes));
         TransactionAppends inTransaction = new TransactionAppends(images, clock, appends);
         this.transactional =
                 new TransactionalProduce(images, clock, inTransaction, new StoredRecords(partitions.fetch()), results);
@@ -149,6 +154,36 @@ public final class ProduceRoutes {
         TopicTarget target = topics.find(topic);
         ProduceCall call = ProduceCall.of(context, request, response, target, partition, params, hasGaps);
         requests.admit(() -> batches.serve(call, hasGaps));
+    }
+
+    /** Appends stored records again, or throws a problem. Unlike the other methods, it leaves the response to the caller. */
+    public void copies(
+            ServerRequest request,
+            ServerResponse response,
+            TopicTarget target,
+            List<CopiedRecord> copies,
+            boolean dryRun) {
+        ProduceCall call = ProduceCall.of(context, request, response, target, -1, new Parameters(Map.of()), true);
+        if (TransactionalProduce.isAsked(call)) {
+            throw new ProblemException(Fault.INVALID_PARAMETER, "A copy cannot be part of a transaction.");
+        }
+        boolean hasKey = request.headers().contains(IdempotentProduce.KEY);
+        if (hasKey) {
+            String _ = IdempotentProduce.key(request);
+        }
+        Consumer<BatchCollector> source = records -> copies.forEach(one -> one.addTo(records, limits.maxJsonDepth()));
+        try (RequestEncoding encoding = call.encoding()) {
+            if (hasKey && !dryRun && !copies.isEmpty()) {
+                idempotentCopies.serve(call, CopiedRecord.identity(copies), source);
+                return;
+            }
+            PartitionChooser placement = PartitionChooser.byKey(target.partitions(), sticky.of(target.topic()));
+            BatchCollector records = call.collector(placement, false, clock.wallMs(), encoding.of(target));
+            source.accept(records);
+            if (!dryRun) {
+                ProduceResults.requireStored(records, appends.append(target, records, call.options()));
+            }
+        }
     }
 
     /** Allocates a producer id for deduplication by sequence number (KIP-98). */

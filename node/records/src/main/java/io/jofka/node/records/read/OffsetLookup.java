@@ -7,6 +7,7 @@ import io.jofka.node.broker.FetchService.Isolation;
 import io.jofka.node.broker.OffsetService;
 import io.jofka.node.broker.OffsetService.Query;
 import io.jofka.node.broker.ParallelLookups;
+import io.jofka.node.common.Clock;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.metadata.PartitionImage;
@@ -21,7 +22,7 @@ import java.util.List;
 import java.util.Set;
 
 /** Serves {@code GET /topics/{t}/offsets?at=}: one offset per partition. Thread-safe. */
-record OffsetLookup(OffsetService offsets, ResponseSender answers) {
+record OffsetLookup(OffsetService offsets, ResponseSender answers, Clock clock) {
     private static final Set<String> PARAMETERS = Set.of("at", "isolation");
 
     void serve(ServerRequest request, ServerResponse response, TopicImage topic) {
@@ -32,7 +33,7 @@ record OffsetLookup(OffsetService offsets, ResponseSender answers) {
             case "earliest" -> new Query.Earliest();
             case "latest" -> new Query.Latest();
             case "maxTimestamp" -> new Query.MaxTimestamp();
-            default -> new Query.AtTime(OffsetSpec.time("at", at));
+            default -> new Query.AtTime(OffsetSpec.time("at", at, clock.wallMs()));
         };
         Isolation isolation =
                 ReadOptions.isolation(params.choice("isolation", "readCommitted", "readCommitted", "readUncommitted"));

@@ -1,5 +1,6 @@
 package io.jofka.node.records.read;
 
+import io.jofka.api.Units;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.broker.FetchService.Isolation;
 import io.jofka.node.broker.OffsetService;
@@ -20,6 +21,9 @@ import java.util.regex.Pattern;
 public sealed interface OffsetSpec {
     Pattern BLANK_OFFSET = Pattern.compile("(?<=T[0-9:.]{5,30}) ([0-9]{2}:?[0-9]{2})$");
 
+    Pattern AGO = Pattern.compile("-[0-9][0-9.]{0,20}[a-z]{1,7}");
+    Pattern DATE = Pattern.compile("[0-9]{4}-[0-9]{2}-[0-9]{2}");
+
     /**
      * From this value (1973), a number can also be a time in milliseconds. It is treated as one if no partition has
      * such a high offset.
@@ -36,12 +40,12 @@ public sealed interface OffsetSpec {
     record AtTime(long timestampMs) implements OffsetSpec {}
 
     /** Parses {@code offset=N|earliest|latest|-K} or {@code at=<time>}. Defaults to earliest. */
-    static OffsetSpec of(Parameters params) {
+    static OffsetSpec of(Parameters params, long nowMs) {
         if (params.has("at")) {
             if (params.has("offset")) {
                 throw ProblemException.at(Fault.INVALID_PARAMETER, "?at", "Only one of offset and at may be given.");
             }
-            return new AtTime(time("at", params.text("at").orElseThrow()));
+            return new AtTime(time("at", params.text("at").orElseThrow(), nowMs));
         }
         return offset(params.text("offset").orElse("earliest"));
     }
@@ -66,20 +70,18 @@ public sealed interface OffsetSpec {
     }
 
     /** Parses {@code from=earliest|latest|<time>}. Defaults to {@code absent}. */
-    static OffsetSpec from(Parameters params, OffsetSpec absent) {
+    static OffsetSpec from(Parameters params, OffsetSpec absent, long nowMs) {
         return params.text("from")
                 .<OffsetSpec>map(text -> switch (text) {
                     case "earliest" -> new Earliest();
                     case "latest" -> new FromEnd(0);
-                    default -> new AtTime(time("from", text));
+                    default -> new AtTime(time("from", text, nowMs));
                 })
                 .orElse(absent);
     }
 
-    /**
-     * Parses {@code earliest}, {@code latest}, an offset, or a time in RFC 3339; empty if the text is none of these.
-     */
-    static Optional<OffsetSpec> parse(String text) {
+    /** Parses {@code earliest}, {@code latest}, an offset, or a time as text; empty if the text is none of these. */
+    static Optional<OffsetSpec> parse(String text, long nowMs) {
         OptionalLong number = NumberParser.whole(text);
         if (number.isPresent()) {
             return number.getAsLong() < 0 ? Optional.empty() : Optional.of(new At(number.getAsLong()));
@@ -87,30 +89,39 @@ public sealed interface OffsetSpec {
         return switch (text) {
             case "earliest" -> Optional.of(new Earliest());
             case "latest" -> Optional.of(new FromEnd(0));
-            default -> {
-                try {
-                    yield Optional.of(new AtTime(Instant.parse(text).toEpochMilli()));
-                } catch (DateTimeException | ArithmeticException notTime) {
-                    yield Optional.empty();
-                }
-            }
+            default -> timeMs(text, nowMs).map(AtTime::new);
         };
     }
 
-    /** Parses a time in RFC 3339 or in milliseconds since 1970. */
-    static long time(String parameter, String text) {
+    /** Parses a parameter that is a time as text, or in milliseconds since 1970. */
+    static long time(String parameter, String text, long nowMs) {
         OptionalLong number = NumberParser.whole(text);
         if (number.isPresent() && number.getAsLong() >= 0) {
             return number.getAsLong();
         }
+        // In a query, a + that was not percent-encoded, as in a UTC offset, is decoded as a space.
+        return timeMs(BLANK_OFFSET.matcher(text).replaceFirst("+$1"), nowMs)
+                .orElseThrow(() -> ProblemException.parameter(
+                        parameter,
+                        "The value must be a time in RFC 3339 (2026-01-01T00:00:00Z), a date, a time ago such as -5m,"
+                                + " or milliseconds since 1970."));
+    }
+
+    /** Whether a time moves with the clock. */
+    static boolean isRelative(String text) {
+        return AGO.matcher(text).matches();
+    }
+
+    /** RFC 3339, a date for its start in UTC, or a duration before now such as {@code -5m}. */
+    private static Optional<Long> timeMs(String text, long nowMs) {
         try {
-            // In a query, a + that was not percent-encoded, as in a UTC offset, is decoded as a space.
-            return Instant.parse(BLANK_OFFSET.matcher(text).replaceFirst("+$1")).toEpochMilli();
-        } catch (DateTimeException | ArithmeticException notTime) {
-            throw ProblemException.at(
-                    Fault.INVALID_PARAMETER,
-                    "?" + parameter,
-                    "The value must be a time in RFC 3339 (2026-01-01T00:00:00Z) or milliseconds since 1970.");
+            if (isRelative(text)) {
+                return Optional.of(Math.max(0, nowMs - Units.durationMs(text.substring(1))));
+            }
+            return Optional.of(Instant.parse(DATE.matcher(text).matches() ? text + "T00:00:00Z" : text)
+                    .toEpochMilli());
+        } catch (DateTimeException | ArithmeticException | IllegalArgumentException notTime) {
+            return Optional.empty();
         }
     }
 

@@ -60,7 +60,8 @@ record PartitionRead(
 
     private void read(
             String topic, TopicPartition partition, Parameters params, ReadOptions options, JsonPageResponse answer) {
-        long start = new ReadStart(context, log, partition, options.isolation()).find(OffsetSpec.of(params), offsets);
+        long start = new ReadStart(context, log, partition, options.isolation())
+                .find(OffsetSpec.of(params, context.clock().wallMs()), offsets);
         Position position = new Position(topic, partition, start);
         PageReader.Page page = pages.read(List.of(position), options, answer);
         Refused refused = position.refused();

@@ -20,12 +20,12 @@ public final class Positions {
 
     private record OfTopic(UUID id, String name, boolean whole, List<Position> positions) {}
 
-    Positions(OffsetService offsets) {
+    public Positions(OffsetService offsets) {
         this.offsets = offsets;
     }
 
     /** Adds all partitions of a topic, starting at {@code from}. */
-    void addTopic(TopicImage topic, OffsetSpec from, Isolation isolation) {
+    public void addTopic(TopicImage topic, OffsetSpec from, Isolation isolation) {
         OfTopic added = new OfTopic(topic.id(), topic.name(), true, new ArrayList<>());
         List<Long> starts = ParallelLookups.map(
                 from instanceof OffsetSpec.AtTime,

@@ -7,6 +7,7 @@ import io.jofka.node.broker.FetchService;
 import io.jofka.node.broker.OffsetService;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.controller.MetadataImages;
+import io.jofka.node.metadata.EffectiveConfigs;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.TopicLookup;
@@ -24,7 +25,12 @@ public final class ReadRoutes {
     private final RecordDeletion truncation;
 
     public ReadRoutes(
-            DataContext context, MetadataImages images, FetchService log, OffsetService offsets, Searches searches) {
+            DataContext context,
+            MetadataImages images,
+            EffectiveConfigs configs,
+            FetchService log,
+            OffsetService offsets,
+            Searches searches) {
         this.images = images;
 
         ResponseSender answers = context.answers();
@@ -37,8 +43,8 @@ public final class ReadRoutes {
                 context, images, offsets, page, new BinaryFetchResponse(images, log, answers, context.metrics()));
         this.partitions = new PartitionRead(context, log, pages, offsets, searches);
         this.stored = new StoredBatches(context, log, offsets);
-        this.lookup = new OffsetLookup(offsets, answers);
-        this.truncation = new RecordDeletion(context, offsets);
+        this.lookup = new OffsetLookup(offsets, answers, context.clock());
+        this.truncation = new RecordDeletion(context, offsets, images, configs);
     }
 
     public void topic(ServerRequest request, ServerResponse response, String topic) {
@@ -63,7 +69,11 @@ public final class ReadRoutes {
     }
 
     public void truncate(ServerRequest request, ServerResponse response, String topic, int partition) {
-        truncation.serve(request, response, find(topic, partition));
+        truncation.serve(request, response, find(topic), find(topic, partition));
+    }
+
+    public void empty(ServerRequest request, ServerResponse response, String topic) {
+        truncation.empty(request, response, find(topic));
     }
 
     private TopicImage find(String topic) {

@@ -4,9 +4,16 @@ import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.broker.OffsetService;
+import io.jofka.node.broker.ParallelLookups;
 import io.jofka.node.broker.PartitionOffsets;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
+import io.jofka.node.controller.MetadataImages;
+import io.jofka.node.metadata.EffectiveConfigs;
+import io.jofka.node.metadata.OffsetGaps;
+import io.jofka.node.metadata.TopicImage;
+import io.jofka.node.metadata.config.ConfigKey;
+import io.jofka.node.metadata.config.TopicConfigKeys;
 import io.jofka.node.rest.Parameters;
 import io.jofka.node.rest.Problem;
 import io.jofka.node.rest.ProblemException;
@@ -23,15 +30,17 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Serves {@code POST .../partitions/{p}/truncate}: deletes records below an offset (KIP-107). Thread-safe. */
-record RecordDeletion(DataContext context, OffsetService offsets) {
+/** Deletes the records of a partition below an offset (KIP-107), or all records of a topic. Thread-safe. */
+record RecordDeletion(DataContext context, OffsetService offsets, MetadataImages images, EffectiveConfigs configs) {
+    private static final ConfigKey CLEANUP =
+            TopicConfigKeys.table().key("cleanup.policy").orElseThrow();
     private static final int MAX_BODY_BYTES = 4 << 10;
     private static final int WAIT_S = 30;
 
     /** @param beforeOffset the first offset to keep; -1 is the high watermark */
     private record TruncateBody(long beforeOffset) {}
 
-    void serve(ServerRequest request, ServerResponse response, TopicPartition partition) {
+    void serve(ServerRequest request, ServerResponse response, TopicImage topic, TopicPartition partition) {
         MediaTypes.ofResponse(request.headers(), List.of(MediaTypes.JSON));
         MediaTypes.ofBody(request.headers(), List.of(MediaTypes.JSON));
         Parameters params = Parameters.of(request.query(), Set.of("dryRun"));
@@ -42,6 +51,7 @@ record RecordDeletion(DataContext context, OffsetService offsets) {
         if (beforeOffset < -1) {
             throw BodyFields.invalid("/beforeOffset", "The value must be 0 or more, or -1 for the high watermark.");
         }
+        requireDeletable(topic);
         offsets.awaitAcknowledged(List.of(partition));
         PartitionOffsets now = Lookups.value(offsets.offsets(partition, -1));
         if (beforeOffset > now.highWatermark()) {
@@ -56,12 +66,75 @@ record RecordDeletion(DataContext context, OffsetService offsets) {
                 ? Math.max(now.logStartOffset(), wanted)
                 : Lookups.value(await(offsets.deleteRecords(partition, beforeOffset)));
         JsonOut out = new JsonOut(160);
+        write(out, partition, now, start, dryRun);
+        context.answers().json(response, out);
+    }
+
+    /** Deletes nothing unless every partition answers. */
+    void empty(ServerRequest request, ServerResponse response, TopicImage topic) {
+        MediaTypes.ofResponse(request.headers(), List.of(MediaTypes.JSON));
+        boolean dryRun =
+                Parameters.of(request.query(), Set.of("dryRun")).flag("dryRun").orElse(false);
+        if (topic.internal()) {
+            throw new ProblemException(
+                    Fault.INVALID_TOPIC, "Topic '" + topic.name() + "' is internal and cannot be emptied.");
+        }
+        requireDeletable(topic);
+        List<TopicPartition> partitions = topic.partitions().stream()
+                .map(one -> new TopicPartition(topic.id(), one.partition()))
+                .toList();
+        offsets.awaitAcknowledged(partitions);
+        List<PartitionOffsets> before = partitions.stream()
+                .map(one -> Lookups.value(offsets.offsets(one, -1)))
+                .toList();
+        if (!dryRun) {
+            deleteAll(partitions, before);
+        }
+        JsonOut out = new JsonOut(64 + 128 * partitions.size()).ascii("{\"partitions\":[");
+        long deleted = 0;
+        for (int i = 0; i < partitions.size(); i++) {
+            PartitionOffsets now = before.get(i);
+            deleted += write(out.ascii(i == 0 ? "" : ","), partitions.get(i), now, now.highWatermark(), dryRun);
+        }
+        out.ascii("],\"deletedOffsets\":").number(deleted).ascii(",\"dryRun\":" + dryRun + "}");
+        context.answers().json(response, out);
+    }
+
+    private void deleteAll(List<TopicPartition> partitions, List<PartitionOffsets> before) {
+        List<Outcome<Long>> outcomes = ParallelLookups.map(
+                true,
+                partitions,
+                one -> await(
+                        offsets.deleteRecords(one, before.get(one.partition()).highWatermark())));
+        for (int i = 0; i < outcomes.size(); i++) {
+            if (outcomes.get(i) instanceof Outcome.Refused<Long> refused) {
+                throw new ProblemException(
+                        Fault.OUTCOME_UNKNOWN,
+                        "The topic may be only partly emptied; repeat the request. Partition " + i + ": "
+                                + refused.detail());
+            }
+        }
+    }
+
+    /** The leaders check this too, but a dry run does not reach them. */
+    private void requireDeletable(TopicImage topic) {
+        String policy = configs.topicValue(images.current(), topic.configs(), CLEANUP);
+        if (policy.contains("compact") && !policy.contains("delete")) {
+            throw new ProblemException(
+                    Fault.POLICY_VIOLATION,
+                    "Records of a topic with cleanup.policy=compact cannot be deleted. Change it to compact,delete first.");
+        }
+    }
+
+    /** Returns the number of deleted offsets, without those that a restore has skipped. */
+    private long write(JsonOut out, TopicPartition partition, PartitionOffsets before, long start, boolean dryRun) {
+        long deleted = OffsetGaps.used(images.current(), partition, before.logStartOffset(), start);
         out.ascii("{\"partition\":").number(partition.partition());
         out.ascii(",\"logStartOffset\":").number(start);
-        out.ascii(",\"deletedOffsets\":").number(Math.max(0, start - now.logStartOffset()));
-        out.ascii(",\"highWatermark\":").number(now.highWatermark());
-        out.ascii(dryRun ? ",\"dryRun\":true}" : ",\"dryRun\":false}");
-        context.answers().json(response, out);
+        out.ascii(",\"deletedOffsets\":").number(deleted);
+        out.ascii(",\"highWatermark\":").number(before.highWatermark());
+        out.ascii(",\"dryRun\":" + dryRun + "}");
+        return deleted;
     }
 
     private static Outcome<Long> await(CompletableFuture<Outcome<Long>> deleted) {

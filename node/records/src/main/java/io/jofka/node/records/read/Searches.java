@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/** Takes over the reads that have a filter, bounds or another order. The methods return empty for all others. */
+/** Takes over the reads that have a filter, bounds or another order. Optional results are empty for all others. */
 public interface Searches {
     Set<String> PARAMETERS = Set.of(
             "keyEquals",
@@ -36,6 +36,9 @@ public interface Searches {
      * @param start where a plain read would start
      */
     Optional<Reading> topic(Request request, String cursor, Supplier<Positions> start);
+
+    /** A search of the records that existed at its first request, oldest first, with or without filters. */
+    Reading existing(Request request, String cursor, Supplier<Positions> start);
 
     Optional<Reading> partition(Request request, TopicPartition partition);
 }

@@ -51,7 +51,8 @@ record StoredBatches(DataContext context, FetchService log, OffsetService offset
         AdmissionLimit limit = context.admission().reads(waitMs);
         limit.enter(1);
         try {
-            long start = new ReadStart(context, log, partition, isolation).find(OffsetSpec.of(params), offsets);
+            long start = new ReadStart(context, log, partition, isolation)
+                    .find(OffsetSpec.of(params, context.clock().wallMs()), offsets);
             FetchPosition position = new FetchPosition(partition, start, maxBytes);
             FetchRequest requested =
                     new FetchRequest(List.of(position), waitMs > 0 ? 1 : 0, maxBytes, waitMs, isolation);

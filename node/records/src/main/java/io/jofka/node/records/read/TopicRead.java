@@ -18,7 +18,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * Serves {@code GET /topics/{t}/records}: all partitions from a cursor, as a page, as NDJSON or as a live tail.
+ * Serves {@code GET /topics/{t}/records}: all partitions from a cursor, as a page, as NDJSON, as plain lines or as a live tail.
  * Thread-safe.
  */
 record TopicRead(
@@ -30,7 +30,8 @@ record TopicRead(
         LiveTail tails,
         Searches searches) {
     private static final Set<String> PARAMETERS = ReadOptions.parametersAnd("cursor", "from", "progress");
-    private static final List<String> ANSWERS = List.of(MediaTypes.JSON, MediaTypes.NDJSON, MediaTypes.SSE);
+    private static final List<String> ANSWERS =
+            List.of(MediaTypes.JSON, MediaTypes.NDJSON, MediaTypes.SSE, MediaTypes.TEXT);
     private static final HeaderName LAST_EVENT_ID = HeaderNames.create("Last-Event-ID");
 
     void serve(ServerRequest request, ServerResponse response, TopicImage topic) {
@@ -38,6 +39,10 @@ record TopicRead(
         Parameters params = Parameters.of(request.query(), PARAMETERS);
         ReadOptions options = ReadOptions.of(params, context.limits());
         RecordFormat format = RecordFormat.of(params, !type.equals(MediaTypes.JSON));
+        long maxRecords = params.has("maxRecords") ? options.maxRecords() : -1;
+        if (type.equals(MediaTypes.TEXT)) {
+            ValueStream.check(params);
+        }
         AdmissionLimit limit = type.equals(MediaTypes.JSON)
                 ? context.admission().reads(options.waitMs())
                 : context.admission().tails();
@@ -45,14 +50,8 @@ record TopicRead(
         try (Reading reading = open(new Searches.Request(request, params, topic, type, options, format))) {
             switch (type) {
                 case MediaTypes.SSE -> tails.send(request, response, reading, options, format);
-                case MediaTypes.NDJSON ->
-                    streams.send(
-                            request,
-                            response,
-                            reading,
-                            options,
-                            format,
-                            params.has("maxRecords") ? options.maxRecords() : -1);
+                case MediaTypes.NDJSON -> streams.send(request, response, reading, options, format, maxRecords);
+                case MediaTypes.TEXT -> new ValueStream(context, response, format).send(reading, options, maxRecords);
                 default -> pages.send(request, response, reading, options, format, false);
             }
         } finally {
@@ -86,7 +85,7 @@ record TopicRead(
         OffsetSpec absent = tail && !read.params().has("to") ? new OffsetSpec.FromEnd(0) : new OffsetSpec.Earliest();
         positions.addTopic(
                 read.topic(),
-                OffsetSpec.from(read.params(), absent),
+                OffsetSpec.from(read.params(), absent, context.clock().wallMs()),
                 read.options().isolation());
         return positions;
     }

@@ -48,6 +48,23 @@ public record SearchRoutes(SearchContext node) implements Searches {
         } else if (newest && !cursor.isEmpty()) {
             throw differsFromCursor("order");
         }
+        return Optional.of(upToNow(request, all, newest));
+    }
+
+    @Override
+    public Reading existing(Request request, String cursor, Supplier<Positions> start) {
+        if (cursor.isEmpty()) {
+            return upToNow(request, start.get(), false);
+        }
+        return SearchCursor.decode(cursor, SearchCursor.OLDEST_FIRST, request.topic())
+                .filter(found -> !found.positions().isEmpty())
+                .map(found -> resume(request, found, false))
+                .orElseThrow(() -> ProblemException.parameter("cursor", "The cursor belongs to another operation."));
+    }
+
+    /** A search that ends with the records that exist now. */
+    private Search upToNow(Request request, Positions all, boolean newest) {
+        Parameters params = request.params();
         List<Position> positions = all.all().stream()
                 .sorted(Comparator.comparingInt(position -> position.partition().partition()))
                 .toList();
@@ -58,8 +75,9 @@ public record SearchRoutes(SearchContext node) implements Searches {
         node.lookUp(positions);
         positions.forEach(position -> limit(
                 position, Position.end(position.offsets(), request.options().isolation()), newest));
-        TimeRange times = new TimeRange(fromMs(OffsetSpec.from(params, new OffsetSpec.Earliest())), toMs(params));
-        return Optional.of(bounded(request, positions, times, newest));
+        TimeRange times =
+                new TimeRange(fromMs(OffsetSpec.from(params, new OffsetSpec.Earliest(), nowMs())), toMs(params));
+        return bounded(request, positions, times, newest);
     }
 
     private Search resume(Request request, SearchCursor cursor, boolean newest) {
@@ -68,7 +86,8 @@ public record SearchRoutes(SearchContext node) implements Searches {
                 new TimeRange(cursor.numbers().getFirst(), cursor.numbers().getLast());
         if (params.has("order") && isNewest(params) != newest) {
             throw differsFromCursor("order");
-        } else if (params.has("to") && toMs(params) != times.toMs()) {
+        } else if (params.text("to").filter(to -> !OffsetSpec.isRelative(to)).isPresent()
+                && toMs(params) != times.toMs()) {
             throw differsFromCursor("to");
         }
         return bounded(request, cursor.positions(), times, newest);
@@ -115,9 +134,9 @@ public record SearchRoutes(SearchContext node) implements Searches {
         Isolation isolation = request.options().isolation();
         OffsetSpec from = newest
                 ? params.text("at")
-                        .<OffsetSpec>map(at -> new OffsetSpec.AtTime(OffsetSpec.time("at", at)))
+                        .<OffsetSpec>map(at -> new OffsetSpec.AtTime(OffsetSpec.time("at", at, nowMs())))
                         .orElseGet(OffsetSpec.Earliest::new)
-                : OffsetSpec.of(params);
+                : OffsetSpec.of(params, nowMs());
         ReadStart starts = new ReadStart(node.data(), node.log().fetch(), partition, isolation);
         Position position = new Position(
                 request.topic().name(), partition, starts.find(from, node.log().offsets()));
@@ -196,9 +215,13 @@ public record SearchRoutes(SearchContext node) implements Searches {
         return from instanceof OffsetSpec.AtTime(long timestampMs) ? timestampMs : Long.MIN_VALUE;
     }
 
-    private static long toMs(Parameters params) {
+    private long toMs(Parameters params) {
         String to = params.text("to").orElse("latest");
-        return to.equals("latest") ? Long.MAX_VALUE : OffsetSpec.time("to", to);
+        return to.equals("latest") ? Long.MAX_VALUE : OffsetSpec.time("to", to, nowMs());
+    }
+
+    private long nowMs() {
+        return node.data().clock().wallMs();
     }
 
     private static ProblemException differsFromCursor(String name) {

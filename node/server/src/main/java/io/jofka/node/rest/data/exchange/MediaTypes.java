@@ -14,6 +14,7 @@ import java.util.Map;
 public final class MediaTypes {
     public static final String JSON = "application/json";
     public static final String NDJSON = "application/x-ndjson";
+    public static final String TEXT = "text/plain";
     public static final String SSE = SseEncoder.MEDIA_TYPE;
     public static final String BATCHES = "application/vnd.jofka.record-batches";
     public static final String PARTITION_BATCHES = "application/vnd.jofka.partition-batches";

@@ -1,0 +1,9 @@
+package io.jofka.api.model;
+
+/**
+ * One page of a copy.
+ *
+ * @param cursor continues the copy, unless it is {@code atEnd}
+ * @param missedOffsets offsets whose records were deleted before the copy reached them
+ */
+public record CopyResult(int copied, String cursor, boolean atEnd, SearchProgress progress, long missedOffsets) {}

@@ -1,0 +1,11 @@
+package io.jofka.api.model;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Where records are copied to.
+ *
+ * @param records the records to copy, in this order; null for those that pass the filters of the request
+ */
+public record CopySpec(String target, @Nullable List<PartitionRecord> records) {}

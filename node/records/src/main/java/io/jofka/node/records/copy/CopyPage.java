@@ -1,0 +1,78 @@
+package io.jofka.node.records.copy;
+
+import io.jofka.api.batch.BatchBuilder;
+import io.jofka.api.batch.LogRecord;
+import io.jofka.api.fault.Fault;
+import io.jofka.node.records.produce.CopiedRecord;
+import io.jofka.node.records.read.Position;
+import io.jofka.node.records.read.RecordSink;
+import io.jofka.node.rest.ProblemException;
+import io.jofka.node.rest.data.exchange.AdmissionLimit;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** The records that one request copies. They count against the node's memory until it is closed. Not thread-safe. */
+final class CopyPage implements RecordSink, AutoCloseable {
+    private final AdmissionLimit memory;
+    private final int maxBytes;
+    private final List<CopiedRecord> records = new ArrayList<>();
+    /** For each position, the first offset that did not fit. */
+    private final Map<Position, Long> deferred = new HashMap<>();
+
+    private @Nullable String unreadable;
+    private long bytes;
+
+    /** @param maxBytes only the first record may exceed this */
+    CopyPage(AdmissionLimit memory, int maxBytes) {
+        this.memory = memory;
+        this.maxBytes = maxBytes;
+    }
+
+    @Override
+    public void record(Position position, LogRecord record) {
+        long size = BatchBuilder.upperBound(record.key(), record.value(), record.headers());
+        if (isFull() || (!records.isEmpty() && bytes + size > maxBytes)) {
+            deferred.putIfAbsent(position, record.offset());
+            return;
+        }
+        memory.enter(size);
+        bytes += size;
+        records.add(new CopiedRecord(position.partition(), record.copy()));
+    }
+
+    @Override
+    public void unreadable(Position position, long offset, long lastOffset, String why) {
+        unreadable = "The record at offset " + offset + " of partition "
+                + position.partition().partition() + " is unreadable: " + why;
+    }
+
+    @Override
+    public long decodedBytes() {
+        return 0;
+    }
+
+    boolean isFull() {
+        return !deferred.isEmpty();
+    }
+
+    /** Moves the positions back to the records that did not fit, so that the next page starts with them. */
+    void rewind() {
+        deferred.forEach(Position::moveTo);
+    }
+
+    /** Throws a problem if one could not be read. */
+    List<CopiedRecord> records() {
+        if (unreadable != null) {
+            throw new ProblemException(Fault.INVALID_RECORD, unreadable);
+        }
+        return records;
+    }
+
+    @Override
+    public void close() {
+        memory.leave(bytes);
+    }
+}

@@ -1,0 +1,167 @@
+package io.jofka.node.records.copy;
+
+import io.helidon.webserver.http.ServerRequest;
+import io.helidon.webserver.http.ServerResponse;
+import io.jofka.api.fault.Fault;
+import io.jofka.api.model.CopySpec;
+import io.jofka.api.model.PartitionRecord;
+import io.jofka.node.access.AclOperation;
+import io.jofka.node.access.ResourceType;
+import io.jofka.node.broker.FetchService.Isolation;
+import io.jofka.node.broker.PartitionServices;
+import io.jofka.node.common.TopicPartition;
+import io.jofka.node.controller.MetadataImages;
+import io.jofka.node.metadata.TopicImage;
+import io.jofka.node.records.produce.ProduceRoutes;
+import io.jofka.node.records.produce.TopicTarget;
+import io.jofka.node.records.produce.TopicTargets;
+import io.jofka.node.records.read.MultiPartitionReader;
+import io.jofka.node.records.read.OffsetSpec;
+import io.jofka.node.records.read.Position;
+import io.jofka.node.records.read.Positions;
+import io.jofka.node.records.read.ReadOptions;
+import io.jofka.node.records.read.Reading;
+import io.jofka.node.records.read.RecordFormat;
+import io.jofka.node.records.read.Searches;
+import io.jofka.node.rest.CallerAccess;
+import io.jofka.node.rest.Parameters;
+import io.jofka.node.rest.ProblemException;
+import io.jofka.node.rest.TopicLookup;
+import io.jofka.node.rest.body.BodyFields;
+import io.jofka.node.rest.data.exchange.AdmissionLimit;
+import io.jofka.node.rest.data.exchange.DataContext;
+import io.jofka.node.rest.data.exchange.MediaTypes;
+import io.jofka.node.rest.data.exchange.RequestBody;
+import io.jofka.node.rest.data.json.JsonOut;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** Serves {@code POST /topics/{t}/records/copy}. Thread-safe. */
+public record CopyRoute(
+        DataContext context,
+        MetadataImages images,
+        PartitionServices log,
+        Searches searches,
+        TopicTargets targets,
+        ProduceRoutes produce) {
+    private static final int MAX_BODY_BYTES = 1 << 20;
+    private static final int MAX_SELECTED = 10_000;
+    private static final int MAX_PAGE_BYTES = 1 << 20;
+    private static final int PAGE_RECORDS = 2_000;
+    private static final int FETCH_BYTES = 16 << 10;
+    private static final List<String> FILTERS = Stream.concat(Searches.PARAMETERS.stream(), Stream.of("from"))
+            .filter(name -> !name.equals("order"))
+            .sorted()
+            .toList();
+    private static final List<String> PARAMETERS =
+            Stream.concat(FILTERS.stream(), Stream.of("cursor", "dryRun")).toList();
+
+    /** Where the next page starts. */
+    private record Rest(String cursor, boolean atEnd, Reading.Progress progress, long missedOffsets) {}
+
+    public void serve(ServerRequest request, ServerResponse response, String topic) {
+        MediaTypes.ofResponse(request.headers(), List.of(MediaTypes.JSON));
+        MediaTypes.ofBody(request.headers(), List.of(MediaTypes.JSON));
+        Parameters params = Parameters.of(request.query(), PARAMETERS);
+        boolean dryRun = params.flag("dryRun").orElse(false);
+        CopySpec spec =
+                RequestBody.json(request, MAX_BODY_BYTES, context.admission().bodies(), CopySpec.class);
+        TopicImage source = TopicLookup.find(images, topic);
+        CallerAccess.current().require(AclOperation.WRITE, ResourceType.TOPIC, spec.target());
+        TopicTarget target = targets.find(spec.target());
+        // all records may go to one partition, in one batch, and grow when they are encoded
+        int maxBytes = Math.min(MAX_PAGE_BYTES, target.maxMessageBytes() / 2);
+        AdmissionLimit reads = context.admission().reads(0);
+        reads.enter(1);
+        try (CopyPage page = new CopyPage(context.admission().expansion(), maxBytes)) {
+            Rest rest = spec.records() == null
+                    ? search(request, params, source, page, maxBytes)
+                    : select(params, source, BodyFields.list("records", spec.records(), MAX_SELECTED), page);
+            produce.copies(request, response, target, page.records(), dryRun);
+            JsonOut out =
+                    new JsonOut(512).ascii("{\"copied\":").number(page.records().size());
+            out.ascii(",\"cursor\":").string(rest.cursor()).ascii(",\"atEnd\":" + rest.atEnd() + ",");
+            rest.progress().write(out);
+            context.answers()
+                    .json(
+                            response,
+                            out.ascii(",\"missedOffsets\":")
+                                    .number(rest.missedOffsets())
+                                    .raw('}'));
+        } finally {
+            reads.leave(1);
+        }
+    }
+
+    private Rest search(ServerRequest request, Parameters params, TopicImage source, CopyPage page, int maxBytes) {
+        OffsetSpec from = OffsetSpec.from(
+                params, new OffsetSpec.Earliest(), context.clock().wallMs());
+        ReadOptions options = new ReadOptions(PAGE_RECORDS, Math.max(1, maxBytes), 0, Isolation.READ_COMMITTED, "");
+        Searches.Request search =
+                new Searches.Request(request, params, source, MediaTypes.JSON, options, RecordFormat.of(params, false));
+        Supplier<Positions> start = () -> {
+            Positions positions = new Positions(log.offsets());
+            positions.addTopic(source, from, options.isolation());
+            return positions;
+        };
+        try (Reading reading = searches.existing(search, params.text("cursor").orElse(""), start)) {
+            MultiPartitionReader.Result result = reading.next(options, page);
+            if (result.scanned() == 0
+                    && result.lags().isEmpty()
+                    && !result.unavailable().isEmpty()) {
+                throw new ProblemException(result.unavailable().getFirst().problem());
+            }
+            page.rewind();
+            long missed = result.lags().stream()
+                    .mapToLong(lag -> lag.toOffset() - lag.fromOffset())
+                    .sum();
+            return new Rest(
+                    reading.cursor(), reading.isAtEnd(), reading.progress().orElseThrow(), missed);
+        }
+    }
+
+    /** The cursor is the index of the next record. */
+    private Rest select(Parameters params, TopicImage source, List<PartitionRecord> wanted, CopyPage page) {
+        FILTERS.stream().filter(params::has).findFirst().ifPresent(name -> {
+            throw ProblemException.parameter(name, "Give either 'records' or filters such as '" + name + "'.");
+        });
+        int first = params.whole("cursor", 0, wanted.size(), 0);
+        int next = first;
+        while (next < wanted.size() && next - first < PAGE_RECORDS && add(source, wanted.get(next), next, page)) {
+            next++;
+        }
+        Reading.Progress progress = new Reading.Progress(next - first, wanted.size() - next, 0, "");
+        return new Rest(Integer.toString(next), next == wanted.size(), progress, 0);
+    }
+
+    /** Returns false if the page has no room for the record. */
+    private boolean add(TopicImage source, PartitionRecord wanted, int index, CopyPage page) {
+        if (wanted.offset() >= 0 && source.partition(wanted.partition()).isPresent()) {
+            Position position =
+                    new Position(source.name(), new TopicPartition(source.id(), wanted.partition()), wanted.offset());
+            int before = page.records().size();
+            MultiPartitionReader.Result result = MultiPartitionReader.of(context, log.fetch())
+                    .read(List.of(position), new ReadOptions(1, FETCH_BYTES, 0, Isolation.READ_COMMITTED, ""), page);
+            if (page.isFull()) {
+                return false;
+            }
+            if (page.records().size() > before
+                    && page.records().getLast().record().offset() == wanted.offset()) {
+                return true;
+            }
+            result.unavailable().stream()
+                    .map(MultiPartitionReader.Unavailable::problem)
+                    .filter(problem -> problem.fault() != Fault.OFFSET_OUT_OF_RANGE)
+                    .findFirst()
+                    .ifPresent(problem -> {
+                        throw new ProblemException(problem);
+                    });
+        }
+        throw ProblemException.at(
+                Fault.NOT_FOUND,
+                "/records/" + index,
+                "There is no committed record at offset " + wanted.offset() + " of partition " + wanted.partition()
+                        + ".");
+    }
+}

@@ -1,0 +1,60 @@
+package io.jofka.node.records.produce;
+
+import io.jofka.api.batch.LogRecord;
+import io.jofka.node.common.TopicPartition;
+import io.jofka.node.common.UuidBytes;
+import io.jofka.node.rest.Problem;
+import io.jofka.node.rest.ProblemException;
+import io.jofka.node.rest.data.json.JsonText;
+import io.jofka.node.rest.data.json.Utf8;
+import java.nio.ByteBuffer;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** A stored record that is produced again, with its key, value and headers and a new timestamp. */
+public record CopiedRecord(TopicPartition source, LogRecord record) {
+    private static final int IDENTITY_BYTES = 28;
+
+    /** What tells these records from all others. */
+    static ByteBuffer identity(List<CopiedRecord> records) {
+        ByteBuffer out = ByteBuffer.allocate(IDENTITY_BYTES * records.size());
+        for (CopiedRecord one : records) {
+            UuidBytes.put(out, one.source.topicId());
+            out.putInt(one.source.partition()).putLong(one.record.offset());
+        }
+        return out.flip();
+    }
+
+    /** Throws a problem if the target rejects the record. */
+    void addTo(BatchCollector target, int maxJsonDepth) {
+        RecordFields fields = new RecordFields();
+        fields.clear();
+        fields.key = input(record.key(), fields.keyInput, maxJsonDepth);
+        fields.value = input(record.value(), fields.valueInput, maxJsonDepth);
+        record.headers().forEach(header -> fields.header(header.name(), header.value()));
+        RecordErrors errors = new RecordErrors();
+        target.add(fields, RecordLocation.DOCUMENT, errors);
+        if (!errors.isEmpty()) {
+            Problem problem = errors.problem();
+            throw new ProblemException(
+                    problem.fault(),
+                    "The record at offset " + record.offset() + " of partition " + source.partition()
+                            + " cannot be copied. " + problem.detail());
+        }
+    }
+
+    /** A typed topic encodes plain JSON and text, and checks bytes that name their schema. */
+    private @Nullable ByteBuffer input(@Nullable ByteBuffer stored, PartInput input, int maxJsonDepth) {
+        if (stored == null) {
+            return null;
+        }
+        byte[] bytes = new byte[stored.remaining()];
+        stored.get(stored.position(), bytes);
+        boolean namesSchema = (bytes.length > 0 && bytes[0] == 0) || input.part.idIn(record.headers()) != null;
+        if (!namesSchema && Utf8.isValid(bytes, 0, bytes.length)) {
+            boolean isJson = JsonText.isObjectOrArray(bytes, 0, bytes.length, maxJsonDepth);
+            input.given(isJson ? PartInput.Form.JSON : PartInput.Form.TEXT, "");
+        }
+        return ByteBuffer.wrap(bytes);
+    }
+}

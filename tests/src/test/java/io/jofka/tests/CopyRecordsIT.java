@@ -1,0 +1,224 @@
+package io.jofka.tests;
+
+import static org.hamcrest.MatcherAssert.assertThat;
+import static org.hamcrest.Matchers.containsString;
+import static org.hamcrest.Matchers.greaterThan;
+import static org.hamcrest.Matchers.is;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.jofka.cli.EmbeddedCli;
+import io.jofka.tests.harness.NodeOptions;
+import io.jofka.tests.harness.Rest;
+import io.jofka.tests.harness.TestNode;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Selected records and the results of searches are copied to a topic, each once. */
+class CopyRecordsIT {
+    @SuppressWarnings("NullAway.Init")
+    private static TestNode node;
+
+    @SuppressWarnings("NullAway.Init")
+    private static Rest api;
+
+    @BeforeAll
+    static void start() {
+        node = TestNode.start(NodeOptions.fresh("copy-records").withProperty("jofka.groups.partitions", "1"));
+        api = node.api();
+    }
+
+    @AfterAll
+    static void stop() {
+        node.close();
+    }
+
+    /** Bodies have ' for ". */
+    private static String json(String text) {
+        return text.replace('\'', '"');
+    }
+
+    private static void produce(String topic, int count, IntFunction<String> record) {
+        String records = IntStream.range(0, count).mapToObj(record).collect(Collectors.joining(","));
+        api.post("/topics/" + topic + "/records", json("{'records':[" + records + "]}"))
+                .orFail();
+    }
+
+    private static Rest.Answer lines(String topic, String query) {
+        return api.get("/topics/" + topic + "/records" + query, Map.of("Accept", "text/plain"));
+    }
+
+    private static Rest.Answer copy(String topic, String query, String body, String key) {
+        return api.post(
+                "/topics/" + topic + "/records/copy" + query,
+                json(body).getBytes(StandardCharsets.UTF_8),
+                Map.of("Content-Type", "application/json", "Idempotency-Key", key));
+    }
+
+    @Test
+    void pagesThatAreAllSentTwiceCopyEachRecordOnceAndInOrder() {
+        api.createTopic("paged", 3, Map.of());
+        api.createTopic("paged-to", 2, Map.of("max.message.bytes", "4000"));
+        // some records fill a page alone
+        produce(
+                "paged",
+                120,
+                i -> "{'key':'k" + i % 5 + "','value':'" + i % 5 + " " + i + " " + "x".repeat(i % 17 == 0 ? 3_000 : 100)
+                        + "'}");
+        JsonNode page = Rest.JSON.createObjectNode();
+        int pages = 0;
+        while (!page.path("atEnd").asBoolean()) {
+            String query = page.has("cursor") ? "?cursor=" + page.get("cursor").asText() : "";
+            page = copy("paged", query, "{'target':'paged-to'}", "page-" + ++pages)
+                    .orFail()
+                    .json();
+            assertThat(
+                    copy("paged", query, "{'target':'paged-to'}", "page-" + pages)
+                            .orFail()
+                            .json(),
+                    is(page));
+        }
+        assertThat(pages, greaterThan(10));
+        for (int key = 0; key < 5; key++) {
+            assertThat(
+                    lines("paged-to", "?keyEquals=k" + key).text(),
+                    is(lines("paged", "?keyEquals=k" + key).text()));
+        }
+        assertThat(lines("paged-to", "").text().lines().count(), is(120L));
+    }
+
+    @Test
+    void aCopyToTheSameTopicEndsAndKeepsAllBytesButNotTheTime(@TempDir Path folder) {
+        api.createTopic("same", 1, Map.of("max.message.bytes", "300"));
+        long anHourAgo = System.currentTimeMillis() - 3_600_000;
+        List<String> parts = List.of(
+                "'keyBase64':'AAAAAAAAAAc=','valueBase64':'/w==','headers':[{'name':'h','valueBase64':'AP8='},{'name':'h'}]",
+                "'key':'','value':''",
+                "'key':'gone','value':null",
+                "'value':' {  }  '");
+        produce("same", 12, i -> "{" + parts.get(i % 4) + ",'timestampMs':" + anHourAgo + "}");
+        assertThat(
+                new EmbeddedCli(node.rest(), folder).run("topic copy same same").ok(),
+                is("Copied 12 records to same.\n"));
+        JsonNode all = api.get("/topics/same/records?format=base64").json().get("records");
+        assertThat(all.size(), is(24));
+        for (int i = 0; i < 12; i++) {
+            for (String member : List.of("keyBase64", "valueBase64", "value", "headers")) {
+                assertThat(all.get(i + 12).path(member), is(all.get(i).path(member)));
+            }
+            assertThat(all.get(i + 12).get("timestampMs").asLong(), greaterThan(anHourAgo));
+        }
+    }
+
+    @Test
+    void aSelectionIsCopiedInItsOrderOrRejected(@TempDir Path folder) {
+        api.createTopic("picked", 1, Map.of());
+        api.createTopic("picked-to", 1, Map.of());
+        produce("picked", 5, i -> "{'value':'v" + i + "'}");
+        EmbeddedCli cli = new EmbeddedCli(node.rest(), folder);
+        for (String absent : List.of("0:5", "0:99", "1:0")) {
+            assertThat(
+                    cli.run("topic copy picked picked-to --record 0:1 --record " + absent)
+                            .failed(1),
+                    containsString("no committed record"));
+        }
+        assertThat(cli.run("topic copy picked picked-to --dry-run").ok(), is("Would copy 5 records to picked-to.\n"));
+        assertThat(lines("picked-to", "").text(), is(""));
+        cli.run("topic copy picked picked-to --record 0:3 --record 0:1").ok();
+        cli.run("topic copy picked picked-to --record 0:3 --record 0:0 --cursor 1")
+                .ok();
+        cli.run("topic copy picked picked-to offset==4").ok();
+        assertThat(lines("picked-to", "").text(), is("v3\nv1\nv0\nv4\n"));
+        assertThat(
+                copy("picked", "?contains=v", "{'target':'picked-to','records':[]}", "both")
+                        .status(),
+                is(400));
+        String ofRead = api.get("/topics/picked/records?maxRecords=1")
+                .json()
+                .get("cursor")
+                .asText();
+        assertThat(
+                copy("picked", "?cursor=" + ofRead, "{'target':'picked-to'}", "read")
+                        .status(),
+                is(400));
+    }
+
+    @Test
+    void aTypedTargetEncodesPlainJsonAndNamesARecordThatDoesNotFit(@TempDir Path folder) {
+        String schema = json("{'type':'record','name':'A','fields':[{'name':'n','type':'long'}]}");
+        for (String topic : List.of("typed", "typed-too")) {
+            api.send(
+                            "POST",
+                            "//subjects/" + topic + "-value/versions",
+                            BodyPublishers.ofString(Rest.JSON
+                                    .createObjectNode()
+                                    .put("schema", schema)
+                                    .toString()),
+                            Map.of("Content-Type", "application/json"))
+                    .orFail();
+            api.createTopic(topic, 1, Map.of("schema.value", "full"));
+        }
+        api.createTopic("plain", 1, Map.of());
+        produce("plain", 3, i -> i == 1 ? "{'value':{'m':1}}" : "{'value':{'n':900719925474099" + i + "}}");
+        EmbeddedCli cli = new EmbeddedCli(node.rest(), folder);
+        assertThat(
+                cli.run("topic copy plain typed").failed(1),
+                containsString("offset 1 of partition 0 cannot be copied"));
+        assertThat(cli.run("topic copy plain typed value.n>0").err(), containsString("The filter failed on 1 record"));
+        cli.run("topic copy typed typed-too").ok();
+        assertThat(lines("typed-too", "").text(), is(json("{'n':9007199254740990}\n{'n':9007199254740992}\n")));
+    }
+
+    @Test
+    void aCopyNeedsTheRightToWriteToItsTarget() {
+        try (TestNode secure = TestNode.start(
+                NodeOptions.fresh("copy-rights").withProperty("jofka.security.super-users", "User:root"))) {
+            Rest open = secure.api();
+            List.of("root", "ann")
+                    .forEach(user -> open.put("/users/" + user, json("{'password':'password'}"))
+                            .orFail());
+            List.of("a", "b").forEach(topic -> open.createTopic(topic, 1, Map.of()));
+            String acl = "{'principal':'User:ann','resourceType':'topic','resourceName':'%s','operation':'%s'}";
+            as(
+                            "root",
+                            open,
+                            "POST",
+                            "/acls",
+                            "{'items':[" + acl.formatted("a", "read") + "," + acl.formatted("b", "write") + "]}")
+                    .orFail();
+            as("root", open, "PATCH", "/nodes/default/configs", "{'configs':{'security.mode':'enforce'}}")
+                    .orFail();
+            assertThat(
+                    as("ann", open, "POST", "/topics/a/records/copy", "{'target':'a'}")
+                            .status(),
+                    is(403));
+            assertThat(
+                    as("ann", open, "POST", "/topics/b/records/copy", "{'target':'b'}")
+                            .status(),
+                    is(403));
+            assertThat(
+                    as("ann", open, "POST", "/topics/a/records/copy", "{'target':'b'}")
+                            .status(),
+                    is(200));
+        }
+    }
+
+    private static Rest.Answer as(String user, Rest rest, String method, String path, String body) {
+        String login = Base64.getEncoder().encodeToString((user + ":password").getBytes(StandardCharsets.UTF_8));
+        return rest.send(
+                method,
+                path,
+                BodyPublishers.ofString(json(body)),
+                Map.of("Content-Type", "application/json", "Authorization", "Basic " + login));
+    }
+}

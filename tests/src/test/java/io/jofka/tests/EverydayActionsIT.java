@@ -1,0 +1,192 @@
+package io.jofka.tests;
+
+import static org.hamcrest.MatcherAssert.assertThat;
+import static org.hamcrest.Matchers.contains;
+import static org.hamcrest.Matchers.containsString;
+import static org.hamcrest.Matchers.is;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.jofka.cli.EmbeddedCli;
+import io.jofka.tests.harness.NodeOptions;
+import io.jofka.tests.harness.Rest;
+import io.jofka.tests.harness.TestNode;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Plain lines, times as people type them, and changes that show what they delete. */
+class EverydayActionsIT {
+    private static final long HOUR_MS = 3_600_000;
+
+    @SuppressWarnings("NullAway.Init")
+    private static TestNode node;
+
+    @SuppressWarnings("NullAway.Init")
+    private static Rest api;
+
+    @BeforeAll
+    static void start() {
+        node = TestNode.start(NodeOptions.fresh("everyday-actions").withProperty("jofka.groups.partitions", "1"));
+        api = node.api();
+    }
+
+    @AfterAll
+    static void stop() {
+        node.close();
+    }
+
+    /** Bodies have ' for ". */
+    private static String json(String text) {
+        return text.replace('\'', '"');
+    }
+
+    private static void produce(String topic, int count, IntFunction<String> record) {
+        String records = IntStream.range(0, count).mapToObj(record).collect(Collectors.joining(","));
+        api.post("/topics/" + topic + "/records", json("{'records':[" + records + "]}"))
+                .orFail();
+    }
+
+    private static Rest.Answer lines(String topic, String query) {
+        return api.get("/topics/" + topic + "/records" + query, Map.of("Accept", "text/plain"));
+    }
+
+    /** One record for each of the last hours, the oldest first, half an hour away from each full one. */
+    private static void hourly(String topic, int partitions, int hours) {
+        long nowMs = System.currentTimeMillis();
+        api.createTopic(topic, partitions, Map.of());
+        produce(
+                topic,
+                hours * partitions,
+                i -> "{'partition':" + i % partitions + ",'value':'" + (hours - i / partitions) + "','timestampMs':"
+                        + (nowMs - (hours - i / partitions) * HOUR_MS + HOUR_MS / 2) + "}");
+    }
+
+    @Test
+    void valuesComeAsPlainLines() {
+        api.createTopic("lines", 1, Map.of());
+        List<String> values = List.of("'Müller'", "{\n'a':1.50}", "null", "'last'");
+        produce("lines", 4, i -> "{'value':" + values.get(i) + "}");
+        assertThat(lines("lines", "").text().replace(" ", ""), is("Müller\n{\"a\":1.50}\n\nlast\n"));
+        assertThat(lines("lines", "?order=newest&maxRecords=1&format=base64").text(), is("bGFzdA==\n"));
+        assertThat(lines("lines", "?maxValueBytes=2").status(), is(400));
+        assertThat(
+                api.get("/topics/lines/records", Map.of("Accept", "application/json, text/plain, */*"))
+                        .json()
+                        .get("records")
+                        .size(),
+                is(4));
+    }
+
+    @Test
+    void plainLinesThatWouldLeaveOutARecordFail() {
+        api.createTopic("mixed", 1, Map.of());
+        produce(
+                "mixed",
+                301,
+                i -> i == 300 ? "{'value':'text'}" : "{'value':{'n':1,'pad':'" + "x".repeat(1_000) + "'}}");
+        assertThat(lines("mixed", "?where=value.m==1").text(), containsString("filter that works on every record"));
+        // the first lines are on their way when the filter fails
+        assertThrows(UncheckedIOException.class, () -> lines("mixed", "?where=value.n==1"));
+    }
+
+    @Test
+    void aReadStartsATimeAgoOrAtADate() {
+        hourly("times", 1, 5);
+        assertThat(lines("times", "?from=-2h").text(), is("2\n1\n"));
+        assertThat(lines("times", "?from=2020-01-31&to=-180m").text(), is("5\n4\n"));
+        assertThat(lines("times", "?from=2999-01-31").text(), is(""));
+        String cursor = api.get("/topics/times/records?to=-3h&maxRecords=1")
+                .json()
+                .get("cursor")
+                .asText();
+        assertThat(lines("times", "?to=-3h&cursor=" + cursor).text(), is("4\n"));
+        assertThat(
+                api.get("/topics/times/partitions/0/records?at=-1h").json().findValuesAsText("value"), contains("1"));
+        for (String wrong : List.of("-5", "5m", "-6M", "-1y", "2026-02-30")) {
+            assertThat(wrong, lines("times", "?from=" + wrong).status(), is(400));
+        }
+    }
+
+    @Test
+    void onePartitionIsReset(@TempDir Path folder) {
+        hourly("rewound", 2, 5);
+        EmbeddedCli cli = new EmbeddedCli(node.rest(), folder);
+        cli.run("group reset billing --topic rewound --to latest").ok();
+        api.patch("/groups/billing/offsets", json("{'to':'-1h','topics':['rewound'],'partitions':[1]}"))
+                .orFail();
+        cli.run("group reset billing --topic rewound --partition 0 --shift-by -3")
+                .ok();
+        assertThat(api.get("/groups/billing/offsets").json().findValuesAsText("offset"), contains("2", "4"));
+        assertThat(
+                cli.run("group reset billing --topic rewound --partition 2 --to earliest")
+                        .failed(1),
+                containsString("no partition 2"));
+        assertThat(
+                api.patch("/groups/billing/offsets", json("{'to':'earliest','partitions':[0]}"))
+                        .status(),
+                is(422));
+    }
+
+    @Test
+    void aTopicIsEmptiedUnlessItIsOnlyCompacted(@TempDir Path folder) {
+        hourly("emptied", 3, 2);
+        EmbeddedCli cli = new EmbeddedCli(node.rest(), folder);
+        assertThat(cli.run("topic empty emptied --dry-run").ok(), is("Would delete 6 records of emptied.\n"));
+        assertThat(cli.run("topic empty emptied").ok(), is("Deleted 6 records of emptied.\n"));
+        produce("emptied", 1, _ -> "{'value':'new'}");
+        assertThat(lines("emptied", "").text(), is("new\n"));
+        api.createTopic("table", 1, Map.of("cleanup.policy", "compact"));
+        assertThat(cli.run("topic empty table --dry-run").failed(1), containsString("compact,delete"));
+    }
+
+    private static String effect(String path, String configs) {
+        JsonNode effect = api.patch(path + "/configs?dryRun=true", json("{'configs':{" + configs + "}}"))
+                .orFail()
+                .json()
+                .get("effect");
+        return effect.get("expiredRecords") + " expired, " + effect.get("compactedRecords") + " compacted";
+    }
+
+    @Test
+    void aDryRunCountsTheRecordsThatAConfigurationDeletes(@TempDir Path folder) {
+        hourly("kept", 2, 10);
+        assertThat(effect("/topics/kept", "'retention.ms':'4h'"), is("12 expired, 0 compacted"));
+        assertThat(effect("/topics/kept", "'retention.ms':'30d'"), is("0 expired, 0 compacted"));
+        assertThat(effect("/topics/kept", "'retention.bytes':0"), is("20 expired, 0 compacted"));
+        assertThat(
+                effect("/topics/kept", "'retention.ms':30,'cleanup.policy':'compact'"), is("0 expired, 20 compacted"));
+        assertThat(
+                new EmbeddedCli(node.rest(), folder)
+                        .run("config set --topic kept retention.ms=1h --dry-run")
+                        .ok(),
+                is("Up to 18 of 20 records would expire.\n"));
+        assertThat(api.get("/topics/kept").json().get("configs").size(), is(0));
+    }
+
+    @Test
+    void theDefaultsOfNodesCountForTopicsWithoutTheirOwnValue() {
+        long oldMs = System.currentTimeMillis() - 100 * HOUR_MS;
+        api.createTopic("inherits", 1, Map.of());
+        api.createTopic("own", 1, Map.of("retention.ms", "-1"));
+        List.of("inherits", "own").forEach(topic -> produce(topic, 3, _ -> "{'value':1,'timestampMs':" + oldMs + "}"));
+        assertThat(effect("/nodes/default", "'log.retention.ms':'2d'"), is("3 expired, 0 compacted"));
+        produce("own", 1, _ -> "{'value':1,'timestampMs':" + (oldMs - 100 * HOUR_MS) + "}");
+        api.patch("/nodes/1/configs", json("{'configs':{'log.retention.ms':'2d'}}"))
+                .orFail();
+        try {
+            assertThat(effect("/topics/own", "'retention.ms':null"), is("4 expired, 0 compacted"));
+        } finally {
+            api.patch("/nodes/1/configs", json("{'configs':{'log.retention.ms':null}}"))
+                    .orFail();
+        }
+    }
+}
