@@ -131,6 +131,7 @@ final class OptionSamples {
             Map.entry("produce --schema-id", "TypedCommandsIT"),
             Map.entry("produce --rename", "PlainJsonIT"),
             Map.entry("produce --drop", "PlainJsonIT"),
+            Map.entry("produce --decimal-point", "PlainJsonIT"),
             Map.entry("produce --null", "PlainJsonIT"),
             Map.entry("search --reader-version", "PlainJsonIT"),
             Map.entry("consume --reader-version", "PlainJsonIT"),

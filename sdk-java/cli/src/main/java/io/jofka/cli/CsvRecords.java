@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -32,6 +33,9 @@ final class CsvRecords implements RecordInput {
     private static final int SAMPLE_BYTES = 1 << 16;
     /** A row after the last one. The parser accepts a quote that is never closed, which would swallow it. */
     private static final String END = "\uffff";
+
+    /** Where spreadsheets separate cells with semicolons, they mostly separate thousands with points. */
+    private static final Pattern MAY_BE_GROUPED = Pattern.compile("\\s*-?[1-9]\\d{0,2}\\.\\d{3}\\s*");
 
     private final String topic;
     private final Options options;
@@ -49,6 +53,7 @@ final class CsvRecords implements RecordInput {
             @Nullable List<String> columns,
             @Nullable String keyField,
             boolean hasQuotes,
+            boolean rejectsAmbiguousNumbers,
             ColumnMapping mapping) {}
 
     CsvRecords(String topic, InputStream in, Options options, Consumer<String> notes) throws IOException {
@@ -179,6 +184,10 @@ final class CsvRecords implements RecordInput {
                 && !options.mapping().isUsed()) {
             return CsvDump.read(topic, row);
         }
+        var fields = options.mapping().fields(row);
+        if (options.rejectsAmbiguousNumbers() && layout.delimiter() == ';') {
+            fields.forEach(CsvRecords::rejectIfGrouped);
+        }
         String keyCell = row.getOrDefault(options.keyField(), "");
         String key = options.mapping().isNull(keyCell) ? "" : keyCell;
         if (key.isEmpty() && options.keyField() != null) {
@@ -186,11 +195,17 @@ final class CsvRecords implements RecordInput {
         }
         return new InputRecord(
                 new ProducerRecord<>(
-                        topic,
-                        key.isEmpty() ? null : key.getBytes(StandardCharsets.UTF_8),
-                        Json.write(options.mapping().fields(row))),
+                        topic, key.isEmpty() ? null : key.getBytes(StandardCharsets.UTF_8), Json.write(fields)),
                 null,
                 true);
+    }
+
+    private static void rejectIfGrouped(String column, @Nullable Object cell) {
+        if (cell instanceof String text && MAY_BE_GROUPED.matcher(text).matches()) {
+            throw new IllegalArgumentException(
+                    "the point of " + text.strip() + " in the column '" + column
+                            + "' may separate thousands, as in most files with semicolons. Remove it, or add --decimal-point if it does not");
+        }
     }
 
     @Override

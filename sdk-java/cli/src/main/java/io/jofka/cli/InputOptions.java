@@ -74,6 +74,11 @@ final class InputOptions {
     @Option(names = "--no-quotes", description = "Quotes in CSV or TSV are text, as many programs write TSV.")
     private boolean withoutQuotes;
 
+    @Option(
+            names = "--decimal-point",
+            description = "For a typed topic: 1.250 has three decimals, although the file has semicolons.")
+    private boolean hasDecimalPoints;
+
     @Mixin
     private ColumnMapping mapping = new ColumnMapping();
 
@@ -83,7 +88,12 @@ final class InputOptions {
         if (format != null) {
             return format;
         }
-        if (delimiter != null || headerLine != null || columns != null || withoutQuotes || mapping.isUsed()) {
+        if (delimiter != null
+                || headerLine != null
+                || columns != null
+                || withoutQuotes
+                || hasDecimalPoints
+                || mapping.isUsed()) {
             return Format.csv;
         }
         return keyField == null ? null : isTable(name) ? Format.csv : Format.values;
@@ -111,6 +121,7 @@ final class InputOptions {
                 (headerLine != null || columns != null || withoutQuotes) && !isTable,
                 "--header-line, --columns and --no-quotes are only for --format csv and tsv");
         Usage.reject(mapping.isUsed() && !isTable, "--rename, --drop and --null are only for --format csv and tsv");
+        Usage.reject(hasDecimalPoints && used != Format.csv, "--decimal-point is only for --format csv");
         Usage.reject(delimiter != null && used != Format.csv, "--delimiter is only for --format csv");
         Usage.reject(
                 headerLine != null && columns != null,
@@ -126,7 +137,7 @@ final class InputOptions {
     }
 
     /** Throws if the content cannot be of this format. Not for {@link Format#whole}. */
-    RecordInput open(String topic, InputFile file, Consumer<String> notes) throws IOException {
+    RecordInput open(String topic, boolean isTyped, InputFile file, Consumer<String> notes) throws IOException {
         Format given = format(file.name());
         file.decode(encoding);
         file.requireText(given == Format.lines || separator != null);
@@ -148,6 +159,7 @@ final class InputOptions {
                                 columns,
                                 keyField,
                                 !withoutQuotes,
+                                isTyped && !hasDecimalPoints,
                                 mapping),
                         notes);
             }

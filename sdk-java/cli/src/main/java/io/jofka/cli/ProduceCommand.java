@@ -114,6 +114,8 @@ final class ProduceCommand implements Callable<Integer> {
                     "Protobuf message of the values; default: the first. Selects the subject if subjects are named after records.")
     private @Nullable String message;
 
+    private boolean hasTypedValues;
+
     @Override
     public Integer call() throws IOException {
         check();
@@ -155,6 +157,7 @@ final class ProduceCommand implements Callable<Integer> {
     }
 
     private void sendTyped(TypedTopic typed, long size, CopiedPartitions partitions) throws IOException {
+        hasTypedValues = encodesValues(typed);
         Usage.reject(
                 compression != Compression.NONE,
                 "the node encodes these records, so --compression has no effect; set compression.type of the topic");
@@ -324,7 +327,7 @@ final class ProduceCommand implements Callable<Integer> {
         }
         RecordInput records = null;
         try {
-            records = input.open(topic, in, text -> main.note(in.name() + ": " + text));
+            records = input.open(topic, hasTypedValues, in, text -> main.note(in.name() + ": " + text));
             boolean goesOn = withLines || !(records instanceof LineRecords);
             while (goesOn && !main.interruption().requested()) {
                 InputRecord record = records.next();

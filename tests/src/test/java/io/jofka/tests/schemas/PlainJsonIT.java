@@ -7,6 +7,7 @@ import static io.jofka.tests.schemas.TypedTopic.text;
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.containsString;
+import static org.hamcrest.Matchers.greaterThan;
 import static org.hamcrest.Matchers.is;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -281,6 +282,94 @@ class PlainJsonIT {
                 .run("produce columns --rename N=n --drop extra --null NULL DIR/rows.csv")
                 .ok();
         assertThat(topic.column("value"), contains("{'n':1,'s':null,'d':'x'}", "{'n':2,'s':'','d':''}"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            alias  | AVRO     | {'name':'cur','type':'string','default':'EUR'} | {'name':'currency','aliases':['cur'],'type':'string','default':'USD'} | {'n':1}
+            cell   | AVRO     | {'name':'d','type':['null','int']}             | {'name':'d','type':['int','null'],'default':10}                        | {'n':'1','d':''}
+            number | PROTOBUF | enum S{NEW=0;PAID=1;} S status=2;              | enum S{UNKNOWN=0;PAID=1;NEW=2;} S state=2;                             | {'n':1}
+            """)
+    void aMemberThatIsLeftOutKeepsItsValue(String name, String type, String before, String after, String value) {
+        TypedTopic topic = typed("absent-" + name);
+        for (String field : List.of(before, after)) {
+            String schema = type.equals("AVRO")
+                    ? order("," + field)
+                    : "syntax='proto3'; message R { int32 n=1; " + field + " }";
+            topic.register("absent-" + name + "-value", type, schema);
+            topic.post("/records?coerce=true", body("{'value':" + value + "}")).orFail();
+        }
+        List<String> values = topic.column("value");
+        assertThat(values.getLast(), is(values.getFirst()));
+    }
+
+    @Test
+    void aColumnThatAnOpenSchemaDeclaresLaterIsConvertedAndChecked() {
+        TypedTopic topic = typed("opened");
+        node.api().put("//config/opened-value", "{\"compatibility\":\"NONE\"}").orFail();
+        topic.register("opened-value", "JSON", "{'type':'object','properties':{'n':{'type':'integer'}}}");
+        topic.register(
+                "opened-value",
+                "JSON",
+                "{'type':'object','properties':{'n':{'type':'integer'},'qty':{'type':'integer'}}}");
+        topic.post("/records?coerce=true", body("{'value':{'n':'1','qty':'5'}}"))
+                .orFail();
+        assertThat(
+                topic.post("/records?coerce=true", body("{'value':{'n':'1','qty':'abc'}}"))
+                        .status(),
+                is(422));
+        assertThat(topic.column("value"), contains("{'n':1,'qty':5}"));
+    }
+
+    @Test
+    void aPointThatMaySeparateThousandsNeedsAnOption(@TempDir Path folder) throws IOException {
+        TypedTopic topic = typed("grouped");
+        topic.register("-value", order(",{'name':'total','type':'double'}"));
+        Files.writeString(folder.resolve("rows.csv"), "n;total\n1;12.5\n2;1.250\n");
+        EmbeddedCli cli = new EmbeddedCli(node.rest(), folder);
+        assertThat(
+                cli.run("produce grouped -f csv DIR/rows.csv").failed(5),
+                containsString("1.250 in the column 'total'"));
+        cli.run("produce grouped --decimal-point DIR/rows.csv").ok();
+        assertThat(topic.column("value"), contains("{'n':1,'total':12.5}", "{'n':2,'total':1.25}"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            where         | value.s == 'Müller'
+            where         | value.s in ['Mu\u0308ller']
+            where         | value.s.contains('ül')
+            where         | value.s.startsWith('Mü') && value.s.endsWith('üller')
+            where         | value.s.matches('(?i)MÜLLER')
+            valueContains | Müller
+            """)
+    void anAccentIsFoundInBothOfItsEncodings(String parameter, String filter) {
+        TypedTopic topic = TypedTopic.create(node.api(), "accents" + filter.hashCode(), 1, "");
+        for (String name : List.of("Müller", "Muller", "Mu\u0308ller", "Mu\\u0308ller")) {
+            topic.produce("{'value':{'s':'" + name + "'}}").orFail();
+        }
+        assertThat(found(topic, parameter, filter), contains("0", "2", "3"));
+    }
+
+    @Test
+    void aGroupKeepsItsLagWhenItsMembersLeaveAndWhenRecordsAreDeleted() {
+        long anHourAgo = System.currentTimeMillis() - 3_600_000;
+        TypedTopic topic = TypedTopic.create(node.api(), "unread", 1, "");
+        topic.produce("{'value':1}", "{'value':2,'timestampMs':" + anHourAgo + "}")
+                .orFail();
+        topic.send("PUT", "/groups/gone/members/m", "{'topics':['unread']}").orFail();
+        node.api().delete("/groups/gone/members/m").orFail();
+        assertThat(topic.get("/groups/gone/lag").path("lagRecords").asInt(), is(2));
+        assertThat(
+                topic.send("PATCH", "/groups/gone/offsets", "{'to':'earliest'}")
+                        .json()
+                        .findValuesAsText("topic"),
+                contains("unread"));
+        topic.post("/partitions/0/truncate", "{'beforeOffset':1}").orFail();
+        assertThat(topic.get("/groups/gone/lag").path("lagSeconds").asInt(), greaterThan(3_599));
+        node.api().delete("/topics/unread").orFail();
+        assertThat(
+                topic.send("PATCH", "/groups/gone/offsets", "{'to':'latest'}").status(), is(422));
     }
 
     @Test

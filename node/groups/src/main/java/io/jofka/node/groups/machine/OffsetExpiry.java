@@ -6,10 +6,12 @@ import io.jofka.node.groups.message.GroupRecord.ConsumerGroup;
 import io.jofka.node.groups.message.GroupRecord.Head;
 import io.jofka.node.groups.message.GroupRecord.Offset;
 import io.jofka.node.groups.message.GroupSettings;
+import io.jofka.node.groups.message.LastTopics;
 import io.jofka.node.groups.message.SubscriptionStart;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Periodically deletes expired offsets, and groups that have neither members nor offsets. */
 final class OffsetExpiry {
@@ -59,7 +61,9 @@ final class OffsetExpiry {
         for (Offset offset : List.copyOf(group.offsets().values())) {
             TopicPartition partition = offset.offset().partition();
             Optional<SubscriptionStart> start = SubscriptionStart.of(offset.offset());
-            if (start.isPresent() && isSubscribed(step, group, start.get().name(), inUse)) {
+            if (start.isPresent()
+                    && Stream.concat(Stream.of(start.get().name()), LastTopics.of(start.get()).stream())
+                            .anyMatch(name -> isSubscribed(step, group, name, inUse))) {
                 continue;
             }
             boolean isDeleted =

@@ -12,11 +12,18 @@ import java.util.stream.Stream;
 public final class GroupPartitions {
     private GroupPartitions() {}
 
-    /** All partitions of the existing topics that the members read, or in which the group has committed. */
+    /**
+     * All partitions of the existing topics that the members read, or in which the group has committed.
+     *
+     * @param lastTopics the {@link LastTopics} of a group without members
+     */
     public static PartitionSet of(
-            ClusterImage image, List<GroupAnswer.MemberDescription> members, Collection<TopicPartition> committed) {
-        Stream<TopicImage> subscribed = members.stream()
-                .flatMap(member -> member.topics().stream())
+            ClusterImage image,
+            List<GroupAnswer.MemberDescription> members,
+            List<String> lastTopics,
+            Collection<TopicPartition> committed) {
+        Stream<TopicImage> subscribed = Stream.concat(
+                        members.stream().flatMap(member -> member.topics().stream()), lastTopics.stream())
                 .distinct()
                 .flatMap(name -> image.topic(name).stream());
         Stream<TopicImage> used = Stream.concat(

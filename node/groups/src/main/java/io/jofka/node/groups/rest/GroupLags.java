@@ -7,6 +7,7 @@ import io.jofka.node.common.TopicPartition;
 import io.jofka.node.groups.message.GroupAnswer.MemberDescription;
 import io.jofka.node.groups.message.GroupPartitions;
 import io.jofka.node.groups.message.GroupRequest.DescribeGroup;
+import io.jofka.node.groups.message.LastTopics;
 import io.jofka.node.metadata.OffsetGaps;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.records.read.RecordTimes;
@@ -35,7 +36,7 @@ record GroupLags(Platform platform, GroupCalls groups, GroupOffsets offsets) {
      */
     private static final int MAX_AGES = 1_000;
 
-    /** Intermediate result for one partition; -1 means unknown. Without a commit, the position is the start of the log. */
+    /** Intermediate result for one partition; -1 means unknown. The position is where the oldest unread record that still exists is. */
     private record Row(
             TopicPartition partition,
             String topic,
@@ -55,8 +56,12 @@ record GroupLags(Platform platform, GroupCalls groups, GroupOffsets offsets) {
         offsets.stored(group)
                 .forEach(entry ->
                         committed.put(entry.offset().partition(), entry.offset().offset()));
+        List<String> lastTopics =
+                described.isEmpty() ? LastTopics.of(groups.ask(LastTopics.request(group))) : List.of();
         List<Row> rows = rows(
-                GroupPartitions.of(platform.images().current(), described, committed.keySet()), committed, members);
+                GroupPartitions.of(platform.images().current(), described, lastTopics, committed.keySet()),
+                committed,
+                members);
         Map<TopicPartition, Long> ages = ages(rows);
         List<PartitionLag> lags =
                 rows.stream().map(row -> view(row, ages.get(row.partition()))).toList();
@@ -78,14 +83,13 @@ record GroupLags(Platform platform, GroupCalls groups, GroupOffsets offsets) {
             long end = led.get(i)
                     .map(description -> description.offsets().highWatermark())
                     .orElse(-1L);
-            long position = committed.getOrDefault(
-                    partition,
-                    led.get(i)
-                            .map(description -> description.offsets().logStartOffset())
-                            .orElse(-1L));
-            long records = position < 0 || end < 0
-                    ? -1
-                    : OffsetGaps.used(platform.images().current(), partition, position, end);
+            long start = led.get(i)
+                    .map(description -> description.offsets().logStartOffset())
+                    .orElse(-1L);
+            long next = committed.getOrDefault(partition, start);
+            long position = Math.max(start, next);
+            long records =
+                    next < 0 || end < 0 ? -1 : OffsetGaps.used(platform.images().current(), partition, next, end);
             platform.images()
                     .current()
                     .topic(partition.topicId())

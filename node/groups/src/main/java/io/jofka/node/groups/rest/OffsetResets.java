@@ -19,6 +19,7 @@ import io.jofka.node.groups.message.GroupRequest.CommitOffsets;
 import io.jofka.node.groups.message.GroupRequest.DescribeGroup;
 import io.jofka.node.groups.message.GroupRequest.FetchOffsets;
 import io.jofka.node.groups.message.GroupRequest.NewOffset;
+import io.jofka.node.groups.message.LastTopics;
 import io.jofka.node.metadata.OffsetGaps;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.records.read.OffsetSpec;
@@ -62,7 +63,11 @@ record OffsetResets(GroupCalls groups, MetadataImages images, OffsetService offs
             throw new ProblemException(
                     Fault.GROUP_ID_NOT_FOUND, "Group '" + group + "' does not exist. Specify 'topics' to create it.");
         }
-        List<Move> moves = plan(committed(group), wanted);
+        List<Move> moves = plan(group, committed(group), wanted);
+        if (moves.isEmpty() && wanted.offsets() == null && wanted.topics() == null) {
+            throw BodyFields.invalid(
+                    "/topics", "Group '" + group + "' has committed in no existing topic. Specify 'topics'.");
+        }
         moves.stream()
                 .map(Move::topic)
                 .distinct()
@@ -106,7 +111,7 @@ record OffsetResets(GroupCalls groups, MetadataImages images, OffsetService offs
         return committed;
     }
 
-    private List<Move> plan(Map<TopicPartition, Long> committed, OffsetReset wanted) {
+    private List<Move> plan(String group, Map<TopicPartition, Long> committed, OffsetReset wanted) {
         List<Move> moves = new ArrayList<>();
         if (wanted.offsets() != null) {
             for (int i = 0; i < wanted.offsets().size(); i++) {
@@ -121,7 +126,8 @@ record OffsetResets(GroupCalls groups, MetadataImages images, OffsetService offs
             }
             return moves;
         }
-        Collection<TopicPartition> partitions = only(wanted.partitions(), partitions(committed, wanted.topics()));
+        Collection<TopicPartition> partitions =
+                only(wanted.partitions(), partitions(group, committed, wanted.topics()));
         OffsetSpec to = wanted.to() == null
                 ? new OffsetSpec.Earliest()
                 : parse(wanted.to()).among(offsets, partitions, Isolation.READ_COMMITTED);
@@ -163,10 +169,12 @@ record OffsetResets(GroupCalls groups, MetadataImages images, OffsetService offs
                         "Topic '" + Parameters.shown(at.topic()) + "' has no partition " + at.partition() + "."));
     }
 
-    /** All partitions of the topics, by default of those in which the group has committed. */
-    private Collection<TopicPartition> partitions(Map<TopicPartition, Long> committed, @Nullable List<String> topics) {
+    /** All partitions of the topics, by default of all that the group reads. */
+    private Collection<TopicPartition> partitions(
+            String group, Map<TopicPartition, Long> committed, @Nullable List<String> topics) {
         if (topics == null) {
-            return GroupPartitions.of(images.current(), List.of(), committed.keySet())
+            List<String> lastTopics = LastTopics.of(groups.ask(LastTopics.request(group)));
+            return GroupPartitions.of(images.current(), List.of(), lastTopics, committed.keySet())
                     .toList();
         }
         List<TopicPartition> partitions = new ArrayList<>();

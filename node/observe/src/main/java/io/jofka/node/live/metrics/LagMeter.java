@@ -17,6 +17,7 @@ import io.jofka.node.groups.message.GroupRequest.DescribeGroup;
 import io.jofka.node.groups.message.GroupRequest.FetchOffsets;
 import io.jofka.node.groups.message.GroupRequest.ListGroups;
 import io.jofka.node.groups.message.GroupState;
+import io.jofka.node.groups.message.LastTopics;
 import io.jofka.node.live.proto.GroupLag;
 import io.jofka.node.live.proto.NodeStats;
 import io.jofka.node.live.proto.TopicGroups;
@@ -144,7 +145,12 @@ public final class LagMeter {
                         offsets.put(partition, offset.offset().offset());
                     }
                 }
-                GroupPartitions.of(image, group.get().members(), offsets.keySet())
+                List<String> lastTopics = group.get().members().isEmpty()
+                        ? answer(groups.ask(LastTopics.request(one.getKey()), TIMEOUT_MS))
+                                .map(LastTopics::of)
+                                .orElse(List.of())
+                        : List.of();
+                GroupPartitions.of(image, group.get().members(), lastTopics, offsets.keySet())
                         .forEach(partition -> offsets.putIfAbsent(partition, UNKNOWN));
                 committed.put(one.getKey(), offsets);
             }

@@ -21,6 +21,9 @@ final class Comparisons {
     /** Looks like a date, but is not one in ISO 8601. */
     private static final Pattern OTHER_NOTATION = Pattern.compile("\\d{1,4}[./-]\\d{1,2}[./-]\\d");
 
+    /** How many characters one letter takes at most when its accents are written apart. */
+    static final int MAX_DECOMPOSITION = 4;
+
     private static final long MAX_EXACT_INTEGER = 1L << 53;
 
     enum Result {
@@ -206,6 +209,13 @@ final class Comparisons {
             work.spend(FunctionCall.STEPS_PER_CONVERSION);
             return Result.of(one.compareTo(other));
         }
-        return needsOrder ? Result.of(left.compareTo(right)) : Result.equalIf(left.equals(right));
+        return needsOrder ? Result.of(left.compareTo(right)) : Result.equalIf(isSameText(left, right));
+    }
+
+    private static boolean isSameText(String left, String right) {
+        return left.equals(right)
+                || (left.length() <= MAX_DECOMPOSITION * right.length()
+                        && right.length() <= MAX_DECOMPOSITION * left.length()
+                        && TextValues.composed(left).equals(TextValues.composed(right)));
     }
 }

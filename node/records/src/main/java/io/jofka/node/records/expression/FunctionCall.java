@@ -74,10 +74,33 @@ final class FunctionCall implements Term {
             if (overload.types.getFirst().isInstance(values[0])
                     && overload.types.getLast().isInstance(values[values.length - 1])) {
                 spend(evaluation, values[0], values[values.length - 1]);
-                return apply(overload.binding, values, evaluation);
+                Object result = apply(overload.binding, values, evaluation);
+                return result instanceof Boolean found && !found && compose(values)
+                        ? apply(overload.binding, values, evaluation)
+                        : result;
             }
         }
         return mismatch(values, evaluation);
+    }
+
+    /** For a second search of a text, gives its accented letters one spelling. Returns whether that changes anything. */
+    private boolean compose(Object[] values) {
+        if (values.length != 2 || !(values[0] instanceof String text)) {
+            return false;
+        }
+        int reach = values[1] instanceof String end
+                ? Math.min(text.length(), Comparisons.MAX_DECOMPOSITION * (end.length() + 1))
+                : 0;
+        String searched = switch (name) {
+            case "contains", "matches" -> text;
+            case "startsWith" -> text.substring(0, reach);
+            case "endsWith" -> text.substring(text.length() - reach);
+            default -> "";
+        };
+        Object wanted = values[1];
+        values[0] = TextValues.composed(searched);
+        values[1] = wanted instanceof String part ? TextValues.composed(part) : wanted;
+        return !searched.isEmpty() && !(values[0].equals(searched) && values[1].equals(wanted));
     }
 
     private ExpressionFailure mismatch(Object[] values, Evaluation evaluation) {

@@ -3,7 +3,6 @@ package io.jofka.node.records.search;
 import io.jofka.node.rest.data.json.TextValues;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.text.Normalizer;
 import java.util.Base64;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -23,8 +22,8 @@ final class AnyCaseText {
 
     /** Lower case last would make the Greek sigma depend on its place in the word. */
     private static String fold(String text) {
-        return Normalizer.normalize(
-                text.toLowerCase(Locale.ROOT).replace(DOTTED_I, "i").toUpperCase(Locale.ROOT), Normalizer.Form.NFC);
+        return TextValues.composed(
+                text.toLowerCase(Locale.ROOT).replace(DOTTED_I, "i").toUpperCase(Locale.ROOT));
     }
 
     boolean isIn(String other) {

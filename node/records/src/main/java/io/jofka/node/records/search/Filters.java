@@ -22,9 +22,11 @@ import io.jofka.node.rest.data.schema.RecordDecoder;
 import io.jofka.node.rest.data.schema.RecordPart;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The filters of a request. A record must match all of them. They see data that has a schema as JSON. */
@@ -39,7 +41,7 @@ final class Filters implements RecordFilter {
     private final RecordDecoder decoder;
     private final SearchBudget budget;
     private JsonOut json = new JsonOut(0);
-    private @Nullable StoredText storedText;
+    private final List<StoredText> storedTexts = new ArrayList<>(0);
 
     Filters(DataContext context, Searches.Request request, SearchBudget budget) {
         this.topic = request.topic().name();
@@ -65,7 +67,11 @@ final class Filters implements RecordFilter {
 
     @Override
     public boolean beginBatch(BatchReader.Records records) {
-        return storedText == null || storedText.beginBatch(records);
+        boolean mayMatch = storedTexts.isEmpty();
+        for (int i = 0; i < storedTexts.size(); i++) {
+            mayMatch |= storedTexts.get(i).beginBatch(records);
+        }
+        return mayMatch;
     }
 
     @Override
@@ -110,10 +116,20 @@ final class Filters implements RecordFilter {
                 record.hasHeader(name) && record.record().headers().contains(wanted);
     }
 
+    /** Accents are stored as a part of their letters, or apart from them. */
     private RecordFilter valueContains(String wanted) {
+        return Stream.of(wanted, TextValues.composed(wanted), Normalizer.normalize(wanted, Normalizer.Form.NFD))
+                .distinct()
+                .map(this::valueContainsSpelling)
+                .reduce((one, other) ->
+                        (partition, record) -> one.accepts(partition, record) || other.accepts(partition, record))
+                .orElseThrow();
+    }
+
+    private RecordFilter valueContainsSpelling(String wanted) {
         byte[] text = utf8(wanted);
         StoredText stored = new StoredText(text);
-        storedText = stored;
+        storedTexts.add(stored);
         boolean hasDigit = wanted.chars().anyMatch(Character::isDigit);
         return (partition, record) -> {
             try {
@@ -150,7 +166,7 @@ final class Filters implements RecordFilter {
             for (RecordPart part : RecordPart.values()) {
                 ByteBuffer decoded = null;
                 try {
-                    decoded = decode(part, at);
+                    decoded = decode(part, at, format.view());
                 } catch (Failure failure) {
                     undecodable = failure;
                 }

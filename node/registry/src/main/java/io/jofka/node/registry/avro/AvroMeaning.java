@@ -1,5 +1,7 @@
 package io.jofka.node.registry.avro;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.NullNode;
 import io.jofka.node.registry.format.PostedValue;
 import java.util.ArrayDeque;
 import java.util.Comparator;
@@ -10,8 +12,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.avro.Schema;
 import org.apache.avro.util.internal.Accessor;
+import org.jspecify.annotations.Nullable;
 
 /** Decides whether JSON that two versions accept is the same value in both. Single use. */
 final class AvroMeaning {
@@ -79,21 +83,42 @@ final class AvroMeaning {
                             && !hasAlias(older, field.name(), alias))) {
                 return false;
             }
-            Schema.Field before = older.schema.getField(field.name());
+            Schema.Field before = predecessor(older, field);
             if (before == null) {
                 continue;
             }
-            Optional<PostedValue> member = value.member(field.name());
-            if (value.mayLack(field.name()) && before.hasDefaultValue() && field.hasDefaultValue()) {
-                if (!Accessor.defaultValue(before).equals(Accessor.defaultValue(field))) {
+            Optional<PostedValue> member = value.member(before.name());
+            JsonNode oldDefault = whenAbsent(older, before);
+            JsonNode newDefault = whenAbsent(newer, field);
+            if (value.mayLack(before.name()) && oldDefault != null && newDefault != null) {
+                if (!oldDefault.equals(newDefault)) {
                     return false;
                 }
-                member = Accessor.defaultValue(field).isNull() ? member : Optional.of(PostedValue.ANY);
+                member = newDefault.isNull() ? member : Optional.of(PostedValue.ANY);
             }
             member.ifPresent(
                     one -> pending.add(new Pair(older.children[before.pos()], newer.children[field.pos()], one)));
         }
         return true;
+    }
+
+    /** The field of the older record whose values a reader gives to this one, by its name or an alias. */
+    private static Schema.@Nullable Field predecessor(AvroType older, Schema.Field field) {
+        return Stream.concat(Stream.of(field.name()), field.aliases().stream())
+                .map(older.schema::getField)
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** What an absent member or an empty cell stands for; null if it is rejected. */
+    private static @Nullable JsonNode whenAbsent(AvroType record, Schema.Field field) {
+        if (field.hasDefaultValue()) {
+            return Accessor.defaultValue(field);
+        }
+        return record.children[field.pos()].branches().stream().anyMatch(branch -> branch.kind == Schema.Type.NULL)
+                ? NullNode.getInstance()
+                : null;
     }
 
     private static boolean hasAlias(AvroType record, String name, String alias) {

@@ -53,6 +53,11 @@ public interface ParsedSchema {
      */
     boolean keepsMeaningOf(ParsedSchema older, @Nullable String message, PostedValue value);
 
+    /** The declared properties by their paths, in a format that also accepts undeclared ones. */
+    default List<String> propertyPaths() {
+        return List.of();
+    }
+
     /** The defaults as JSON by their paths, in a format whose data does not contain them. */
     default Map<String, String> propertyDefaults() {
         return Map.of();

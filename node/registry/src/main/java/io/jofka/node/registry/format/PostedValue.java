@@ -7,6 +7,7 @@ import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /** Which members the objects of a JSON value have and lack. The elements of an array are merged into one outline. */
@@ -73,6 +74,11 @@ public final class PostedValue {
     /** Empty if no object has the member. */
     public Optional<PostedValue> member(String name) {
         return isUnknown() ? Optional.of(ANY) : Optional.ofNullable(members.get(name));
+    }
+
+    /** Whether an object is known to have one of these members. */
+    public boolean hasAnyOf(Set<String> names) {
+        return members.keySet().stream().anyMatch(names::contains);
     }
 
     /** Whether some object may take the default of this member. */

@@ -177,7 +177,8 @@ public final class JsonSchema implements ParsedSchema {
         return known;
     }
 
-    private List<String> propertyPaths() {
+    @Override
+    public List<String> propertyPaths() {
         List<String> paths = new ArrayList<>();
         Deque<Map.Entry<String, JsonNode>> open = new ArrayDeque<>(List.of(Map.entry("", tree)));
         while (!open.isEmpty() && paths.size() < MAX_PATHS) {

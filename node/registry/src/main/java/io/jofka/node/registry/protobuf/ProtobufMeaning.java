@@ -38,6 +38,11 @@ final class ProtobufMeaning {
                     return false;
                 }
             }
+            // a renamed field is given in no JSON that both accept, but readers find it by its number
+            Field renamed = newer.field(before.number);
+            if (renamed != null && !isSame(before, renamed, Optional.empty())) {
+                return false;
+            }
         }
         return older.name().equals(newer.name());
     }

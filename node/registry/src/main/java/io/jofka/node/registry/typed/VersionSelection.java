@@ -12,6 +12,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +20,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,6 +47,9 @@ final class VersionSelection {
 
     /** For each candidate, the later ones that read some JSON differently. */
     private final Map<Integer, BitSet> conflicts = new ConcurrentHashMap<>();
+
+    /** For each candidate, the properties that only newer versions of its JSON Schema declare. */
+    private final Map<Integer, Set<String>> laterProperties = new ConcurrentHashMap<>();
 
     VersionSelection(SchemaCatalog catalog, RecordPart part, List<Candidate> candidates) {
         this.catalog = catalog;
@@ -105,6 +110,9 @@ final class VersionSelection {
         InvalidValue reported = null;
         for (int rank = 0; rank < candidates.size(); rank++) {
             Candidate candidate = candidates.get(rank);
+            if (coerce && lacksColumn(rank, json)) {
+                continue;
+            }
             try {
                 byte[] data = encoder.encode(rank, candidate);
                 if (part == RecordPart.KEY
@@ -127,7 +135,7 @@ final class VersionSelection {
         for (int older = candidates.size() - 1; older > rank; older--) {
             boolean isConflict = others.get(older) && isConflict(candidates.get(older), candidates.get(rank), value);
             try {
-                if (isConflict || (comparesData && isJson(older))) {
+                if ((isConflict || (comparesData && isJson(older))) && !(coerce && lacksColumn(older, json))) {
                     byte[] before = encoder.encode(older, candidates.get(older));
                     if (isConflict || !Arrays.equals(before, data)) {
                         return true;
@@ -138,6 +146,26 @@ final class VersionSelection {
             }
         }
         return false;
+    }
+
+    /** An open JSON Schema would store the cell of a column that was declared later as unchecked text. */
+    private boolean lacksColumn(int rank, ByteBuffer row) {
+        if (part == RecordPart.KEY || rank == 0 || !isJson(rank)) {
+            return false;
+        }
+        Set<String> later = laterProperties.computeIfAbsent(rank, _ -> {
+            Set<String> paths = new HashSet<>();
+            IntStream.range(0, rank).forEach(newer -> paths.addAll(propertyPaths(newer)));
+            propertyPaths(rank).forEach(paths::remove);
+            return Set.copyOf(paths);
+        });
+        return !later.isEmpty() && PostedValue.of(row).hasAnyOf(later);
+    }
+
+    private List<String> propertyPaths(int rank) {
+        return catalog.parsed(candidates.get(rank).id())
+                .map(ParsedSchema::propertyPaths)
+                .orElse(List.of());
     }
 
     private boolean isJson(int rank) {

@@ -19,8 +19,11 @@ import io.jofka.node.groups.message.GroupRequest.DescribeGroup;
 import io.jofka.node.groups.message.GroupRequest.FetchOffsets;
 import io.jofka.node.groups.message.GroupRequest.NewOffset;
 import io.jofka.node.groups.message.GroupRequest.WhilePending;
+import io.jofka.node.groups.message.LastTopics;
+import io.jofka.node.groups.message.SubscriptionStart;
 import io.jofka.node.groups.rest.GroupCalls;
 import io.jofka.node.metadata.ClusterImage;
+import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.records.read.MultiPartitionReader.Unavailable;
 import io.jofka.node.records.read.OffsetSpec;
 import io.jofka.node.rest.CallerAccess;
@@ -35,6 +38,7 @@ import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 
 /** Requests to the group coordinator on behalf of a member. Thread-safe; blocks. */
 record MemberCalls(GroupCalls groups, MetadataImages images, StartPositions starts, Clock clock) {
@@ -72,7 +76,23 @@ record MemberCalls(GroupCalls groups, MetadataImages images, StartPositions star
         if (session.reset() == OffsetResetPolicy.LATEST) {
             new SubscriptionStarts(this, session).noteSubscription(subscription.topics(), subscription.pattern());
         }
+        rememberTopics(session);
         return session;
+    }
+
+    /** A coordinator of an earlier version rejects the entry. */
+    private void rememberTopics(MemberSession session) {
+        String group = session.memberId().group();
+        ClusterImage image = images.current();
+        SubscriptionStart entry = LastTopics.entry(groups.ask(new DescribeGroup(group)).members().stream()
+                .flatMap(member -> Stream.concat(
+                        member.topics().stream(),
+                        member.target().toList().stream()
+                                .flatMap(partition -> image.topic(partition.topicId()).stream())
+                                .map(TopicImage::name))));
+        if (!LastTopics.of(entry).equals(LastTopics.of(groups.ask(LastTopics.request(group))))) {
+            var _ = commit(session, List.of(entry.stored()), false);
+        }
     }
 
     /** The member's target assignment, including partitions that other members have not released yet. */

@@ -3,6 +3,7 @@ package io.jofka.node.rest.data.json;
 import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.text.Normalizer;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -23,7 +24,32 @@ public final class TextValues {
 
     private static final int MAX_ZEROS = 30;
 
+    /** No character below this one combines with another. */
+    private static final char FIRST_COMBINING = '\u0300';
+
+    /** Normalizing takes quadratic time in a run of combining marks, and no language needs a longer one. */
+    private static final int MAX_MARKS = 30;
+
     private TextValues() {}
+
+    /** The text in Unicode's composed form (NFC), in which an accented letter has one spelling. */
+    public static String composed(String text) {
+        boolean mayChange = false;
+        int marks = 0;
+        for (int at = 0; at < text.length(); at++) {
+            if (text.charAt(at) < FIRST_COMBINING) {
+                marks = 0;
+            } else if (!Character.isLowSurrogate(text.charAt(at))) {
+                mayChange = true;
+                int type = Character.getType(text.codePointAt(at));
+                marks = type == Character.NON_SPACING_MARK || type == Character.COMBINING_SPACING_MARK ? marks + 1 : 0;
+                if (marks > MAX_MARKS) {
+                    return text;
+                }
+            }
+        }
+        return mayChange ? Normalizer.normalize(text, Normalizer.Form.NFC) : text;
+    }
 
     /** Null unless the text is a JSON number of ordinary size. */
     public static @Nullable BigDecimal decimal(String text) {
