@@ -12,10 +12,18 @@ export default defineConfig(({ command }) => ({
   server: {
     host: '127.0.0.1',
     proxy: Object.fromEntries(
-      ['/api', '/openapi', '/health', '/problems', '/metrics', '/subjects', '/schemas', '/compatibility', '/config', '/mode'].map((path) => [
-        path,
-        { target: node, changeOrigin: true, headers: { origin: node } },
-      ]),
+      [
+        '/api',
+        '/openapi',
+        '/health',
+        '/problems',
+        '/metrics',
+        '/subjects',
+        '/schemas',
+        '/compatibility',
+        '/config',
+        '/mode',
+      ].map((path) => [path, { target: node, changeOrigin: true, headers: { origin: node } }]),
     ),
   },
   test: { include: ['src/**/*.test.ts'], testTimeout: 60_000 },

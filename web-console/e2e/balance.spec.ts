@@ -52,8 +52,12 @@ test('a node that cannot use the store is named with the cause', async ({ page }
     { node: 1, state: 'ready', pendingBytes: 0 },
     { node: 2, state: 'failing', problem: 'Access denied', pendingBytes: 5_000_000 },
   ];
-  await page.route('**/api/v1/tier', (route) => route.fulfill({ json: { url: 's3://history/jofka', remoteBytes: 9e10, nodes, waitingTopics: ['clicks'] } }));
+  await page.route('**/api/v1/tier', (route) =>
+    route.fulfill({ json: { url: 's3://history/jofka', remoteBytes: 9e10, nodes, waitingTopics: ['clicks'] } }),
+  );
   await open(page, '/nodes');
-  await expect(page.getByRole('region', { name: 'Tiered storage' })).toContainText(/Node 2Failing.*to uploadAccess denied.*Not tiered: clicks/);
+  await expect(page.getByRole('region', { name: 'Tiered storage' })).toContainText(
+    /Node 2Failing.*to uploadAccess denied.*Not tiered: clicks/,
+  );
   await look(page, 'store-failing');
 });

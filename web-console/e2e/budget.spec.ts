@@ -19,8 +19,10 @@ test('the first screen is small and fast', async ({ page }) => {
   await page.reload();
   await expect(page.locator('svg.topology')).toBeVisible();
   const first = Date.now() - begun;
-  console.log(`first screen: ${sizes.js} bytes of JavaScript, ${sizes.css} bytes of CSS (compressed); topology after ${first} ms`);
-  expect(sizes.js).toBeLessThan(230 * KB);
+  console.log(
+    `first screen: ${sizes.js} bytes of JavaScript, ${sizes.css} bytes of CSS (compressed); topology after ${first} ms`,
+  );
+  expect(sizes.js).toBeLessThan(200 * KB);
   expect(sizes.css).toBeLessThan(20 * KB);
   expect(first).toBeLessThan(1_000);
 });
@@ -32,7 +34,9 @@ test('5,000 topics scroll smoothly', async ({ page, request }) => {
       await Promise.all(Array.from({ length: 25 }, (_, at) => send(`many-${from + at}`)));
     }
   };
-  await forAll((name) => request.post(`${url()}/api/v1/topics`, { data: { name, partitions: 1, replicationFactor: 1 } }));
+  await forAll((name) =>
+    request.post(`${url()}/api/v1/topics`, { data: { name, partitions: 1, replicationFactor: 1 } }),
+  );
   await open(page, '/topics');
   await expect(page.getByRole('row', { name: /many-/ }).first()).toBeVisible();
   const figures = await page.evaluate(async () => {
@@ -48,7 +52,9 @@ test('5,000 topics scroll smoothly', async ({ page, request }) => {
     frames.sort((a, b) => a - b);
     return { median: frames[60] ?? 0, worst: frames[114] ?? 0, rows: table.querySelectorAll('[role=row]').length };
   });
-  console.log(`scrolling 5,000 topics: median ${figures.median.toFixed(1)} ms, p95 ${figures.worst.toFixed(1)} ms; ${figures.rows} rows in the page`);
+  console.log(
+    `scrolling 5,000 topics: median ${figures.median.toFixed(1)} ms, p95 ${figures.worst.toFixed(1)} ms; ${figures.rows} rows in the page`,
+  );
   // With one replica, they would stay offline when a later test kills their node.
   await forAll((name) => request.delete(`${url()}/api/v1/topics/${name}`));
   expect(figures.median).toBeLessThan(17.5);

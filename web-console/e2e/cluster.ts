@@ -25,7 +25,9 @@ const free = (port: number) =>
 /** Finds a base port such that the REST, Kafka and both peer ports of all nodes are free. */
 async function freePorts(nodes: number): Promise<number> {
   for (let first = 20_000 + 50 * Math.floor(Math.random() * 200); first < 32_000; first += 50) {
-    const wanted = Array.from({ length: nodes }, (_, node) => [0, 3, 5, 6].map((port) => first + node * STEP + port)).flat();
+    const wanted = Array.from({ length: nodes }, (_, node) =>
+      [0, 3, 5, 6].map((port) => first + node * STEP + port),
+    ).flat();
     if ((await Promise.all(wanted.map(free))).every(Boolean)) {
       return first;
     }
@@ -37,7 +39,9 @@ async function freePorts(nodes: number): Promise<number> {
 async function start(name: string, nodes: number, ...options: string[]) {
   const folder = resolve(folders, name);
   const port = await freePorts(nodes);
-  const ports = [`--rest-port=${port}`, `--kafka-port=${port + 3}`, `--peer-port=${port + 5}`].flatMap((each) => each.split('='));
+  const ports = [`--rest-port=${port}`, `--kafka-port=${port + 3}`, `--peer-port=${port + 5}`].flatMap((each) =>
+    each.split('='),
+  );
   const end = () => jofka(folder, 'down', '--wipe');
   try {
     jofka(folder, 'up', '--nodes', String(nodes), ...options, ...ports);
@@ -61,5 +65,9 @@ export default async function cluster() {
 /** Starts a node where callers must log in. */
 export async function secureNode(...settings: string[]) {
   const { port, end, folder } = await start('secure', 1, '--secure', ...settings);
-  return { origin: `https://localhost:${port}`, password: readFileSync(`${folder}/security/admin.password`, 'utf8').trim(), end };
+  return {
+    origin: `https://localhost:${port}`,
+    password: readFileSync(`${folder}/security/admin.password`, 'utf8').trim(),
+    end,
+  };
 }

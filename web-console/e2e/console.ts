@@ -45,7 +45,10 @@ export async function whole(request: APIRequestContext) {
 /** The nodes, their leader counts and the active controller in the metadata of one node. */
 export async function membersAt(request: APIRequestContext, node = url()) {
   const { items, controller } = await (await request.get(`${node}/api/v1/nodes`)).json();
-  return { nodes: items as { id: number; fenced: boolean; leaders: number }[], controller: controller as number | undefined };
+  return {
+    nodes: items as { id: number; fenced: boolean; leaders: number }[],
+    controller: controller as number | undefined,
+  };
 }
 
 /** Accessibility violations of the current page. */
@@ -56,13 +59,20 @@ export async function violations(page: Page): Promise<string[]> {
     const { violations } = await (globalThis as unknown as { axe: typeof axe }).axe.run(document, {
       runOnly: ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice'],
     });
-    return violations.flatMap(({ id, nodes }) => nodes.map(({ target, failureSummary }) => `${id} ${target}: ${failureSummary}`));
+    return violations.flatMap(({ id, nodes }) =>
+      nodes.map(({ target, failureSummary }) => `${id} ${target}: ${failureSummary}`),
+    );
   });
 }
 
 /** Plays a member of a stream-processing application, which counts words, until the returned function is called. */
 export function runApplication(name: string, tasks = 12): () => Promise<void> {
-  const step = (kind: string, title: string, rates: [into: number, out: number], more = {}) => ({ kind, title, rates, more });
+  const step = (kind: string, title: string, rates: [into: number, out: number], more = {}) => ({
+    kind,
+    title,
+    rates,
+    more,
+  });
   const steps = [
     step('topic', 'lines', [0, 20], { lag: 12 }),
     step('step', 'flatMap', [20, 120], { errors: 3 }),
@@ -81,12 +91,29 @@ export function runApplication(name: string, tasks = 12): () => Promise<void> {
       tasks,
       ownTasks: tasks,
       steps: steps.map(({ kind, title, rates: [into, out], more }) => {
-        return { kind, name: title, in: Math.round(into * seconds), out: Math.round(out * seconds), errors: 0, ...more };
+        return {
+          kind,
+          name: title,
+          in: Math.round(into * seconds),
+          out: Math.round(out * seconds),
+          errors: 0,
+          ...more,
+        };
       }),
       arrows: steps.slice(1).map((_, at) => ({ from: at, to: at + 1, lookup: false })),
       taskFigures: Array.from({ length: tasks }, (_, task) => {
         const state = task === tasks - 1 ? 'restoring' : 'running';
-        return { task, state, restoredPercent: state === 'running' ? 100 : 40, lag: task, rows: 900, stateBytes: 70_000, eventTimeMs: Date.now(), errors: 0, late: 0 };
+        return {
+          task,
+          state,
+          restoredPercent: state === 'running' ? 100 : 40,
+          lag: task,
+          rows: 900,
+          stateBytes: 70_000,
+          eventTimeMs: Date.now(),
+          errors: 0,
+          late: 0,
+        };
       }),
       answers,
     };

@@ -31,7 +31,10 @@ test('the lab flips a bit, and the stopwatch and the events show its repair', as
 
   const stopwatch = page.getByRole('article', { name: `a bit is flipped in partition 0 of ${topic} on node 2` });
   await expect(stopwatch.getByRole('listitem')).toContainText([/Started/, /Damage detected\+\d/, /Log repaired\+\d/]);
-  const repaired = page.getByRole('log').getByRole('listitem').filter({ hasText: new RegExp(`repaired at offsets.*partition 0 of ${topic} on node 2`) });
+  const repaired = page
+    .getByRole('log')
+    .getByRole('listitem')
+    .filter({ hasText: new RegExp(`repaired at offsets.*partition 0 of ${topic} on node 2`) });
   await expect(repaired).toBeVisible();
   await look(page, 'flip-bit-repaired');
   await repaired.getByRole('link').click();
@@ -57,7 +60,9 @@ test('records that are damaged on all replicas are named, skipped and given up',
 
   for (const place of ['', '?from=earliest', '?from=0&partition=0']) {
     await open(page, `/topics/${topic}/messages${place}`);
-    await expect(page.getByRole('alert')).toContainText('The log is damaged at offsets 0 to 1, and no replica has a copy.');
+    await expect(page.getByRole('alert')).toContainText(
+      'The log is damaged at offsets 0 to 1, and no replica has a copy.',
+    );
   }
   await look(page, 'messages-lost');
   await page.getByRole('link', { name: 'Continue at offset 2' }).click();
@@ -80,8 +85,15 @@ test('records that are damaged on all replicas are named, skipped and given up',
 test('records that are being repaired appear by themselves afterwards', async ({ page, request }) => {
   const topic = await filled(request, 'repairing');
   // A real repair is too quick to be seen reliably.
-  const problem = { title: 'Records are being repaired', detail: 'The log is damaged at offset 0.', code: 'RECORDS_DAMAGED', retriable: true };
-  await page.route('**/records?*', (route) => route.fulfill({ json: { records: [], cursor: 'c', atEnd: false, unavailable: [{ partition: 0, problem }] } }));
+  const problem = {
+    title: 'Records are being repaired',
+    detail: 'The log is damaged at offset 0.',
+    code: 'RECORDS_DAMAGED',
+    retriable: true,
+  };
+  await page.route('**/records?*', (route) =>
+    route.fulfill({ json: { records: [], cursor: 'c', atEnd: false, unavailable: [{ partition: 0, problem }] } }),
+  );
   await open(page, `/topics/${topic}/messages`);
   await expect(page.getByRole('alert')).toContainText('Partition 0: Records are being repaired');
   await page.unrouteAll();

@@ -13,15 +13,24 @@ test.beforeAll(async ({ request }) => {
 
 /** State of the nodes in the topology, read from the accessible names of its buttons. */
 async function pictured(page: Page) {
-  const names = await page.getByRole('button', { name: /^Node \d+ .* leads \d+ partition/ }).evaluateAll((nodes) => nodes.map((node) => node.ariaLabel ?? ''));
+  const names = await page
+    .getByRole('button', { name: /^Node \d+ .* leads \d+ partition/ })
+    .evaluateAll((nodes) => nodes.map((node) => node.ariaLabel ?? ''));
   const number = (text: string, pattern: RegExp) => Number(pattern.exec(text)?.[1]);
   return {
     controller: number(names.find((name) => name.includes('is the active controller')) ?? '', /^Node (\d+)/),
-    nodes: names.map((name) => ({ id: number(name, /^Node (\d+)/), fenced: name.includes('does not respond'), leaders: number(name, /leads (\d+)/) })),
+    nodes: names.map((name) => ({
+      id: number(name, /^Node (\d+)/),
+      fenced: name.includes('does not respond'),
+      leaders: number(name, /leads (\d+)/),
+    })),
   };
 }
 
-test('when a node fails, every browser shows it immediately, then the new cluster state, and the page of the node fails over', async ({ browser, request }) => {
+test('when a node fails, every browser shows it immediately, then the new cluster state, and the page of the node fails over', async ({
+  browser,
+  request,
+}) => {
   test.setTimeout(300_000);
   const nodes = await nodeUrls(request);
   const here = [...nodes].find(([, node]) => new URL(node).port === new URL(url()).port)?.[0];
@@ -36,15 +45,22 @@ test('when a node fails, every browser shows it immediately, then the new cluste
 
   // A killed process responds to the request before it ends. Start the clock when the node is unreachable.
   await request.post(`${url()}/api/v1/lab/nodes/${victim}/kill`);
-  await expect(async () => expect(await request.get(`${nodes.get(victim)}/health`).catch(() => 'gone')).toBe('gone')).toPass({ intervals: [20] });
+  await expect(async () =>
+    expect(await request.get(`${nodes.get(victim)}/health`).catch(() => 'gone')).toBe('gone'),
+  ).toPass({ intervals: [20] });
   const dead = Date.now();
   const since = async (page: Page, text: string) => {
     // Assertions eventually poll only once per second, so poll here.
-    const seen = (wanted: string) => [...document.querySelectorAll('.tiles, .silence')].some(({ textContent }) => textContent?.includes(wanted));
+    const seen = (wanted: string) =>
+      [...document.querySelectorAll('.tiles, .silence')].some(({ textContent }) => textContent?.includes(wanted));
     await page.waitForFunction(seen, text, { polling: 50 });
     return Date.now() - dead;
   };
-  const [shown, shownThere, known] = await Promise.all([since(first, '2 of 3'), since(other, '2 of 3'), since(orphan, 'This page is now connected to node')]);
+  const [shown, shownThere, known] = await Promise.all([
+    since(first, '2 of 3'),
+    since(other, '2 of 3'),
+    since(orphan, 'This page is now connected to node'),
+  ]);
   console.log(`shown as down after ${shown} and ${shownThere} ms; its own page failed over after ${known} ms`);
 
   // Leaders may still move, but in the end every page shows the metadata of every node.

@@ -27,7 +27,11 @@ test('create a topic, produce a record, follow the live tail and read the record
 
   await page.getByRole('button', { name: 'Live', exact: true }).click();
   await expect(page.getByText('Following')).toBeVisible();
-  await produce(request, topic, Array.from({ length: 50 }, (_, at) => ({ key: `k${at}`, value: `tail ${at}` })));
+  await produce(
+    request,
+    topic,
+    Array.from({ length: 50 }, (_, at) => ({ key: `k${at}`, value: `tail ${at}` })),
+  );
   await expect(page.getByText('50 received')).toBeVisible();
   await page.getByRole('button', { name: 'Pause' }).click();
   await produce(request, topic, [{ value: 'while paused' }]);
@@ -86,7 +90,11 @@ test('preview and reset the offsets of a group', async ({ page, request }) => {
   const topic = unique('clicks');
   const group = unique('billing');
   await createTopic(request, topic, 2);
-  await produce(request, topic, Array.from({ length: 20 }, (_, at) => ({ partition: at % 2, value: `${at}` })));
+  await produce(
+    request,
+    topic,
+    Array.from({ length: 20 }, (_, at) => ({ partition: at % 2, value: `${at}` })),
+  );
   const member = `${url()}/api/v1/groups/${group}/members/one`;
   let { cursor } = await (await request.put(member, { data: { topics: [topic] } })).json();
   for (let poll = 0; poll < 2; poll++) {
@@ -123,7 +131,10 @@ test('find and abort the transaction that readers wait for', async ({ page, requ
 test('a URL restores the view, also in another browser', async ({ page, browser, request }) => {
   const topic = unique('deep');
   await createTopic(request, topic, 1);
-  await produce(request, topic, [{ key: 'a', value: 'first' }, { key: 'b', value: 'second' }]);
+  await produce(request, topic, [
+    { key: 'a', value: 'first' },
+    { key: 'b', value: 'second' },
+  ]);
   await open(page, `/topics/${topic}/messages`);
   await page.getByRole('button', { name: 'More filters' }).click();
   await page.getByLabel('Key equals').fill('b');
@@ -232,7 +243,10 @@ test('watch a stream-processing application, and look up a row by keyboard', asy
   await page.getByRole('link', { name: application }).click();
   await expect(page.getByRole('group', { name: 'Topology' }).getByText('120/s').first()).toBeVisible();
   await expect(page.getByText('Restoring 40 %')).toBeVisible();
-  await expect(page.getByRole('link', { name: '3 errors' })).toHaveAttribute('href', new RegExp(`/topics/${application}.errors/messages$`));
+  await expect(page.getByRole('link', { name: '3 errors' })).toHaveAttribute(
+    'href',
+    new RegExp(`/topics/${application}.errors/messages$`),
+  );
   await expect(page.getByRole('cell', { name: '1203' })).toBeVisible();
 
   await page.keyboard.press('/');

@@ -1,6 +1,7 @@
 import { resolve } from 'node:path';
 import { expect, test } from '@playwright/test';
 import { createTopic, open, openTransaction, produce, runApplication, url, violations, whole } from './console';
+import { createShop, deleteShop, shop } from './realistic';
 
 const folder = resolve(import.meta.dirname, '../target/e2e/screens');
 const topic = 'orders';
@@ -20,12 +21,19 @@ const screens: [name: string, path: string][] = [
   ['partitions', `/topics/${topic}/partitions`],
   ['partition', `/topics/${topic}/partitions/0`],
   ['readers', '/topics/demo/groups'],
-  ['configuration', `/topics/${topic}/configuration`],
+  ['envelopes', `/topics/${shop.orders}/messages?record=1:47`],
+  ['dead-letter', `/topics/${shop.deadLetters}/messages?record=0:3`],
+  ['binary', `/topics/${shop.counters}/messages`],
   ['settings', `/topics/${topic}/settings`],
   ['missing-topic', '/topics/not-there/messages'],
   ['groups', '/groups'],
   ['group', '/groups/demo'],
   ['reset', '/groups/demo?reset=yes'],
+  ['group-behind', `/groups/${shop.group}`],
+  ['queues', '/queues'],
+  ['queue', `/queues/${shop.queue}`],
+  ['create-queue', '/queues?create=yes'],
+  ['quotas', '/quotas'],
   ['schemas', '/schemas'],
   ['subject', `/schemas/${topic}-value?compare=1`],
   ['topic-schemas', `/topics/${topic}/schemas`],
@@ -45,6 +53,7 @@ const screens: [name: string, path: string][] = [
 
 test.beforeAll(async ({ request }) => {
   await whole(request);
+  await createShop(request);
   await createTopic(request, topic).catch(() => undefined);
   await produce(
     request,
@@ -61,23 +70,29 @@ test.beforeAll(async ({ request }) => {
   }
   await openTransaction(request, 'billing-1', 'invoices');
   stopApplication = runApplication('word-count');
-  load = (await (await request.post(`${url()}/api/v1/demo`, { data: { recordsPerSecond: 400, ttlSeconds: 3_600 } })).json()).id;
+  load = (
+    await (await request.post(`${url()}/api/v1/demo`, { data: { recordsPerSecond: 400, ttlSeconds: 3_600 } })).json()
+  ).id;
 });
 
 test.afterAll(async ({ request }) => {
   await stopApplication();
+  await deleteShop(request);
   await request.delete(`${url()}/api/v1/demo/${load}`);
 });
 
 for (const colorScheme of ['light', 'dark'] as const) {
-  for (const width of [1280, 390]) {
+  for (const width of [1440, 390]) {
     test(`every screen is accessible and fits: ${colorScheme}, ${width} px`, async ({ browser }) => {
       test.setTimeout(900_000);
-      const context = await browser.newContext({ colorScheme, viewport: { width, height: width === 390 ? 844 : 860 } });
+      const context = await browser.newContext({ colorScheme, viewport: { width, height: width === 390 ? 844 : 900 } });
       const page = await context.newPage();
       const foreign: string[] = [];
       const errors: string[] = [];
-      page.on('request', (request) => !request.url().startsWith('blob:') && foreign.push(new URL(request.url()).origin));
+      page.on(
+        'request',
+        (request) => !request.url().startsWith('blob:') && foreign.push(new URL(request.url()).origin),
+      );
       page.on('pageerror', (error) => errors.push(error.message));
       page.on('console', (message) => /content security policy/i.test(message.text()) && errors.push(message.text()));
       const found: string[] = [];

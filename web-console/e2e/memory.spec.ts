@@ -5,7 +5,9 @@ const MINUTES = Number(process.env.MINUTES ?? 10);
 
 /** The heap may grow while the series fill up, but not after the second minute. */
 test('the live view does not leak memory', async ({ page, request }) => {
-  const load = await (await request.post(`${url()}/api/v1/demo`, { data: { recordsPerSecond: 2_000, ttlSeconds: 900 } })).json();
+  const load = await (
+    await request.post(`${url()}/api/v1/demo`, { data: { recordsPerSecond: 2_000, ttlSeconds: 900 } })
+  ).json();
   await open(page, '/live');
   const session = await page.context().newCDPSession(page);
   const heaps: number[] = [];

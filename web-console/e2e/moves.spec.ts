@@ -11,7 +11,9 @@ test.beforeAll(async ({ request }) => {
 test('a page fails over when its node is killed', async ({ page, request }) => {
   test.skip(process.env.CONSOLE_URL !== undefined, 'Another server serves the pages.');
   // Not the first node, which the tests use.
-  const [here, address] = [...(await nodeUrls(request))].find(([, node]) => new URL(node).port !== new URL(url()).port) ?? [0, ''];
+  const [here, address] = [...(await nodeUrls(request))].find(
+    ([, node]) => new URL(node).port !== new URL(url()).port,
+  ) ?? [0, ''];
   await page.goto(`${address}/console/live`);
   await page.getByRole('button', { name: /^Theme: system/ }).click();
   const lab = page.getByRole('region', { name: 'Failure lab' });
@@ -46,11 +48,15 @@ test('a page fails over when its node is killed', async ({ page, request }) => {
 test('a page with unsaved input does not fail over', async ({ page, request }) => {
   test.skip(process.env.CONSOLE_URL !== undefined, 'Another server serves the pages.');
   await whole(request);
-  const [here, address] = [...(await nodeUrls(request))].find(([, node]) => new URL(node).port !== new URL(url()).port) ?? [0, ''];
+  const [here, address] = [...(await nodeUrls(request))].find(
+    ([, node]) => new URL(node).port !== new URL(url()).port,
+  ) ?? [0, ''];
   await page.goto(`${address}/console/topics/${topic}/messages?produce=yes`);
   await page.getByLabel('Value', { exact: true }).fill('half a thought');
   await expect(page.getByTitle('The node that serves this page')).toHaveText(`Node ${here}`);
-  const found = page.waitForResponse((answer) => new URL(answer.url()).pathname === '/health/live', { timeout: START_MS });
+  const found = page.waitForResponse((answer) => new URL(answer.url()).pathname === '/health/live', {
+    timeout: START_MS,
+  });
   await request.post(`${url()}/api/v1/lab/nodes/${here}/kill`);
   await found;
   await expect(page.getByText(`Node ${here} has not responded for`)).toBeVisible();

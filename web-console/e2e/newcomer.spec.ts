@@ -4,7 +4,10 @@ import { nodeUrls, START_MS, url, violations, whole } from './console';
 test.beforeAll(({ request }) => whole(request));
 
 /** The first minute with Jofka: open the console, see records move, kill the controller, watch the cluster recover. */
-test('a new user sees records move, kills the controller and watches the cluster recover', async ({ page, request }) => {
+test('a new user sees records move, kills the controller and watches the cluster recover', async ({
+  page,
+  request,
+}) => {
   test.setTimeout(2 * START_MS);
   // Use another node than the controller, because the page fails over when its own node is killed.
   const { leader } = await (await request.get(`${url()}/api/v1/raft`)).json();
@@ -20,7 +23,9 @@ test('a new user sees records move, kills the controller and watches the cluster
   // On a busy machine, another node may have become the controller, even the one that serves the page.
   const numberIn = (text: string | null) => Number(/\d+/.exec(text ?? '')?.[0]);
   const here = numberIn(await page.getByTitle('The node that serves this page').innerText());
-  const controller = numberIn(await page.getByRole('button', { name: /is the active controller/ }).getAttribute('aria-label'));
+  const controller = numberIn(
+    await page.getByRole('button', { name: /is the active controller/ }).getAttribute('aria-label'),
+  );
   const victim = controller === here ? (here % 3) + 1 : controller;
   await page.getByRole('button', { name: new RegExp(`^Node ${victim} .* leads`) }).click();
   await page.getByRole('button', { name: 'Kill…' }).click();
@@ -39,7 +44,9 @@ test('a new user sees records move, kills the controller and watches the cluster
   await expect(recovery.locator('output[data-done=true]')).toBeVisible({ timeout: START_MS });
   const steps = await recovery.getByRole('listitem').allInnerTexts();
   // ConsoleIT compares these times with the goal.
-  console.log(`records move after ${moving} ms, others lead after ${healed} ms, recovered after ${Date.now() - begun} ms`);
+  console.log(
+    `records move after ${moving} ms, others lead after ${healed} ms, recovered after ${Date.now() - begun} ms`,
+  );
   console.log(steps.join(', ').replace(/\s+/g, ' '));
 
   expect(await violations(page)).toEqual([]);

@@ -15,7 +15,9 @@ async function look(page: Page, name: string) {
 }
 
 async function receive(request: APIRequestContext, maxRecords: number): Promise<{ receipt: string }[]> {
-  return (await (await request.post(`${address()}/receive`, { data: { maxRecords, waitMs: 10_000, lockMs: 600_000 } })).json()).records;
+  return (
+    await (await request.post(`${address()}/receive`, { data: { maxRecords, waitMs: 10_000, lockMs: 600_000 } })).json()
+  ).records;
 }
 
 test('a queue shows its records by state, and dead ones are redriven', async ({ page, request }) => {
@@ -25,13 +27,25 @@ test('a queue shows its records by state, and dead ones are redriven', async ({ 
   await expect(page.getByText('No dead records')).toBeVisible();
   await look(page, 'queue-empty');
 
-  const mails = Array.from({ length: 40 }, (_, at) => ({ value: { to: `user-${at}@example.com` }, delayMs: at < 5 ? 600_000 : undefined }));
+  const mails = Array.from({ length: 40 }, (_, at) => ({
+    value: { to: `user-${at}@example.com` },
+    delayMs: at < 5 ? 600_000 : undefined,
+  }));
   await produce(request, queue, mails);
-  const acks = (await receive(request, 3)).map(({ receipt }) => ({ receipt, action: 'reject', reason: '550 <b>no such mailbox</b>' }));
+  const acks = (await receive(request, 3)).map(({ receipt }) => ({
+    receipt,
+    action: 'reject',
+    reason: '550 <b>no such mailbox</b>',
+  }));
   await request.post(`${address()}/acknowledge`, { data: { acks } });
   await receive(request, 8);
   await expect(page.getByRole('cell', { name: '550 <b>no such mailbox</b>' })).toHaveCount(3);
-  await expect(page.getByRole('group', { name: 'State' }).getByRole('button')).toHaveText(['24 ready', '8 locked', '5 delayed', '3 dead']);
+  await expect(page.getByRole('group', { name: 'State' }).getByRole('button')).toHaveText([
+    '24 ready',
+    '8 locked',
+    '5 delayed',
+    '3 dead',
+  ]);
   await look(page, 'queue-dead');
 
   await page.getByRole('button', { name: 'Redrive all…' }).click();
@@ -42,9 +56,14 @@ test('a queue shows its records by state, and dead ones are redriven', async ({ 
   await expect(page.getByRole('button', { name: 'Resume' })).toBeVisible();
   await look(page, 'queue-busy');
 
-  await request.put(`${address()}/schedules/digest`, { data: { cron: '30 2 29 2 *', timeZone: 'Europe/Berlin', value: 'digest' } });
+  await request.put(`${address()}/schedules/digest`, {
+    data: { cron: '30 2 29 2 *', timeZone: 'Europe/Berlin', value: 'digest' },
+  });
   await page.getByRole('button', { name: '5 delayed' }).click();
-  await page.getByRole('row', { name: `${queue}:0:0` }).getByRole('button', { name: 'Cancel…' }).click();
+  await page
+    .getByRole('row', { name: `${queue}:0:0` })
+    .getByRole('button', { name: 'Cancel…' })
+    .click();
   await page.getByRole('dialog').getByRole('button', { name: 'Remove from the queue' }).click();
   await expect(page.getByRole('dialog')).toBeHidden();
   await page.getByLabel('Topic, partition and offset').fill(`${queue}:0:0`);

@@ -11,7 +11,8 @@ const fields = [
   { name: 'id', type: 'long' },
   { name: 'total', type: { type: 'bytes', logicalType: 'decimal', precision: 22, scale: 2 } },
 ];
-const order = (...more: object[]) => JSON.stringify({ type: 'record', name: 'Order', fields: [...fields, ...more] }, null, 2);
+const order = (...more: object[]) =>
+  JSON.stringify({ type: 'record', name: 'Order', fields: [...fields, ...more] }, null, 2);
 
 test.use({ actionTimeout: 20_000 });
 test.beforeAll(({ request }) => whole(request));
@@ -24,7 +25,11 @@ async function look(page: Page, name: string) {
 async function typedTopic(request: APIRequestContext) {
   const name = unique('typed');
   await expect(await request.post(`${url()}/subjects/${name}-value/versions`, { data: { schema: order() } })).toBeOK();
-  await expect(await request.post(`${url()}/api/v1/topics`, { data: { name, partitions: 1, configs: { 'schema.value': 'full', 'retention.ms': -1 } } })).toBeOK();
+  await expect(
+    await request.post(`${url()}/api/v1/topics`, {
+      data: { name, partitions: 1, configs: { 'schema.value': 'full', 'retention.ms': -1 } },
+    }),
+  ).toBeOK();
   return name;
 }
 
@@ -82,8 +87,10 @@ test('produce, resend, load, save and look up typed records without losing a dig
   await value.fill(exact);
   await button(page, 'Produce').click();
   await button(page, 'partition 0, offset 0').click();
-  await button(page, 'Resend…').dblclick();
-  await button(page, 'Resend').click();
+  await button(page, 'Edit and resend…').click();
+  await expect(value).toHaveValue(/"id": 9007199254740993/);
+  await button(page, 'Produce').dblclick();
+  await button(page, 'partition 0, offset 1').click();
   await expect(page.getByRole('heading', { name: 'Partition 0, offset 1' })).toBeVisible();
   await page.keyboard.press('Escape');
 
@@ -108,11 +115,19 @@ test('produce, resend, load, save and look up typed records without losing a dig
 
 test('stop and continue a search, and see why an expression fails', async ({ page, request }) => {
   const topic = await typedTopic(request);
-  await produce(request, topic, Array.from({ length: 100 }, (_, id) => ({ value: { id, total: id }, timestampMs: Date.UTC(2020, 0, 1, 0, id) })));
+  await produce(
+    request,
+    topic,
+    Array.from({ length: 100 }, (_, id) => ({ value: { id, total: id }, timestampMs: Date.UTC(2020, 0, 1, 0, id) })),
+  );
   const where = page.getByRole('searchbox', { name: 'Where' });
   // A real search of this size is too quick to be stopped, so pages are made small and the second one gets no response.
   let pages = 0;
-  await page.route('**/records?*', (route) => (++pages === 2 ? undefined : route.continue({ url: route.request().url().replace('maxRecords=200', 'maxRecords=4') })));
+  await page.route('**/records?*', (route) =>
+    ++pages === 2
+      ? undefined
+      : route.continue({ url: route.request().url().replace('maxRecords=200', 'maxRecords=4') }),
+  );
   await open(page, `/topics/${topic}/messages?where=value.total>=90`);
   await expect(page.getByRole('progressbar')).toBeVisible();
   await button(page, 'Stop').click();
@@ -132,7 +147,10 @@ test('stop and continue a search, and see why an expression fails', async ({ pag
   await expect(page.getByRole('alert')).toContainText('column');
 
   for (const partition of ['', '0']) {
-    await open(page, `/topics/${topic}/messages?partition=${partition}&since=2020-01-01T00:10:00Z&until=2020-01-01T00:15:00Z`);
+    await open(
+      page,
+      `/topics/${topic}/messages?partition=${partition}&since=2020-01-01T00:10:00Z&until=2020-01-01T00:15:00Z`,
+    );
     await expect(page.getByText('6 records, end of time range')).toBeVisible();
     await expect(page.getByRole('button', { name: /^Record/ })).toContainText(['15', '14', '13', '12', '11', '10']);
   }

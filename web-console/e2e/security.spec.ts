@@ -117,7 +117,9 @@ test('the API page sends what was entered under Authorize', async ({ page }) => 
 
   await page.goto(`${node.origin}/openapi/ui#/Records/produceRecords`);
   await page.reload();
-  await expect(page.locator('#operations-Records-produceRecords').getByLabel('Request content type')).toContainText('application/x-ndjson');
+  await expect(page.locator('#operations-Records-produceRecords').getByLabel('Request content type')).toContainText(
+    'application/x-ndjson',
+  );
 });
 
 const acl = (principal: string, operation: string, resourceType: string, resourceName: string, more = {}) => ({
@@ -136,7 +138,9 @@ const acls = [
   acl('monitoring', 'describe', 'cluster', 'kafka-cluster'),
   acl('monitoring', 'describe', 'topic', '*'),
   acl('*', 'read', 'topic', 'news'),
-  acl('a-service-with-a-rather-long-name', 'all', 'transactionalId', 'invoices-of-the-northern-region', { patternType: 'prefixed' }),
+  acl('a-service-with-a-rather-long-name', 'all', 'transactionalId', 'invoices-of-the-northern-region', {
+    patternType: 'prefixed',
+  }),
 ];
 
 test('the pages are accessible and fit', async ({ browser }) => {
@@ -144,13 +148,23 @@ test('the pages are accessible and fit', async ({ browser }) => {
   const found: string[] = [];
   for (const colorScheme of ['light', 'dark'] as const) {
     for (const width of [1280, 390]) {
-      const context = await browser.newContext({ colorScheme, viewport: { width, height: 860 }, ignoreHTTPSErrors: true });
-      expect((await context.request.post(`${node.origin}/api/v1/acls`, { headers: asAdmin(), data: { items: acls } })).status()).toBe(201);
+      const context = await browser.newContext({
+        colorScheme,
+        viewport: { width, height: 860 },
+        ignoreHTTPSErrors: true,
+      });
+      expect(
+        (
+          await context.request.post(`${node.origin}/api/v1/acls`, { headers: asAdmin(), data: { items: acls } })
+        ).status(),
+      ).toBe(201);
       expect((await context.request.get(`${node.origin}/api/v1/topics/orders`)).status()).toBe(401);
       const page = await context.newPage();
       const look = async (name: string) => {
         await expect(page.getByRole('status', { name: 'Loading' })).toHaveCount(0);
-        await page.screenshot({ path: resolve(import.meta.dirname, `../target/e2e/screens/${name}-${colorScheme}-${width}.png`) });
+        await page.screenshot({
+          path: resolve(import.meta.dirname, `../target/e2e/screens/${name}-${colorScheme}-${width}.png`),
+        });
         found.push(...(await violations(page)).map((violation) => `${name}: ${violation}`));
         const wide = await page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
         found.push(...(wide > 0 ? [`${name}: ${wide} px wider than the window`] : []));
@@ -185,7 +199,11 @@ test('the pages are accessible and fit', async ({ browser }) => {
 });
 
 test('a new user may do what ACLs allow', async ({ page, browser }) => {
-  expect((await page.request.post(`${node.origin}/api/v1/topics`, { headers: asAdmin(), data: { name: 'billing' } })).status()).toBe(201);
+  expect(
+    (
+      await page.request.post(`${node.origin}/api/v1/topics`, { headers: asAdmin(), data: { name: 'billing' } })
+    ).status(),
+  ).toBe(201);
   await open(page, '/users');
   await logIn(page);
   await page.getByRole('button', { name: 'Create user' }).click();
@@ -200,7 +218,9 @@ test('a new user may do what ACLs allow', async ({ page, browser }) => {
   await page.getByRole('textbox', { name: 'Principal' }).fill('User:ann');
   await page.getByLabel('Name', { exact: true }).fill('billing');
   await page.getByRole('button', { name: 'Explain' }).click();
-  await expect(page.getByRole('region', { name: 'missing ACL' })).toHaveText('./jofka acl allow ann read topic billing');
+  await expect(page.getByRole('region', { name: 'missing ACL' })).toHaveText(
+    './jofka acl allow ann read topic billing',
+  );
   await page.getByRole('button', { name: 'Create this ACL' }).click();
   await expect(page.getByText('An ACL allows it.')).toBeVisible();
   await expect(page.getByRole('button', { name: 'User:ann, topic billing: may read' })).toBeVisible();
@@ -220,7 +240,10 @@ test('a new user may do what ACLs allow', async ({ page, browser }) => {
   const hers = await context.newPage();
   await open(hers, '/topics/billing/settings');
   await logIn(hers, 'ann', password);
-  await expect(hers.getByRole('button', { name: 'Delete topic…' })).toHaveAttribute('title', 'Missing right: delete on topic billing');
+  await expect(hers.getByRole('button', { name: 'Delete topic…' })).toHaveAttribute(
+    'title',
+    'Missing right: delete on topic billing',
+  );
   await hers.getByRole('button', { name: 'Delete topic…' }).press('Enter');
   await expect(hers.getByRole('dialog')).toBeHidden();
   await expect(hers.getByText('has not responded')).toBeHidden();
@@ -234,7 +257,10 @@ test('a new user may do what ACLs allow', async ({ page, browser }) => {
   await expect(values.getByRole('button', { name: 'Validation: full' })).toBeVisible();
   await open(hers, '/topics/billing/schemas');
   await hers.getByRole('link', { name: 'billing-value, version 1' }).click();
-  await expect(hers.getByRole('button', { name: 'New version' })).toHaveAttribute('title', 'Missing right: write on topic billing');
+  await expect(hers.getByRole('button', { name: 'New version' })).toHaveAttribute(
+    'title',
+    'Missing right: write on topic billing',
+  );
   await open(hers, '/live');
   await expect(hers.getByText('Missing right: describe on the cluster')).toBeVisible();
   // A new password ends the session, which the page replaces.

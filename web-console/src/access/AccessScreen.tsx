@@ -34,9 +34,17 @@ export function AccessScreen() {
   const [cell, setCell] = useState<Cell>();
   const query = useQuery({
     queryKey: ['acls'],
-    queryFn: () => allPages((pageToken) => (fetch) => api.GET('/api/v1/acls', { params: { query: { limit: PAGE, pageToken } }, fetch })),
+    queryFn: () =>
+      allPages(
+        (pageToken) => (fetch) => api.GET('/api/v1/acls', { params: { query: { limit: PAGE, pageToken } }, fetch }),
+      ),
   });
-  const current = cell && query.data && matrixOf(query.data.items).rows.find(({ id }) => id === cell.row.id)?.cells.get(cell.principal);
+  const current =
+    cell &&
+    query.data &&
+    matrixOf(query.data.items)
+      .rows.find(({ id }) => id === cell.row.id)
+      ?.cells.get(cell.principal);
   return (
     <div className="page">
       <div className="head">
@@ -84,7 +92,9 @@ export function AccessScreen() {
 function Grid({ matrix, open }: { matrix: Matrix; open: (cell: Cell) => void }) {
   const principals = matrix.principals.slice(0, MOST_PRINCIPALS);
   const rows = matrix.rows.slice(0, MOST_ROWS);
-  const used = Object.entries(letters).filter(([operation]) => rows.some(({ cells }) => [...cells.values()].flat().some((acl) => acl.operation === operation)));
+  const used = Object.entries(letters).filter(([operation]) =>
+    rows.some(({ cells }) => [...cells.values()].flat().some((acl) => acl.operation === operation)),
+  );
   return (
     <>
       <div className="scroll" tabIndex={0} role="region" aria-label="Matrix">
@@ -107,7 +117,17 @@ function Grid({ matrix, open }: { matrix: Matrix; open: (cell: Cell) => void }) 
                 </th>
                 {principals.map((principal) => {
                   const acls = row.cells.get(principal);
-                  return <td key={principal}>{acls && <Letters acls={acls} label={`${principal}, ${row.type} ${row.name}`} open={() => open({ row, principal })} />}</td>;
+                  return (
+                    <td key={principal}>
+                      {acls && (
+                        <Letters
+                          acls={acls}
+                          label={`${principal}, ${row.type} ${row.name}`}
+                          open={() => open({ row, principal })}
+                        />
+                      )}
+                    </td>
+                  );
                 })}
               </tr>
             ))}
@@ -125,7 +145,8 @@ function Grid({ matrix, open }: { matrix: Matrix; open: (cell: Cell) => void }) 
         </span>
         {(matrix.rows.length > rows.length || matrix.principals.length > principals.length) && (
           <span>
-            Showing {rows.length} of {grouped(matrix.rows.length)} resources and {principals.length} of {grouped(matrix.principals.length)} principals. Use the filter to find others.
+            Showing {rows.length} of {grouped(matrix.rows.length)} resources and {principals.length} of{' '}
+            {grouped(matrix.principals.length)} principals. Use the filter to find others.
           </span>
         )}
       </p>
@@ -136,7 +157,12 @@ function Grid({ matrix, open }: { matrix: Matrix; open: (cell: Cell) => void }) 
 function Letters({ acls, label, open }: { acls: Acl[]; label: string; open: () => void }) {
   const allowed = operationsOf(acls, 'allow');
   const denied = operationsOf(acls, 'deny');
-  const words = [allowed.length > 0 && `may ${allowed.join(', ')}`, denied.length > 0 && `must not ${denied.join(', ')}`].filter(Boolean).join('; ');
+  const words = [
+    allowed.length > 0 && `may ${allowed.join(', ')}`,
+    denied.length > 0 && `must not ${denied.join(', ')}`,
+  ]
+    .filter(Boolean)
+    .join('; ');
   return (
     <button type="button" className="letters" title={words} onClick={open}>
       {allowed.map((operation) => (
@@ -185,7 +211,12 @@ function CellDialog({ cell: { row, principal }, acls, add, close }: CellDialogPr
                   <td>{acl.operation}</td>
                   <td>{acl.host === '*' ? 'all' : acl.host}</td>
                   <td>
-                    <Action needs={['alter', 'cluster']} danger aria-label={`Delete: ${acl.permission} ${acl.operation}`} onClick={() => remove(acl)}>
+                    <Action
+                      needs={['alter', 'cluster']}
+                      danger
+                      aria-label={`Delete: ${acl.permission} ${acl.operation}`}
+                      onClick={() => remove(acl)}
+                    >
                       Delete
                     </Action>
                   </td>
@@ -197,7 +228,17 @@ function CellDialog({ cell: { row, principal }, acls, add, close }: CellDialogPr
       )}
       <ProblemNotice error={mutation.error} />
       <footer>
-        <Action needs={['alter', 'cluster']} onClick={() => add({ principal, resourceType: row.type, resourceName: row.name.replace(/(?<=.)\*$/, ''), patternType: row.name.length > 1 && row.name.endsWith('*') ? 'prefixed' : 'literal' })}>
+        <Action
+          needs={['alter', 'cluster']}
+          onClick={() =>
+            add({
+              principal,
+              resourceType: row.type,
+              resourceName: row.name.replace(/(?<=.)\*$/, ''),
+              patternType: row.name.length > 1 && row.name.endsWith('*') ? 'prefixed' : 'literal',
+            })
+          }
+        >
           Add ACLs
         </Action>
         <button type="button" className="button primary" onClick={close}>

@@ -19,7 +19,16 @@ export type Type = (typeof types)[number][0];
 export const operations: Record<Type, readonly AclOperation[]> = {
   topic: ['read', 'write', 'create', 'delete', 'alter', 'describe', 'alterConfigs', 'describeConfigs', 'all'],
   group: ['read', 'delete', 'describe', 'all'],
-  cluster: ['create', 'alter', 'describe', 'alterConfigs', 'describeConfigs', 'idempotentWrite', 'clusterAction', 'all'],
+  cluster: [
+    'create',
+    'alter',
+    'describe',
+    'alterConfigs',
+    'describeConfigs',
+    'idempotentWrite',
+    'clusterAction',
+    'all',
+  ],
   transactionalId: ['write', 'describe', 'all'],
 };
 
@@ -30,7 +39,9 @@ export function CreateAcls({ like, close }: { like?: Partial<Acl>; close: () => 
   const [principal, setPrincipal] = useState(like?.principal ?? 'User:');
   const [permission, setPermission] = useState<'allow' | 'deny'>('allow');
   const [type, setType] = useState<Type>(types.map(([id]) => id).find((id) => id === like?.resourceType) ?? 'topic');
-  const [name, setName] = useState(like?.resourceName && type !== 'cluster' ? `${like.resourceName}${like.patternType === 'prefixed' ? '*' : ''}` : '');
+  const [name, setName] = useState(
+    like?.resourceName && type !== 'cluster' ? `${like.resourceName}${like.patternType === 'prefixed' ? '*' : ''}` : '',
+  );
   const [chosen, setChosen] = useState<readonly AclOperation[]>(['read']);
   const [host, setHost] = useState('');
   const mutation = useApiMutation<Schema['AclList']>(close);
@@ -51,7 +62,8 @@ export function CreateAcls({ like, close }: { like?: Partial<Acl>; close: () => 
       },
       fetch,
     });
-  const toggle = (operation: AclOperation, on: boolean) => setChosen(on ? [...chosen, operation] : chosen.filter((each) => each !== operation));
+  const toggle = (operation: AclOperation, on: boolean) =>
+    setChosen(on ? [...chosen, operation] : chosen.filter((each) => each !== operation));
   return (
     <Dialog title="Create ACLs" close={close} submit={() => mutation.mutate(call)}>
       <div className="pair">

@@ -15,7 +15,9 @@ const ANONYMOUS = 'User:ANONYMOUS';
 
 /** The last requests that ACLs denied, or would deny if they were enforced. */
 export function Denials() {
-  const query = useApiQuery(['denials'], (fetch) => api.GET('/api/v1/denials', { params: { query: { limit: MOST } }, fetch }));
+  const query = useApiQuery(['denials'], (fetch) =>
+    api.GET('/api/v1/denials', { params: { query: { limit: MOST } }, fetch }),
+  );
   const mutation = useApiMutation<Schema['AclList']>();
   return (
     <Panel title="Recently denied" bare>
@@ -52,7 +54,11 @@ export function Denials() {
                           <Action
                             needs={['alter', 'cluster']}
                             aria-label={`Allow ${principal}: ${cause(undefined, missing)}`}
-                            onClick={() => mutation.mutate((fetch) => api.POST('/api/v1/acls', { body: { items: [missing] }, fetch }))}
+                            onClick={() =>
+                              mutation.mutate((fetch) =>
+                                api.POST('/api/v1/acls', { body: { items: [missing] }, fetch }),
+                              )
+                            }
                           >
                             Allow
                           </Action>
@@ -72,5 +78,7 @@ export function Denials() {
 
 function cause(rule?: Schema['Acl'], missing?: Schema['Acl']): string {
   const acl = rule ?? missing;
-  return acl ? `${rule ? 'denied' : 'missing'}: ${acl.operation} ${acl.resourceType}${acl.resourceType === 'cluster' ? '' : ` ${nameOf(acl)}`}` : '';
+  return acl
+    ? `${rule ? 'denied' : 'missing'}: ${acl.operation} ${acl.resourceType}${acl.resourceType === 'cluster' ? '' : ` ${nameOf(acl)}`}`
+    : '';
 }

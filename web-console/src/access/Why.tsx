@@ -22,7 +22,12 @@ export function Why() {
   const [name, setName] = useState('');
   const [question, setQuestion] = useState<Question>();
   const ask = () =>
-    setQuestion({ principal, operation, resourceType: type, resourceName: type === 'cluster' ? 'kafka-cluster' : name });
+    setQuestion({
+      principal,
+      operation,
+      resourceType: type,
+      resourceName: type === 'cluster' ? 'kafka-cluster' : name,
+    });
   const choose = (next: Type) => {
     setType(next);
     if (!operations[next].includes(operation)) {
@@ -42,7 +47,12 @@ export function Why() {
           <Input value={principal} change={setPrincipal} required pattern="[^:\s]+:.+" autoCapitalize="off" />
         </Field>
         <Field label="Operation">
-          <Select label="Operation" value={operation} options={operations[type].map((each) => [each, each] as const)} change={setOperation} />
+          <Select
+            label="Operation"
+            value={operation}
+            options={operations[type].map((each) => [each, each] as const)}
+            change={setOperation}
+          />
         </Field>
         <Field label="Type">
           <Select label="Type" value={type} options={types} change={choose} />
@@ -79,7 +89,17 @@ function Answer({ question }: { question: Question }) {
               <>
                 <Code text={commandOf(acl)} label="missing ACL" />
                 <div className="bar">
-                  <Action needs={['alter', 'cluster']} onClick={() => mutation.mutate((fetch) => api.POST('/api/v1/acls', { body: { items: [acl] }, fetch }) as ReturnType<Call<Schema['AclList']>>)}>
+                  <Action
+                    needs={['alter', 'cluster']}
+                    onClick={() =>
+                      mutation.mutate(
+                        (fetch) =>
+                          api.POST('/api/v1/acls', { body: { items: [acl] }, fetch }) as ReturnType<
+                            Call<Schema['AclList']>
+                          >,
+                      )
+                    }
+                  >
                     Create this ACL
                   </Action>
                 </div>

@@ -34,15 +34,29 @@ test('the filter finds resources and principals', () => {
 });
 
 test('a cell lists each operation once, allowed and denied apart', () => {
-  const cell = [acl('a', 'write'), acl('a', 'read', { host: '10.0.0.1' }), acl('a', 'read'), acl('a', 'delete', { permission: 'deny' })];
+  const cell = [
+    acl('a', 'write'),
+    acl('a', 'read', { host: '10.0.0.1' }),
+    acl('a', 'read'),
+    acl('a', 'delete', { permission: 'deny' }),
+  ];
   expect(operationsOf(cell, 'allow')).toEqual(['read', 'write']);
   expect(operationsOf(cell, 'deny')).toEqual(['delete']);
 });
 
 test('the command for an ACL works in a shell', () => {
-  expect(commandOf(acl('User:ann', 'read', { patternType: 'prefixed' }))).toBe(`./jofka acl allow ann read topic 'orders*'`);
-  expect(commandOf(acl('User:*', 'alter', { resourceType: 'cluster', resourceName: 'kafka-cluster', permission: 'deny', host: '10.0.0.1' }))).toBe(
-    `./jofka acl deny '*' alter cluster --host 10.0.0.1`,
+  expect(commandOf(acl('User:ann', 'read', { patternType: 'prefixed' }))).toBe(
+    `./jofka acl allow ann read topic 'orders*'`,
   );
+  expect(
+    commandOf(
+      acl('User:*', 'alter', {
+        resourceType: 'cluster',
+        resourceName: 'kafka-cluster',
+        permission: 'deny',
+        host: '10.0.0.1',
+      }),
+    ),
+  ).toBe(`./jofka acl deny '*' alter cluster --host 10.0.0.1`);
   expect(commandOf(acl('User:a:b', 'read'))).toBe('./jofka acl allow User:a:b read topic orders');
 });

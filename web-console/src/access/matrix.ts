@@ -37,7 +37,8 @@ export interface Matrix {
   rows: Row[];
 }
 
-export const nameOf = ({ resourceName, patternType }: Acl) => (patternType === 'prefixed' ? `${resourceName}*` : resourceName);
+export const nameOf = ({ resourceName, patternType }: Acl) =>
+  patternType === 'prefixed' ? `${resourceName}*` : resourceName;
 
 /** Arranges ACLs by resource and principal. The text must occur in a resource, or in a principal. */
 export function matrixOf(acls: readonly Acl[], text = ''): Matrix {
@@ -57,13 +58,17 @@ export function matrixOf(acls: readonly Acl[], text = ''): Matrix {
   }
   return {
     principals: [...principals].sort(),
-    rows: [...rows.values()].sort((one, other) => one.type.localeCompare(other.type) || one.name.localeCompare(other.name)),
+    rows: [...rows.values()].sort(
+      (one, other) => one.type.localeCompare(other.type) || one.name.localeCompare(other.name),
+    ),
   };
 }
 
 /** The operations that a cell allows or denies, without duplicates for several hosts. */
 export function operationsOf(acls: readonly Acl[], permission: 'allow' | 'deny'): AclOperation[] {
-  const found = new Set(acls.filter((acl) => (acl.permission ?? 'allow') === permission).map(({ operation }) => operation));
+  const found = new Set(
+    acls.filter((acl) => (acl.permission ?? 'allow') === permission).map(({ operation }) => operation),
+  );
   return [...found].sort((one, other) => order.indexOf(one) - order.indexOf(other));
 }
 

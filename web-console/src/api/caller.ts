@@ -28,7 +28,8 @@ async function current(queries: QueryClient): Promise<Caller | null> {
 }
 
 /** The user of this page. Null if the node checks who callers are and this one has not logged in; undefined until known. */
-export const useCaller = () => useQuery({ queryKey: KEY, queryFn: ({ client }) => current(client), refetchInterval: 60_000 }).data;
+export const useCaller = () =>
+  useQuery({ queryKey: KEY, queryFn: ({ client }) => current(client), refetchInterval: 60_000 }).data;
 
 export const forgetCaller = (queries: QueryClient) => queries.resetQueries({ queryKey: KEY });
 

@@ -10,7 +10,9 @@ type Fetch = (request: Request) => Promise<Response>;
 /** A request that has not been sent. `run` sends it, `curlOf` shows it as a curl command. */
 export type Call<T> = (fetch?: Fetch) => Promise<{ data?: T; error?: unknown; response: Response }>;
 
-export const api = createClient<paths, 'application/json'>({ baseUrl: `${globalThis.location?.origin ?? 'http://localhost'}${root}` });
+export const api = createClient<paths, 'application/json'>({
+  baseUrl: `${globalThis.location?.origin ?? 'http://localhost'}${root}`,
+});
 
 /** Default request timeout. */
 const PATIENCE_MS = 20_000;
@@ -35,7 +37,10 @@ export class RegistryFailure extends Failure {
   }
 }
 
-export const isFinal = (error: Error) => (error instanceof RegistryFailure ? error.status < 500 : error instanceof Failure && error.problem?.retriable === false);
+export const isFinal = (error: Error) =>
+  error instanceof RegistryFailure
+    ? error.status < 500
+    : error instanceof Failure && error.problem?.retriable === false;
 
 const patient =
   (patienceMs: number): Fetch =>

@@ -24,7 +24,10 @@ export async function allPages<T>(page: (pageToken?: string) => Call<Page<T>>, m
 }
 
 /** Fetches all items with an id higher than `after`. The last id of a page is the start of the next one. */
-export async function allAfter<T extends { id: number }>(after: number, page: (after: number) => Call<{ items: T[] }>): Promise<T[]> {
+export async function allAfter<T extends { id: number }>(
+  after: number,
+  page: (after: number) => Call<{ items: T[] }>,
+): Promise<T[]> {
   const items: T[] = [];
   for (let from = after; ; from = items.at(-1)?.id ?? from) {
     const answer = await run(page(from));

@@ -8,10 +8,21 @@ export type Right = readonly [operation: Schema['AclOperation'], type: 'cluster'
 /** Returns the right in words if the user of this page lacks it and the node would therefore reject the request. */
 export function useMissing([operation, resourceType, name]: Right): string | undefined {
   const caller = useCaller();
-  const question = { principal: `User:${caller?.name}`, operation, resourceType, resourceName: name ?? 'kafka-cluster' };
-  const { data } = useApiQuery(['right', question], (fetch) => api.POST('/api/v1/acls/check', { body: question, fetch }), {
-    everyMs: 60_000,
-    enabled: Boolean(caller) && !isOpen(caller),
-  });
-  return data && !data.allowed && data.enforced ? `${operation} on ${name === undefined ? 'the cluster' : `${resourceType} ${name}`}` : undefined;
+  const question = {
+    principal: `User:${caller?.name}`,
+    operation,
+    resourceType,
+    resourceName: name ?? 'kafka-cluster',
+  };
+  const { data } = useApiQuery(
+    ['right', question],
+    (fetch) => api.POST('/api/v1/acls/check', { body: question, fetch }),
+    {
+      everyMs: 60_000,
+      enabled: Boolean(caller) && !isOpen(caller),
+    },
+  );
+  return data && !data.allowed && data.enforced
+    ? `${operation} on ${name === undefined ? 'the cluster' : `${resourceType} ${name}`}`
+    : undefined;
 }

@@ -23,7 +23,12 @@ export function Account() {
   }
   return (
     <>
-      <button type="button" className="button plain account" aria-label={`Logged in as ${caller.name}`} onClick={() => setOpen(true)}>
+      <button
+        type="button"
+        className="button plain account"
+        aria-label={`Logged in as ${caller.name}`}
+        onClick={() => setOpen(true)}
+      >
         <IconUser size={16} aria-hidden />
         <span>{caller.name}</span>
       </button>

@@ -30,7 +30,9 @@ function Disconnected({ since }: { since: number }) {
       <strong>
         {known ? `Node ${known.self}` : 'The node'} has not responded for <Since time={since} />.
       </strong>
-      <span>The data shown may be out of date.{others.length > 0 && ' This page switches to the next available node:'}</span>
+      <span>
+        The data shown may be out of date.{others.length > 0 && ' This page switches to the next available node:'}
+      </span>
       {known &&
         others.map((other) => (
           <a key={other.id} className="button" href={pageAt(other, known)}>

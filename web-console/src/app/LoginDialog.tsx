@@ -40,7 +40,12 @@ export function LoginDialog() {
     await forgetCaller(queries);
   };
   return (
-    <Dialog title={before ? 'Your session has ended' : 'Log in to Jofka'} close={() => void decline()} submit={() => void submit()} covering={!before}>
+    <Dialog
+      title={before ? 'Your session has ended' : 'Log in to Jofka'}
+      close={() => void decline()}
+      submit={() => void submit()}
+      covering={!before}
+    >
       <Field label="User">
         <Input value={user} change={setUser} required autoComplete="username" autoCapitalize="off" />
       </Field>

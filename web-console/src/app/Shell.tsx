@@ -1,6 +1,6 @@
 import { IconApi, IconMenu2, IconMoon, IconSearch, IconSun, IconSunMoon } from '@tabler/icons-react';
 import { Link, Outlet, useLocation } from '@tanstack/react-router';
-import { useCallback, useEffect, useState } from 'react';
+import { Fragment, useCallback, useEffect, useState } from 'react';
 import { useLogin } from '../api/login';
 import { useMissing } from '../api/right';
 import { root } from '../api/root';
@@ -10,7 +10,7 @@ import { CommandPalette } from './CommandPalette';
 import { Connection } from './Connection';
 import { ConnectionBanner } from './ConnectionBanner';
 import { LoginDialog } from './LoginDialog';
-import { screens } from './screens';
+import { mainScreens, screens } from './screens';
 import { useShortcuts } from './shortcuts';
 import { ShortcutsHelp } from './ShortcutsHelp';
 import { setTheme, useTheme } from './theme';
@@ -32,7 +32,7 @@ export function Shell() {
   return (
     <div className="shell">
       <header className="top">
-        <Link to="/live" className="brand" aria-label="Jofka, live view">
+        <Link to="/live" className="brand" aria-label="Jofka, home page">
           <img src={`${root}/console/favicon.svg`} width="24" height="24" alt="" />
           <span>Jofka</span>
         </Link>
@@ -48,13 +48,15 @@ export function Shell() {
         </div>
       </header>
       <nav className="side" aria-label="Screens">
-        {screens.map(({ to, name, icon: Icon }) => (
-          <Link key={to} to={to}>
-            <Icon size={18} stroke={1.7} aria-hidden />
-            {name}
-          </Link>
+        {screens.map(({ to, name, section, icon: Icon }, at) => (
+          <Fragment key={to}>
+            {at > 0 && section !== screens[at - 1]?.section && <span className="section">{section}</span>}
+            <Link to={to}>
+              <Icon size={18} stroke={1.7} aria-hidden />
+              {name}
+            </Link>
+          </Fragment>
         ))}
-        <hr />
         <a href={`${root}/openapi/ui`}>
           <IconApi size={18} stroke={1.7} aria-hidden />
           REST API
@@ -65,7 +67,7 @@ export function Shell() {
         <Outlet />
       </main>
       <nav className="foot" aria-label="Main screens">
-        {screens.slice(0, 4).map(({ to, name, icon: Icon }) => (
+        {mainScreens.map(({ to, name, icon: Icon }) => (
           <Link key={to} to={to}>
             <Icon size={20} stroke={1.7} aria-hidden />
             {name}
@@ -91,7 +93,13 @@ function ThemeButton() {
   const Icon = icons[theme];
   const label = `Theme: ${theme}. Switch to ${next[theme]}`;
   return (
-    <button type="button" className="button plain icon" aria-label={label} title={label} onClick={() => setTheme(next[theme])}>
+    <button
+      type="button"
+      className="button plain icon"
+      aria-label={label}
+      title={label}
+      onClick={() => setTheme(next[theme])}
+    >
       <Icon size={18} />
     </button>
   );

@@ -4,9 +4,9 @@ import { screens } from './screens';
 const others = [
   ['Ctrl K', 'Open the command palette'],
   ['/', 'Focus the filter'],
-  ['j k', 'Move down or up in a list, Enter to open'],
+  ['j k', 'Move down or up in a list, or show the next or previous record'],
   ['Space', 'Pause or play the live view'],
-  ['Esc', 'Close the dialog'],
+  ['Esc', 'Close the dialog or the record'],
   ['?', 'Show keyboard shortcuts'],
 ] as const;
 

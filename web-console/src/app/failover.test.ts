@@ -11,7 +11,9 @@ const at = (address: string) => new URL(address) as unknown as Location;
 
 test('failover keeps the URL of the page and prefers nodes that are not fenced', () => {
   const known = serving(node(1, 8080, true), node(2, 8090), node(3, 8100));
-  expect(failoverTargets(known, at('http://localhost:8090/console/topics/a/messages?from=7&key=b')).map(({ page }) => page)).toEqual([
+  expect(
+    failoverTargets(known, at('http://localhost:8090/console/topics/a/messages?from=7&key=b')).map(({ page }) => page),
+  ).toEqual([
     'http://10.0.0.7:8100/console/topics/a/messages?from=7&key=b',
     'http://10.0.0.7:8080/console/topics/a/messages?from=7&key=b',
   ]);
@@ -24,14 +26,21 @@ test('nodes with TLS are called with TLS', () => {
 
 test('the page does not fail over behind a proxy', () => {
   const known = serving(node(1, 8080), node(2, 8090));
-  for (const address of ['http://kafka.example.com/console/live', 'https://kafka.example.com/console/', 'http://node:8090/jofka/console/live']) {
+  for (const address of [
+    'http://kafka.example.com/console/live',
+    'https://kafka.example.com/console/',
+    'http://node:8090/jofka/console/live',
+  ]) {
     expect(failoverTargets(known, at(address)), address).toEqual([]);
   }
   expect(failoverTargets(serving(node(1, 81), node(2, 80)), at('http://node/console/live'))).toHaveLength(1);
 });
 
 test('the page fails over only if its own node does not respond, and to one that does', async () => {
-  const others = failoverTargets(serving(node(1, 8080), node(2, 8090), node(3, 8100)), at('http://localhost:8090/console/live'));
+  const others = failoverTargets(
+    serving(node(1, 8080), node(2, 8090), node(3, 8100)),
+    at('http://localhost:8090/console/live'),
+  );
   const next = (...living: string[]) => findTarget(others, async (origin) => living.includes(origin));
   expect(await next('', 'http://10.0.0.7:8080')).toBeUndefined();
   expect((await next('http://10.0.0.7:8100'))?.id).toBe(3);

@@ -12,7 +12,10 @@ export interface FailoverTarget {
  * Returns the other nodes, fenced ones last. The list is empty behind a proxy, because then the same URL leads to any
  * available node.
  */
-export function failoverTargets({ self, nodes }: Serving, { protocol, port, pathname, search }: Location): FailoverTarget[] {
+export function failoverTargets(
+  { self, nodes }: Serving,
+  { protocol, port, pathname, search }: Location,
+): FailoverTarget[] {
   const places = nodes.flatMap(({ id, fenced, endpoints }) => {
     const rest = endpoints.find(({ listener }) => listener === 'rest');
     return rest ? [{ id, fenced, ...rest }] : [];
@@ -29,7 +32,10 @@ export function failoverTargets({ self, nodes }: Serving, { protocol, port, path
 }
 
 /** Returns the first node that responds, or undefined if the node of this page still does. */
-export async function findTarget(others: readonly FailoverTarget[], answers: (origin: string) => Promise<boolean>): Promise<FailoverTarget | undefined> {
+export async function findTarget(
+  others: readonly FailoverTarget[],
+  answers: (origin: string) => Promise<boolean>,
+): Promise<FailoverTarget | undefined> {
   if (others.length === 0 || (await answers(''))) {
     return undefined;
   }

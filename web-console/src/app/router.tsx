@@ -1,10 +1,4 @@
-import {
-  createRootRoute,
-  createRoute,
-  createRouter,
-  lazyRouteComponent,
-  redirect,
-} from '@tanstack/react-router';
+import { createRootRoute, createRoute, createRouter, lazyRouteComponent, redirect } from '@tanstack/react-router';
 import { root as nodeRoot } from '../api/root';
 import { ErrorPage } from './ErrorPage';
 import { NotFound } from './NotFound';
@@ -52,7 +46,22 @@ const topicHome = createRoute({
 const messages = createRoute({
   getParentRoute: () => topic,
   path: '/messages',
-  validateSearch: texts('from', 'partition', 'where', 'since', 'until', 'key', 'text', 'header', 'pointer', 'equals', 'record', 'produce', 'file', 'latest'),
+  validateSearch: texts(
+    'from',
+    'partition',
+    'where',
+    'since',
+    'until',
+    'key',
+    'text',
+    'header',
+    'pointer',
+    'equals',
+    'record',
+    'produce',
+    'file',
+    'latest',
+  ),
   component: lazyRouteComponent(() => import('../messages/MessagesTab'), 'MessagesTab'),
 });
 
@@ -80,16 +89,20 @@ const topicSchemas = createRoute({
   component: lazyRouteComponent(() => import('../schemas/SchemasTab'), 'SchemasTab'),
 });
 
+/** Keeps bookmarks working. */
 const configuration = createRoute({
   getParentRoute: () => topic,
   path: '/configuration',
   validateSearch: texts('q'),
-  component: lazyRouteComponent(() => import('../topics/ConfigurationTab'), 'ConfigurationTab'),
+  beforeLoad: ({ params, search }) => {
+    throw redirect({ to: '/topics/$topic/settings', params, search });
+  },
 });
 
 const settings = createRoute({
   getParentRoute: () => topic,
   path: '/settings',
+  validateSearch: texts('q'),
   component: lazyRouteComponent(() => import('../topics/SettingsTab'), 'SettingsTab'),
 });
 
@@ -110,7 +123,7 @@ const group = createRoute({
 const queues = createRoute({
   getParentRoute: () => root,
   path: '/queues',
-  validateSearch: texts('q', 'sort'),
+  validateSearch: texts('q', 'sort', 'create'),
   component: lazyRouteComponent(() => import('../queues/QueuesScreen'), 'QueuesScreen'),
 });
 
@@ -202,6 +215,12 @@ const access = createRoute({
   component: lazyRouteComponent(() => import('../access/AccessScreen'), 'AccessScreen'),
 });
 
+const quotas = createRoute({
+  getParentRoute: () => root,
+  path: '/quotas',
+  component: lazyRouteComponent(() => import('../quotas/QuotasScreen'), 'QuotasScreen'),
+});
+
 const about = createRoute({
   getParentRoute: () => root,
   path: '/about',
@@ -230,6 +249,7 @@ export const router = createRouter({
     metrics,
     users,
     access,
+    quotas,
     about,
   ]),
   basepath: `${nodeRoot}/console`,

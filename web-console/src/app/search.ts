@@ -14,6 +14,8 @@ export function searchText(search: Record<string, unknown>): string {
 export function texts<Name extends string>(...names: Name[]) {
   return (search: Record<string, unknown>): { [name in Name]?: string } =>
     Object.fromEntries(
-      names.filter((name) => search[name] !== undefined && search[name] !== '').map((name) => [name, String(search[name])]),
+      names
+        .filter((name) => search[name] !== undefined && search[name] !== '')
+        .map((name) => [name, String(search[name])]),
     ) as { [name in Name]?: string };
 }

@@ -6,7 +6,12 @@ import { screens } from './screens';
 const CHORD_MS = 1500;
 
 const typing = (target: EventTarget | null) =>
-  target instanceof HTMLElement && (target.isContentEditable || /^(INPUT|TEXTAREA|SELECT)$/.test(target.tagName));
+  target instanceof HTMLElement &&
+  (target.isContentEditable || target.matches('input:not([type=checkbox]), textarea, select'));
+
+/** Whether a key is meant for the page, and not for a field or a dialog. */
+export const isShortcut = (event: KeyboardEvent) =>
+  !(event.ctrlKey || event.metaKey || event.altKey || typing(event.target) || document.querySelector('dialog[open]'));
 
 interface Wanted {
   palette: () => void;
@@ -23,7 +28,7 @@ export function useShortcuts({ palette, help }: Wanted) {
         palette();
         return;
       }
-      if (event.ctrlKey || event.metaKey || event.altKey || typing(event.target) || document.querySelector('dialog[open]')) {
+      if (!isShortcut(event)) {
         return;
       }
       const screen = Date.now() < chordUntil && screens.find(({ key }) => key === event.key);

@@ -1,25 +1,20 @@
-import { useSyncExternalStore } from 'react';
+import { store, useStored } from '../ui/stored';
 
 type Theme = 'system' | 'light' | 'dark';
 
 const KEY = 'jofka.theme';
-const watchers = new Set<() => void>();
 
 export const theme = () => themeOf(localStorage.getItem(KEY));
 
 export const themeOf = (text: string | null): Theme => (text === 'light' || text === 'dark' ? text : 'system');
 
 export function setTheme(chosen: Theme) {
-  localStorage.setItem(KEY, chosen);
-  showTheme();
-  for (const changed of watchers) {
-    changed();
-  }
+  showTheme(chosen);
+  store(KEY, chosen);
 }
 
 /** Applies the theme. CSS alone follows the system theme. */
-export function showTheme() {
-  const chosen = theme();
+export function showTheme(chosen = theme()) {
   if (chosen === 'system') {
     delete document.documentElement.dataset.theme;
   } else {
@@ -27,9 +22,4 @@ export function showTheme() {
   }
 }
 
-export function useTheme(): Theme {
-  return useSyncExternalStore((changed) => {
-    watchers.add(changed);
-    return () => watchers.delete(changed);
-  }, theme);
-}
+export const useTheme = (): Theme => useStored(KEY, themeOf)[0];

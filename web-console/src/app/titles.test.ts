@@ -3,8 +3,8 @@ import { titleOf } from './titles';
 
 test('the title names the content of the page', () => {
   expect(['/', '/live', '/topics/orders/messages', '/console/nodes/2', '/groups/a%20b'].map(titleOf)).toEqual([
-    'Live · Jofka',
-    'Live · Jofka',
+    'Home · Jofka',
+    'Home · Jofka',
     'orders · Jofka',
     'Node 2 · Jofka',
     'a b · Jofka',

@@ -17,7 +17,9 @@ const numbers = [
 
 export function DemoDialog({ close }: { close: () => void }) {
   const [topic, setTopic] = useState('demo');
-  const [values, setValues] = useState<Record<string, string>>(Object.fromEntries(numbers.map(([name, , , , usual]) => [name, usual])));
+  const [values, setValues] = useState<Record<string, string>>(
+    Object.fromEntries(numbers.map(([name, , , , usual]) => [name, usual])),
+  );
   const mutation = useApiMutation<Schema['DemoLoad']>(close);
   const body = { topic, ...Object.fromEntries(numbers.map(([name]) => [name, Number(values[name])])) };
   const call: Call<Schema['DemoLoad']> = (fetch) => api.POST('/api/v1/demo', { body, fetch });
@@ -29,7 +31,14 @@ export function DemoDialog({ close }: { close: () => void }) {
       <div className="pair">
         {numbers.map(([name, label, min, max]) => (
           <Field key={name} label={label}>
-            <Input type="number" min={min} max={max} required value={values[name] ?? ''} change={(value) => setValues({ ...values, [name]: value })} />
+            <Input
+              type="number"
+              min={min}
+              max={max}
+              required
+              value={values[name] ?? ''}
+              change={(value) => setValues({ ...values, [name]: value })}
+            />
           </Field>
         ))}
       </div>

@@ -33,7 +33,12 @@ export function DemoPanel() {
               {running.length === 0 && !ended && <p>Start producers and a consumer group to see records move.</p>}
               <div className="bar">
                 {running.length === 0 && (
-                  <Action needs={['alter', 'cluster']} primary disabled={start.isPending} onClick={() => start.mutate((fetch) => api.POST('/api/v1/demo', { body: {}, fetch }))}>
+                  <Action
+                    needs={['alter', 'cluster']}
+                    primary
+                    disabled={start.isPending}
+                    onClick={() => start.mutate((fetch) => api.POST('/api/v1/demo', { body: {}, fetch }))}
+                  >
                     <IconPlayerPlay size={16} aria-hidden /> Start demo load
                   </Action>
                 )}
@@ -61,7 +66,9 @@ function RunningLoad({ load }: { load: Load }) {
           type="button"
           className="button"
           disabled={stop.isPending}
-          onClick={() => stop.mutate((fetch) => api.DELETE('/api/v1/demo/{load}', { params: { path: { load: load.id } }, fetch }))}
+          onClick={() =>
+            stop.mutate((fetch) => api.DELETE('/api/v1/demo/{load}', { params: { path: { load: load.id } }, fetch }))
+          }
         >
           Stop
         </button>

@@ -5,7 +5,7 @@ import { fieldErrors, produce } from '../messages/outgoing';
 import { useEncoding, useTopicSchemas } from '../schemas/encoding';
 import { Code } from '../ui/Curl';
 import { Dialog } from '../ui/Dialog';
-import { Field, Input, Select } from '../ui/Field';
+import { Check, Field, Input, Select } from '../ui/Field';
 import { grouped, plural } from '../ui/numbers';
 import { ProblemNotice } from '../ui/Problem';
 import { type Format, formatOf, type Loaded, placed, recordsOf, requestsOf } from './records';
@@ -25,13 +25,20 @@ const encodings = [
 
 class InvalidRecord extends Error {}
 
-async function store(topic: string, records: Schema['RecordInput'][], coerce: boolean, stored: (count: number) => void) {
+async function store(
+  topic: string,
+  records: Schema['RecordInput'][],
+  coerce: boolean,
+  stored: (count: number) => void,
+) {
   let count = 0;
   for (const part of requestsOf(records)) {
     const { results, failed } = await run(produce(topic, part, coerce)).catch((error) => {
       // The node counts from the start of the request, the user from the start of the file.
       const [invalid] = fieldErrors(error instanceof Failure ? error.problem?.errors : []);
-      throw invalid ? new InvalidRecord(`Record ${grouped(count + invalid.record + 1)} was rejected: ${invalid.detail}`) : error;
+      throw invalid
+        ? new InvalidRecord(`Record ${grouped(count + invalid.record + 1)} was rejected: ${invalid.detail}`)
+        : error;
     });
     const first = results.findIndex(({ offset }) => offset === undefined);
     stored(count + part.length - failed);
@@ -43,7 +50,15 @@ async function store(topic: string, records: Schema['RecordInput'][], coerce: bo
 }
 
 /** Reads a whole file and shows its first records before any is sent. */
-export default function LoadDialog({ topic, partitions, close }: { topic: string; partitions: number; close: () => void }) {
+export default function LoadDialog({
+  topic,
+  partitions,
+  close,
+}: {
+  topic: string;
+  partitions: number;
+  close: () => void;
+}) {
   const queries = useQueryClient();
   const schemas = useTopicSchemas(topic);
   const keys = useEncoding('key', schemas.data?.key);
@@ -53,6 +68,7 @@ export default function LoadDialog({ topic, partitions, close }: { topic: string
   const [chosen, setFormat] = useState<Format>();
   const [keyField, setKeyField] = useState('');
   const [headerRow, setHeaderRow] = useState('');
+  const [hasDecimalPoints, setDecimalPoints] = useState(false);
   const [stored, setStored] = useState(0);
   const text = useQuery({
     queryKey: ['file', file?.name, file?.size, file?.lastModified, encoding],
@@ -65,14 +81,22 @@ export default function LoadDialog({ topic, partitions, close }: { topic: string
   const format = chosen ?? formatOf(file?.name ?? '', text.data ?? '');
   const read = useMemo((): { loaded?: Loaded; error?: Error } => {
     try {
-      return text.data ? { loaded: recordsOf(text.data, format, keyField, headerRow ? Number(headerRow) : undefined, { key: keys.typed, value: values.typed }) } : {};
+      return text.data
+        ? {
+            loaded: recordsOf(text.data, format, keyField, headerRow ? Number(headerRow) : undefined, {
+              key: keys.typed,
+              value: values.typed,
+            }),
+          }
+        : {};
     } catch (error) {
       return { error: error as Error };
     }
   }, [text.data, format, keyField, headerRow, keys.typed, values.typed]);
   const records = read.loaded?.records ?? [];
   const encodes = !read.loaded?.isDump && (keys.typed || values.typed);
-  const prepared = (record: Schema['RecordInput']) => placed(encodes ? { ...record, ...(record.key ? keys.members : {}), ...values.members } : record, partitions);
+  const prepared = (record: Schema['RecordInput']) =>
+    placed(encodes ? { ...record, ...(record.key ? keys.members : {}), ...values.members } : record, partitions);
   const load = useMutation({
     mutationFn: () => store(topic, records.map(prepared), encodes && format === 'csv', setStored),
     onSettled: () => queries.invalidateQueries(),
@@ -82,16 +106,23 @@ export default function LoadDialog({ topic, partitions, close }: { topic: string
     setFormat(undefined);
     setKeyField('');
     setHeaderRow('');
+    setDecimalPoints(false);
     setStored(0);
     load.reset();
   };
   const error = schemas.error ?? text.error ?? read.error;
   const isUntouched = load.isIdle || (stored === 0 && load.error instanceof InvalidRecord);
-  const isReady = records.length > 0 && isUntouched && schemas.isSuccess;
+  const ambiguous = values.typed && read.loaded?.ambiguous;
+  const isReady = records.length > 0 && isUntouched && schemas.isSuccess && (!ambiguous || hasDecimalPoints);
   return (
     <Dialog title={`Load a file into ${topic}`} close={close} submit={() => isReady && load.mutate()}>
       <Field label="File" hint="CSV, TSV, JSON or text, also compressed with gzip; up to 100 MiB">
-        <input type="file" aria-label="File" disabled={load.isPending} onChange={(event) => choose(event.target.files?.[0])} />
+        <input
+          type="file"
+          aria-label="File"
+          disabled={load.isPending}
+          onChange={(event) => choose(event.target.files?.[0])}
+        />
       </Field>
       <div className="pair">
         <Field label="Format">
@@ -101,23 +132,48 @@ export default function LoadDialog({ topic, partitions, close }: { topic: string
           <Select label="Encoding" value={encoding} options={encodings} change={setEncoding} />
         </Field>
         <Field label="Key">
-          <Select label="Key" value={keyField} options={[['', format === 'json' ? 'As in the file' : 'None'], ...(read.loaded?.fields ?? []).map((name) => [name, name] as const)]} change={setKeyField} />
+          <Select
+            label="Key"
+            value={keyField}
+            options={[
+              ['', format === 'json' ? 'As in the file' : 'None'],
+              ...(read.loaded?.fields ?? []).map((name) => [name, name] as const),
+            ]}
+            change={setKeyField}
+          />
         </Field>
         {format === 'csv' && (
           <Field label="Header row" hint="Rows above it are skipped; 0 for none">
-            <Input type="number" min={0} placeholder={`${read.loaded?.headerRow ?? ''}`} value={headerRow} change={setHeaderRow} />
+            <Input
+              type="number"
+              min={0}
+              placeholder={`${read.loaded?.headerRow ?? ''}`}
+              value={headerRow}
+              change={setHeaderRow}
+            />
           </Field>
         )}
       </div>
       {!read.loaded?.isDump && keyField && keys.fields}
       {!read.loaded?.isDump && values.fields}
+      {ambiguous && (
+        <Check checked={hasDecimalPoints} change={setDecimalPoints}>
+          The point in numbers such as {ambiguous} does not separate thousands, although the file has semicolons
+        </Check>
+      )}
       {error && (
         <div className="notice down" role="alert">
           {error.message}
         </div>
       )}
       {records.length > 0 && (
-        <Code label="first records" text={records.slice(0, 3).map(({ key, value, valueBase64 }) => `${key ? `${key}: ` : ''}${valueBase64 ?? value}`.slice(0, 300)).join('\n')} />
+        <Code
+          label="first records"
+          text={records
+            .slice(0, 3)
+            .map(({ key, value, valueBase64 }) => `${key ? `${key}: ` : ''}${valueBase64 ?? value}`.slice(0, 300))
+            .join('\n')}
+        />
       )}
       <ProblemNotice error={load.error} />
       {!load.isIdle && (

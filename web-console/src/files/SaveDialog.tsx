@@ -21,13 +21,26 @@ async function contentOf(topic: string, format: Format, progress: (records: numb
   let page: Schema['TopicRecordPage'] | undefined;
   let count = 0;
   while (!page?.atEnd) {
-    const query = { format: 'text', maxRecords: 10_000, ...(page ? { cursor: page.cursor } : { from: 'earliest' }) } as const;
-    page = await run<Schema['TopicRecordPage']>((fetch) => api.GET('/api/v1/topics/{topic}/records', { params: { path: { topic }, query }, fetch }));
-    const missing = page.unavailable?.[0]?.problem.detail ?? page.records.find(({ unreadable }) => unreadable)?.unreadable;
+    const query = {
+      format: 'text',
+      maxRecords: 10_000,
+      ...(page ? { cursor: page.cursor } : { from: 'earliest' }),
+    } as const;
+    page = await run<Schema['TopicRecordPage']>((fetch) =>
+      api.GET('/api/v1/topics/{topic}/records', { params: { path: { topic }, query }, fetch }),
+    );
+    const missing =
+      page.unavailable?.[0]?.problem.detail ?? page.records.find(({ unreadable }) => unreadable)?.unreadable;
     if (missing) {
       throw new Error(`Not all records can be read: ${missing}`);
     }
-    parts.push(new Blob(page.records.map((record) => (format === 'csv' ? csvRow(topic, record) : `${JSON.stringify({ topic, ...record })}\n`))));
+    parts.push(
+      new Blob(
+        page.records.map((record) =>
+          format === 'csv' ? csvRow(topic, record) : `${JSON.stringify({ topic, ...record })}\n`,
+        ),
+      ),
+    );
     if (parts.reduce((size, part) => size + part.size, 0) > MAX_BYTES) {
       throw new Error('The file would be larger than 100 MiB. Save the topic with "jofka consume".');
     }

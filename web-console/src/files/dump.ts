@@ -5,23 +5,41 @@ import { plain, rawItems, rawMembers } from './rawJson';
 type Stored = Schema['LogRecord'];
 type Input = Schema['RecordInput'];
 
-export const COLUMNS = ['topic', 'partition', 'offset', 'timestamp', 'key', 'value', 'headers', 'tombstone', 'keyBase64', 'valueBase64'];
+export const COLUMNS = [
+  'topic',
+  'partition',
+  'offset',
+  'timestamp',
+  'key',
+  'value',
+  'headers',
+  'tombstone',
+  'keyBase64',
+  'valueBase64',
+];
 
 /** With apostrophes in front too, so that reading can remove exactly one. */
 const FORMULA = /^'*([\t\r\n]|\s*[-=+@＝＋－＠])/;
 
 function cell(text: string): string {
-  return /^(-?\d+(\.\d+)?([eE][+-]?\d+)?|\w*)$/.test(text) ? text : `"${FORMULA.test(text) ? "'" : ''}${text.replaceAll('"', '""')}"`;
+  return /^(-?\d+(\.\d+)?([eE][+-]?\d+)?|\w*)$/.test(text)
+    ? text
+    : `"${FORMULA.test(text) ? "'" : ''}${text.replaceAll('"', '""')}"`;
 }
 
 /** Replaces a key or value that is text by its bytes, if `wanted` says so. */
-export function withBytes<T extends Input | Stored>(record: T, wanted: (part: 'key' | 'value', text: string) => boolean): T {
+export function withBytes<T extends Input | Stored>(
+  record: T,
+  wanted: (part: 'key' | 'value', text: string) => boolean,
+): T {
   const result = { ...record };
   for (const part of ['key', 'value'] as const) {
     const text = record[part];
     if (typeof text === 'string' && wanted(part, text)) {
       delete result[part];
-      result[`${part}Base64`] = btoa(Array.from(new TextEncoder().encode(text), (byte) => String.fromCharCode(byte)).join(''));
+      result[`${part}Base64`] = btoa(
+        Array.from(new TextEncoder().encode(text), (byte) => String.fromCharCode(byte)).join(''),
+      );
     }
   }
   return result;
@@ -35,7 +53,15 @@ export function csvRow(topic: string, stored: Stored): string {
   const record = withBytes(stored, (_, text) => CONTROL.test(text));
   const time = (record.timestampMs ?? -1) < 0 ? '' : new Date(record.timestampMs ?? 0).toISOString();
   const tombstone = record.value === null && record.valueBase64 === undefined;
-  const cells = [topic, record.partition, record.offset, time, record.key, record.value, record.headers && JSON.stringify(record.headers)];
+  const cells = [
+    topic,
+    record.partition,
+    record.offset,
+    time,
+    record.key,
+    record.value,
+    record.headers && JSON.stringify(record.headers),
+  ];
   return `${[...cells, tombstone ? 'true' : '', record.keyBase64, record.valueBase64].map((value) => cell(String(value ?? ''))).join(',')}\r\n`;
 }
 
@@ -62,7 +88,17 @@ function headersOf(json: string): Input['headers'] {
 
 const RENAMED: Record<string, string> = { payload: 'value', ts: 'timestampMs' };
 const IGNORED = ['topic', 'offset', 'tstype', 'broker', 'keyError', 'valueError'];
-const KEPT = ['keyBase64', 'valueBase64', 'partition', 'timestamp', 'timestampMs', 'keySchemaId', 'keyMessage', 'valueSchemaId', 'valueMessage'];
+const KEPT = [
+  'keyBase64',
+  'valueBase64',
+  'partition',
+  'timestamp',
+  'timestampMs',
+  'keySchemaId',
+  'keyMessage',
+  'valueSchemaId',
+  'valueMessage',
+];
 
 /** The records in a value of a dump by the command line, REST or kcat: one, those of a page, or none. */
 export function fromJson(json: string): Input[] {
@@ -73,15 +109,19 @@ export function fromJson(json: string): Input[] {
   if (!json.startsWith('{')) {
     throw new Error('A record must be a JSON object. Choose the format "JSON values".');
   }
-  const entries = [...members].filter(([name]) => !IGNORED.includes(name)).map(([given, raw]) => {
-    const name = RENAMED[given] ?? given;
-    if (name === 'key' || name === 'value') {
-      return [name, members.has(`${name}SchemaId`) ? new JsonText(raw) : plain(raw)];
-    }
-    if (name !== 'headers' && !KEPT.includes(name)) {
-      throw new Error(`A record has no member "${name}". To store each object as a value, choose the format "JSON values".`);
-    }
-    return [name, name === 'headers' ? headersOf(raw) : JSON.parse(raw)];
-  });
+  const entries = [...members]
+    .filter(([name]) => !IGNORED.includes(name))
+    .map(([given, raw]) => {
+      const name = RENAMED[given] ?? given;
+      if (name === 'key' || name === 'value') {
+        return [name, members.has(`${name}SchemaId`) ? new JsonText(raw) : plain(raw)];
+      }
+      if (name !== 'headers' && !KEPT.includes(name)) {
+        throw new Error(
+          `A record has no member "${name}". To store each object as a value, choose the format "JSON values".`,
+        );
+      }
+      return [name, name === 'headers' ? headersOf(raw) : JSON.parse(raw)];
+    });
   return [Object.fromEntries(entries)];
 }

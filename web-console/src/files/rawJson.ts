@@ -23,11 +23,14 @@ const parts = (json: string) => sequence(json.trim().slice(1, -1));
 /** The members of an object as they are written. */
 export function rawMembers(json: string): Map<string, string> {
   const all = json.trimStart().startsWith('{') ? parts(json) : [];
-  return new Map(all.flatMap((name, at) => (at % 2 === 0 ? [[JSON.parse(name) as string, all[at + 1] ?? 'null'] as const] : [])));
+  return new Map(
+    all.flatMap((name, at) => (at % 2 === 0 ? [[JSON.parse(name) as string, all[at + 1] ?? 'null'] as const] : [])),
+  );
 }
 
 /** The text of a string, other JSON as it is written, and null for null. */
-export const plain = (json = 'null') => (json.startsWith('"') || json === 'null' ? (JSON.parse(json) as string | null) : json);
+export const plain = (json = 'null') =>
+  json.startsWith('"') || json === 'null' ? (JSON.parse(json) as string | null) : json;
 
 export const rawItems = parts;
 
@@ -50,7 +53,11 @@ export function valuesOf(text: string): string[] {
   const lines = text.split('\n').map((line) => line.trim());
   const wrong = lines.findIndex((line) => line && problemOf(line));
   if (wrong >= 0) {
-    throw new Error(wrong === 0 ? `The file is not JSON: ${whole}` : `Line ${wrong + 1} is not JSON: ${problemOf(lines[wrong] ?? '')}`);
+    throw new Error(
+      wrong === 0
+        ? `The file is not JSON: ${whole}`
+        : `Line ${wrong + 1} is not JSON: ${problemOf(lines[wrong] ?? '')}`,
+    );
   }
   return lines.filter(Boolean);
 }

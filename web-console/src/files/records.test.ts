@@ -29,15 +29,20 @@ test.each([
 test('numbers keep their digits, and a member can be the key', () => {
   const text = '[\n {"id": 9007199254740993, "note": "a, ]"}\n]';
   expect(formatOf('export.json', text)).toBe('values');
-  expect(recordsOf(text, 'values', 'id').records).toEqual([{ key: '9007199254740993', value: '{"id":9007199254740993,"note":"a, ]"}' }]);
+  expect(recordsOf(text, 'values', 'id').records).toEqual([
+    { key: '9007199254740993', value: '{"id":9007199254740993,"note":"a, ]"}' },
+  ]);
   expect(() => recordsOf('{"a":1}\n{"a":\n', 'values')).toThrow('Line 2');
 });
 
 test('dumps of kcat and REST give their records', () => {
-  const text = '{"partition":4,"offset":0,"ts":5,"tstype":"create","headers":["h","1"],"key":null,"payload":"v"}\n{"cursor":"c","atEnd":true}\n';
+  const text =
+    '{"partition":4,"offset":0,"ts":5,"tstype":"create","headers":["h","1"],"key":null,"payload":"v"}\n{"cursor":"c","atEnd":true}\n';
   expect(formatOf('dump', text)).toBe('json');
   const records = recordsOf(text, 'json').records.map((record) => placed(record, 3));
-  expect(records).toEqual([{ partition: 1, timestampMs: 5, headers: [{ name: 'h', value: '1' }], key: null, value: 'v' }]);
+  expect(records).toEqual([
+    { partition: 1, timestampMs: 5, headers: [{ name: 'h', value: '1' }], key: null, value: 'v' },
+  ]);
 });
 
 test.each(['=1+1', "'=1", '@x', ' -a', '-5', 'a"b\nc'])('saved text %j is no formula and comes back', (value) => {
@@ -70,7 +75,10 @@ test.each([
 
 test('dumps of Avro that is valid UTF-8 keep their bytes', async () => {
   const record = { partition: 0, offset: 0, value: '\0\0\0\0\x01\x04ö' };
-  for (const [format, file] of [['json', JSON.stringify(record)], ['csv', `${COLUMNS.join()}\r\n${csvRow('t', record)}`]] as const) {
+  for (const [format, file] of [
+    ['json', JSON.stringify(record)],
+    ['csv', `${COLUMNS.join()}\r\n${csvRow('t', record)}`],
+  ] as const) {
     const { records } = recordsOf(await textOf(new Blob([file]), 'utf-8'), format, '', undefined, typed);
     expect(records).toEqual([{ partition: 0, valueBase64: Buffer.from(record.value).toString('base64') }]);
   }

@@ -9,6 +9,8 @@ type Input = Schema['RecordInput'];
 export type Format = 'csv' | 'values' | 'json' | 'lines';
 
 export interface Loaded {
+  /** A cell whose point may separate thousands. */
+  ambiguous?: string;
   records: Input[];
   /** Columns or members that can be the key. */
   fields: string[];
@@ -33,15 +35,18 @@ export function formatOf(name: string, text: string): Format {
 }
 
 function ofTable(text: string, keyField: string, given?: number): Loaded {
-  const { names, rows, headerRow } = tableOf(text, given);
+  const { names, rows, headerRow, ambiguous } = tableOf(text, given);
   if (names.join() === COLUMNS.join()) {
     return { records: rows.map(fromCsvRow), fields: [], headerRow, isDump: true };
   }
   const records = rows.map((row) => {
     const key = row[names.indexOf(keyField)];
-    return { ...(key && { key }), value: `{${names.map((name, at) => `${JSON.stringify(name)}:${JSON.stringify(row[at] ?? '')}`).join(',')}}` };
+    return {
+      ...(key && { key }),
+      value: `{${names.map((name, at) => `${JSON.stringify(name)}:${JSON.stringify(row[at] ?? '')}`).join(',')}}`,
+    };
   });
-  return { records, fields: names, headerRow };
+  return { records, fields: names, headerRow, ambiguous };
 }
 
 function ofValues(text: string, keyField: string, typed: Typed): Loaded {
@@ -62,7 +67,9 @@ export function recordsOf(text: string, format: Format, keyField = '', headerRow
   if (loaded.isDump) {
     return { ...loaded, records: loaded.records.map((record) => withBytes(record, (part) => typed[part])) };
   }
-  return typed.value ? { ...loaded, records: loaded.records.map((record) => ({ ...record, value: jsonOrString(String(record.value)) })) } : loaded;
+  return typed.value
+    ? { ...loaded, records: loaded.records.map((record) => ({ ...record, value: jsonOrString(String(record.value)) })) }
+    : loaded;
 }
 
 function parse(text: string, format: Format, keyField: string, headerRow: number | undefined, typed: Typed): Loaded {
@@ -74,7 +81,10 @@ function parse(text: string, format: Format, keyField: string, headerRow: number
     case 'json':
       return { records: valuesOf(text).flatMap(fromJson), fields: [], isDump: true };
     default:
-      return { records: (text ? text.replace(/\r?\n$/, '').split(/\r?\n/) : []).map((value) => ({ value })), fields: [] };
+      return {
+        records: (text ? text.replace(/\r?\n$/, '').split(/\r?\n/) : []).map((value) => ({ value })),
+        fields: [],
+      };
   }
 }
 

@@ -5,6 +5,8 @@ export interface Table {
   rows: string[][];
   /** Number of the row with the header, starting at 1. */
   headerRow: number;
+  /** A cell such as 1.250 in a file with semicolons, where the point mostly separates thousands. */
+  ambiguous?: string;
 }
 
 const SAMPLE_ROWS = 200;
@@ -32,16 +34,23 @@ function delimiterOf(text: string): string {
 function headerOf(rows: string[][]): number {
   const [width] = usual(rows.slice(0, SAMPLE_ROWS).map(extent).filter(Boolean));
   const named = (row: string[]) => row.slice(1).filter((cell) => cell.trim()).length + 1;
-  return Math.max(0, rows.findIndex((row) => !row[0]?.startsWith('# ') && extent(row) >= width && 2 * named(row) > extent(row))) + 1;
+  return (
+    Math.max(
+      0,
+      rows.findIndex((row) => !row[0]?.startsWith('# ') && extent(row) >= width && 2 * named(row) > extent(row)),
+    ) + 1
+  );
 }
 
 /** Reads CSV or TSV. A header row of 0 means that there is none. */
 export function tableOf(text: string, given?: number): Table {
   const declared = /^"?sep=(.)"?\r?\n/.exec(text);
   const body = text.slice(declared?.[0].length ?? 0);
-  const { data, errors } = Papa.parse<string[]>(body, { delimiter: declared?.[1] ?? delimiterOf(body) });
+  const { data, errors, meta } = Papa.parse<string[]>(body, { delimiter: declared?.[1] ?? delimiterOf(body) });
   if (errors[0]) {
-    throw new Error(`Row ${(errors[0].row ?? 0) + 1}: a quote is not closed, or one inside quotes is not written twice.`);
+    throw new Error(
+      `Row ${(errors[0].row ?? 0) + 1}: a quote is not closed, or one inside quotes is not written twice.`,
+    );
   }
   const headerRow = given ?? headerOf(data);
   const header = data[headerRow - 1] ?? [];
@@ -54,11 +63,24 @@ export function tableOf(text: string, given?: number): Table {
     throw new Error(`Row ${headerRow} looks like data. Enter the header row, or 0 if there is none.`);
   }
   const above = data[headerRow - 2] ?? [];
-  if (given === undefined && above.length > 0 && above.length < header.length && above.every((cell) => /^\s*[\p{L}_][\p{L}\w]*\s*$/u.test(cell))) {
-    throw new Error(`Row ${headerRow - 1} is a title, or a header with fewer cells than the rows. Enter the header row.`);
+  if (
+    given === undefined &&
+    above.length > 0 &&
+    above.length < header.length &&
+    above.every((cell) => /^\s*[\p{L}_][\p{L}\w]*\s*$/u.test(cell))
+  ) {
+    throw new Error(
+      `Row ${headerRow - 1} is a title, or a header with fewer cells than the rows. Enter the header row.`,
+    );
   }
   if (twice !== undefined || long) {
-    throw new Error(long ? `Row ${data.indexOf(long) + 1} has more cells than the header has columns.` : `Two columns are named "${twice}".`);
+    throw new Error(
+      long
+        ? `Row ${data.indexOf(long) + 1} has more cells than the header has columns.`
+        : `Two columns are named "${twice}".`,
+    );
   }
-  return { names, rows, headerRow };
+  const ambiguous =
+    meta.delimiter === ';' ? rows.flat().find((cell) => /^\s*-?[1-9]\d{0,2}\.\d{3}\s*$/.test(cell)) : undefined;
+  return { names, rows, headerRow, ambiguous };
 }

@@ -19,7 +19,11 @@ async function unpacked(file: Blob): Promise<Uint8Array> {
   try {
     return new Uint8Array(await new Response(stream.pipeThrough(limit)).arrayBuffer());
   } catch {
-    throw new Error(size > MAX_BYTES ? 'The file is larger than 100 MiB. Load it with "jofka produce".' : 'The file is damaged, cut off, or several gzip files in one, which only "jofka produce" reads.');
+    throw new Error(
+      size > MAX_BYTES
+        ? 'The file is larger than 100 MiB. Load it with "jofka produce".'
+        : 'The file is damaged, cut off, or several gzip files in one, which only "jofka produce" reads.',
+    );
   }
 }
 

@@ -29,7 +29,14 @@ export function AssignmentStrip({ members }: { members: Member[] }) {
               <span>
                 {member}
                 <small>
-                  {[clientId !== member && clientId, host, plural(assignment.reduce((sum, { partitions }) => sum + partitions.length, 0), 'partition')]
+                  {[
+                    clientId !== member && clientId,
+                    host,
+                    plural(
+                      assignment.reduce((sum, { partitions }) => sum + partitions.length, 0),
+                      'partition',
+                    ),
+                  ]
                     .filter(Boolean)
                     .join(', ')}
                 </small>

@@ -10,6 +10,7 @@ import { PlanDialog } from '../ui/PlanDialog';
 import { AssignmentStrip } from './AssignmentStrip';
 import { GroupState } from './groupColumns';
 import { LagPanel } from './LagPanel';
+import { lagCause } from './lagCause';
 import { ResetDialog } from './ResetDialog';
 
 const route = getRouteApi('/groups/$group');
@@ -23,13 +24,20 @@ export function GroupScreen() {
   const describe: Call<Schema['Group']> = (fetch) => api.GET('/api/v1/groups/{group}', { params, fetch });
   const members: Call<Schema['MemberPage']> = (fetch) => api.GET('/api/v1/groups/{group}/members', { params, fetch });
   const lag: Call<Schema['GroupLag']> = (fetch) => api.GET('/api/v1/groups/{group}/lag', { params, fetch });
-  const history: Call<Schema['LagHistory']> = (fetch) => api.GET('/api/v1/groups/{group}/lag/history', { params, fetch });
+  const history: Call<Schema['LagHistory']> = (fetch) =>
+    api.GET('/api/v1/groups/{group}/lag/history', { params, fetch });
   const described = useApiQuery(['group', group], describe, { everyMs: 2_000 });
   const joined = useApiQuery(['group', group, 'members'], members, { everyMs: 2_000 });
   const behind = useApiQuery(['group', group, 'lag'], lag, { everyMs: 2_000 });
   const past = useApiQuery(['group', group, 'lag', 'history'], history);
+  const cause = behind.data && described.data && lagCause(behind.data, described.data.members ?? 0);
   const setReset = (open: boolean) =>
-    void navigate({ to: '/groups/$group', params: { group }, search: { reset: open ? 'yes' : undefined }, replace: true });
+    void navigate({
+      to: '/groups/$group',
+      params: { group },
+      search: { reset: open ? 'yes' : undefined },
+      replace: true,
+    });
   return (
     <div className="page">
       <div className="head">
@@ -56,13 +64,16 @@ export function GroupScreen() {
       <AsyncContent of={described}>
         {() => (
           <>
+            {cause && <div className="notice leader">{cause}</div>}
             <section className="panel" aria-label="Partition assignment">
               <header>
                 <h2>Partition assignment</h2>
               </header>
               <AsyncContent of={joined}>{({ items }) => <AssignmentStrip members={items} />}</AsyncContent>
             </section>
-            <AsyncContent of={behind}>{(data) => <LagPanel lag={data} at={behind.dataUpdatedAt} samples={past.data?.samples ?? []} />}</AsyncContent>
+            <AsyncContent of={behind}>
+              {(data) => <LagPanel lag={data} at={behind.dataUpdatedAt} samples={past.data?.samples ?? []} />}
+            </AsyncContent>
           </>
         )}
       </AsyncContent>
@@ -75,7 +86,10 @@ export function GroupScreen() {
           close={() => setDeleting(false)}
           done={() => void navigate({ to: '/groups' })}
           call={(dryRun) => (fetch) =>
-            api.DELETE('/api/v1/groups/{group}', { params: { path: { group }, query: { dryRun: dryRun || undefined } }, fetch })
+            api.DELETE('/api/v1/groups/{group}', {
+              params: { path: { group }, query: { dryRun: dryRun || undefined } },
+              fetch,
+            })
           }
           plan={({ total }) => (
             <div className="notice down">

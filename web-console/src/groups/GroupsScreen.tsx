@@ -1,13 +1,13 @@
-import { useQuery } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
 import { api } from '../api/client';
-import { allPages, PAGE } from '../api/pages';
 import { AsyncContent, EmptyState } from '../ui/AsyncContent';
 import { ShowRequest } from '../ui/Curl';
 import { Input } from '../ui/Field';
 import { grouped, plural } from '../ui/numbers';
+import { matches } from '../ui/filter';
 import { Table } from '../ui/Table';
 import { groupColumns } from './groupColumns';
+import { useGroups } from './useGroups';
 
 const route = getRouteApi('/groups');
 
@@ -15,12 +15,7 @@ export function GroupsScreen() {
   const { q = '', sort = 'name' } = route.useSearch();
   const navigate = route.useNavigate();
   const change = (search: object) => void navigate({ search: (before) => ({ ...before, ...search }), replace: true });
-  const query = useQuery({
-    queryKey: ['groups'],
-    refetchInterval: 3_000,
-    queryFn: () =>
-      allPages((pageToken) => (fetch) => api.GET('/api/v1/groups', { params: { query: { limit: PAGE, pageToken, figures: true } }, fetch })),
-  });
+  const query = useGroups(3_000);
   return (
     <div className="page fill">
       <div className="head">
@@ -31,12 +26,19 @@ export function GroupsScreen() {
         </div>
       </div>
       <div className="filter">
-        <Input data-filter type="search" aria-label="Filter by name" placeholder="Filter by name  /" value={q} change={(text) => change({ q: text })} />
+        <Input
+          data-filter
+          type="search"
+          aria-label="Filter by name"
+          placeholder="Filter by name  /"
+          value={q}
+          change={(text) => change({ q: text })}
+        />
       </div>
       <section className="panel fill" aria-label="List of groups">
         <AsyncContent of={query}>
           {({ items }) => {
-            const rows = items.filter(({ name }) => name.toLowerCase().includes(q.toLowerCase()));
+            const rows = items.filter(({ name }) => matches(name, q));
             return (
               <Table
                 label={`Groups, ${plural(rows.length, 'row')}`}
@@ -51,7 +53,8 @@ export function GroupsScreen() {
                     <EmptyState title={`No groups match “${q}”`} />
                   ) : (
                     <EmptyState title="No groups yet">
-                      Consumers in a group share the partitions of their topics. Start the demo load in the live view to create a group.
+                      Consumers in a group share the partitions of their topics. Start the demo load on the home page to
+                      create a group.
                     </EmptyState>
                   )
                 }

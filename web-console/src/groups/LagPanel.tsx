@@ -51,33 +51,38 @@ export function LagPanel({ lag, at, samples }: LagPanelProps) {
                 <th className="number">Committed</th>
                 <th className="number">Log end</th>
                 <th className="number">Lag</th>
-                <th style={{ width: '30%' }} aria-hidden />
+                <th className="number">Oldest unread</th>
+                <th style={{ width: '20%' }} aria-hidden />
                 <th>Member</th>
               </tr>
             </thead>
             <tbody>
-              {lag.partitions.map(({ topic, partition, committedOffset, endOffset, lagRecords, lagSeconds, member }) => (
-                <tr key={`${topic} ${partition}`}>
-                  <td>
-                    <Link
-                      to="/topics/$topic/messages"
-                      params={{ topic }}
-                      search={{ partition: String(partition), from: committedOffset === undefined ? undefined : String(committedOffset) }}
-                    >
-                      {topic} {partition}
-                    </Link>
-                  </td>
-                  <td className="number">{committedOffset === undefined ? 'none' : grouped(committedOffset)}</td>
-                  <td className="number">{endOffset === undefined ? 'no leader' : grouped(endOffset)}</td>
-                  <td className="number" title={lagSeconds === undefined ? undefined : duration(lagSeconds * 1000)}>
-                    {lagRecords === undefined ? '' : grouped(lagRecords)}
-                  </td>
-                  <td aria-hidden>
-                    <div className="meter" style={{ width: `${(100 * (lagRecords ?? 0)) / most}%` }} />
-                  </td>
-                  <td className="quiet">{member ?? 'none'}</td>
-                </tr>
-              ))}
+              {lag.partitions.map(
+                ({ topic, partition, committedOffset, endOffset, lagRecords, lagSeconds, member }) => (
+                  <tr key={`${topic} ${partition}`}>
+                    <td>
+                      <Link
+                        to="/topics/$topic/messages"
+                        params={{ topic }}
+                        search={{
+                          partition: String(partition),
+                          from: committedOffset === undefined ? 'earliest' : String(committedOffset),
+                        }}
+                      >
+                        {topic} {partition}
+                      </Link>
+                    </td>
+                    <td className="number">{committedOffset === undefined ? 'none' : grouped(committedOffset)}</td>
+                    <td className="number">{endOffset === undefined ? 'no leader' : grouped(endOffset)}</td>
+                    <td className="number">{lagRecords === undefined ? '' : grouped(lagRecords)}</td>
+                    <td className="number">{lagSeconds ? duration(lagSeconds * 1000) : ''}</td>
+                    <td aria-hidden>
+                      <div className="meter" style={{ width: `${(100 * (lagRecords ?? 0)) / most}%` }} />
+                    </td>
+                    <td className="quiet">{member ?? 'none'}</td>
+                  </tr>
+                ),
+              )}
             </tbody>
           </table>
         </div>

@@ -1,13 +1,17 @@
 import { useState } from 'react';
 import { api, type Schema } from '../api/client';
+import { AmountInput } from '../config/AmountInput';
+import { durationUnits, storedValue } from '../config/units';
+import { fromInput, toInput, useZone } from '../ui/zone';
 import { EmptyState } from '../ui/AsyncContent';
 import { Field, Input, Select } from '../ui/Field';
-import { grouped } from '../ui/numbers';
+import { grouped, plural } from '../ui/numbers';
 import { PlanDialog } from '../ui/PlanDialog';
 
 const ways = [
   ['earliest', 'Earliest: read all records again'],
   ['latest', 'Latest: skip all existing records'],
+  ['ago', 'A time ago'],
   ['time', 'Specific time'],
   ['offset', 'Specific offset'],
   ['shift', 'Shift by a number of records'],
@@ -22,17 +26,35 @@ interface ResetDialogProps {
 export function ResetDialog({ group, lag, close }: ResetDialogProps) {
   const topics = [...new Set(lag?.partitions.map(({ topic }) => topic))];
   const [way, setWay] = useState<(typeof ways)[number][0]>('earliest');
-  const [topic, setTopic] = useState('');
-  const [time, setTime] = useState(() => new Date(Date.now() - 3_600_000).toISOString().slice(0, 19));
+  const [topic = topics.length === 1 ? topics.join() : '', setTopic] = useState<string>();
+  const [partition, setPartition] = useState('');
+  const [zone] = useZone();
+  const [time, setTime] = useState(() => toInput(zone, new Date(Date.now() - 3_600_000).toISOString()));
+  const [ago, setAgo] = useState({ number: '1', unit: 'hours' });
+  const agoMs = storedValue(durationUnits, ago);
   const [count, setCount] = useState('0');
+  const to = {
+    earliest: way,
+    latest: way,
+    ago: agoMs && `-${ago.number.trim()}${ago.unit.replace('milliseconds', 'ms')}`,
+    time: fromInput(zone, time),
+    offset: count,
+    shift: count,
+  }[way];
   const body: Schema['OffsetReset'] = {
-    ...(way === 'shift' ? { shiftBy: Number(count) } : { to: { earliest: way, latest: way, time: `${time}Z`, offset: count }[way] }),
+    ...(way === 'shift' ? { shiftBy: Number(count) } : { to }),
     ...(topic && { topics: [topic] }),
+    ...(topic && partition && { partitions: [Number(partition)] }),
   };
+  const partitions =
+    lag?.partitions
+      .filter((each) => each.topic === topic)
+      .map((each) => [String(each.partition), `Partition ${each.partition}`] as const) ?? [];
   return (
     <PlanDialog<Schema['OffsetResetResult']>
       title={`Reset offsets of ${group}`}
       action="Reset"
+      isIncomplete={!to}
       close={close}
       call={(dryRun) => (fetch) =>
         api.PATCH('/api/v1/groups/{group}/offsets', {
@@ -48,18 +70,39 @@ export function ResetDialog({ group, lag, close }: ResetDialogProps) {
           <Select label="Reset to" value={way} options={ways} change={setWay} />
         </Field>
         {way === 'time' && (
-          <Field label="Time (UTC)">
-            <Input type="datetime-local" step="1" value={time} change={(text) => text && setTime(text.padEnd(19, ':00'))} />
+          <Field label={`Time (${zone})`}>
+            <Input type="datetime-local" step="1" value={time} change={setTime} />
           </Field>
         )}
         {(way === 'offset' || way === 'shift') && (
           <Field label={way === 'offset' ? 'Offset' : 'Records (negative to go back)'}>
-            <Input type="number" value={count} change={(text) => setCount(text || '0')} />
+            <Input type="number" value={count} change={setCount} />
           </Field>
         )}
+      </div>
+      {way === 'ago' && <AmountInput label="Time before now" units={durationUnits} amount={ago} change={setAgo} />}
+      <div className="pair">
         <Field label="Topics">
-          <Select label="Topics" value={topic} options={[['', 'All topics'] as const, ...topics.map((name) => [name, name] as const)]} change={setTopic} />
+          <Select
+            label="Topics"
+            value={topic}
+            options={[['', 'All topics'] as const, ...topics.map((name) => [name, name] as const)]}
+            change={(name) => {
+              setTopic(name);
+              setPartition('');
+            }}
+          />
         </Field>
+        {topic && (
+          <Field label="Partitions">
+            <Select
+              label="Partitions"
+              value={partition}
+              options={[['', 'All partitions'], ...partitions]}
+              change={setPartition}
+            />
+          </Field>
+        )}
       </div>
     </PlanDialog>
   );
@@ -73,7 +116,7 @@ function Plan({ moves }: { moves: Schema['OffsetMove'][] }) {
   return (
     <>
       <div className={`notice ${sum('skipped') > 0 ? 'down' : 'ok'}`} role="status">
-        <strong>{grouped(sum('repeated'))} records will be read again.</strong>
+        <strong>{plural(sum('repeated'), 'record')} will be read again.</strong>
         <strong>{grouped(sum('skipped'))} will be skipped.</strong>
       </div>
       <div className="scroll plan" tabIndex={0}>

@@ -2,6 +2,7 @@ import { Link } from '@tanstack/react-router';
 import type { Schema } from '../api/client';
 import type { Column } from '../ui/columns';
 import { grouped } from '../ui/numbers';
+import { LongName } from '../ui/LongName';
 import { Pill, type Tone } from '../ui/Pill';
 import { Unknown } from '../ui/Unknown';
 import { type Trend, trendOf } from './trend';
@@ -50,15 +51,21 @@ export const groupColumns: Column<Group>[] = [
   {
     id: 'name',
     title: 'Name',
-    width: 'minmax(96px, 2fr)',
+    width: 'minmax(96px, 1fr)',
     order: ({ name }) => name,
     cell: ({ name }) => (
-      <Link to="/groups/$group" params={{ group: name }} title={name}>
-        {name}
+      <Link to="/groups/$group" params={{ group: name }} title={name} aria-label={name}>
+        <LongName name={name} />
       </Link>
     ),
   },
-  { id: 'state', title: 'State', width: 'minmax(112px, 1fr)', order: ({ state }) => state, cell: ({ state }) => <GroupState state={state} /> },
+  {
+    id: 'state',
+    title: 'State',
+    width: '112px',
+    order: ({ state }) => state,
+    cell: ({ state }) => <GroupState state={state} />,
+  },
   {
     id: 'lag',
     title: 'Lag',
@@ -67,6 +74,14 @@ export const groupColumns: Column<Group>[] = [
     order: ({ figures }) => figures?.lagRecords ?? -1,
     cell: ({ figures }) => <Lag figures={figures} />,
   },
-  { id: 'members', title: 'Members', width: '72px', number: true, wideOnly: true, order: ({ members = 0 }) => members, cell: ({ members = 0 }) => grouped(members) },
-  { id: 'type', title: 'Protocol', width: 'minmax(80px, 1fr)', wideOnly: true, order: ({ type }) => type, cell: ({ type }) => type },
+  {
+    id: 'members',
+    title: 'Members',
+    width: '72px',
+    number: true,
+    wideOnly: true,
+    order: ({ members = 0 }) => members,
+    cell: ({ members = 0 }) => grouped(members),
+  },
+  { id: 'type', title: 'Protocol', width: '80px', wideOnly: true, order: ({ type }) => type, cell: ({ type }) => type },
 ];

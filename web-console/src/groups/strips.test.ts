@@ -8,7 +8,12 @@ test('letters continue with AA after Z', () => {
 test('a partition shows its current member before its target member', () => {
   const member = { protocol: 'consumer', memberEpoch: 2 };
   const { topics } = strips([
-    { ...member, member: 'one', assignment: [{ topic: 'orders', partitions: [1, 0] }], target: [{ topic: 'orders', partitions: [0] }] },
+    {
+      ...member,
+      member: 'one',
+      assignment: [{ topic: 'orders', partitions: [1, 0] }],
+      target: [{ topic: 'orders', partitions: [0] }],
+    },
     { ...member, member: 'two', assignment: [], target: [{ topic: 'orders', partitions: [1, 2] }] },
   ]);
   expect(topics).toEqual([

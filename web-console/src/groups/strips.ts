@@ -37,9 +37,11 @@ export function strips(members: readonly Member[]) {
   }
   return {
     letters,
-    topics: [...topics].sort(([a], [b]) => (a < b ? -1 : 1)).map(([topic, boxes]) => ({
-      topic,
-      boxes: [...boxes.values()].sort((a, b) => a.partition - b.partition),
-    })),
+    topics: [...topics]
+      .sort(([a], [b]) => (a < b ? -1 : 1))
+      .map(([topic, boxes]) => ({
+        topic,
+        boxes: [...boxes.values()].sort((a, b) => a.partition - b.partition),
+      })),
   };
 }

@@ -25,15 +25,20 @@ export function FaultDialog({ verb, node, close }: FaultDialogProps) {
   const mutation = useApiMutation<Schema['Lab']>(close);
   const sample = useFeed().metrics.at(-1);
   const leads = sample?.nodes.find((each) => each.node === node)?.leaders ?? 0;
-  const body = lasts ? { ttlSeconds: Number(seconds), ...(verb === 'slow-disk' && { delayMs: Number(delay) }) } : undefined;
+  const body = lasts
+    ? { ttlSeconds: Number(seconds), ...(verb === 'slow-disk' && { delayMs: Number(delay) }) }
+    : undefined;
   const call: Call<Schema['Lab']> = (fetch) =>
     api.POST('/api/v1/lab/nodes/{node}/{verb}', { params: { path: { node, verb } }, body, fetch });
   return (
     <Dialog title={title} close={close} submit={() => mutation.mutate(call)}>
       <p>{text}</p>
       <p className="quiet">
-        Node {node} leads {plural(leads, 'partition')}{sample?.controller === node && ' and is the active controller'}.
-        {serves && verb !== 'flip-bit' && ' It serves this page, which switches to another node if this one stops responding.'}
+        Node {node} leads {plural(leads, 'partition')}
+        {sample?.controller === node && ' and is the active controller'}.
+        {serves &&
+          verb !== 'flip-bit' &&
+          ' It serves this page, which switches to another node if this one stops responding.'}
       </p>
       {lasts && (
         <div className="pair">

@@ -18,7 +18,12 @@ export function Incidents() {
   return (
     <Panel title="Recovery" bare>
       {incidents.map((incident, at) => (
-        <Stopwatch key={incident.id} incident={incident} demoLoad={demoLoadDuring(incident, demo.data?.items)} short={at > 0 && incident.done} />
+        <Stopwatch
+          key={incident.id}
+          incident={incident}
+          demoLoad={demoLoadDuring(incident, demo.data?.items)}
+          short={at > 0 && incident.done}
+        />
       ))}
     </Panel>
   );
@@ -44,7 +49,9 @@ function Stopwatch({ incident, demoLoad, short }: StopwatchProps) {
   return (
     <article className="stopwatch" aria-label={incident.sentence ?? incident.cause}>
       <h3>{incident.sentence ?? incident.cause}</h3>
-      <output data-done={incident.done}>{duration(incident.done ? Math.max(...steps.map(({ ms = 0 }) => ms)) : passed)}</output>
+      <output data-done={incident.done}>
+        {duration(incident.done ? Math.max(...steps.map(({ ms = 0 }) => ms)) : passed)}
+      </output>
       {!short && (
         <ol>
           <li className="done">
@@ -58,7 +65,10 @@ function Stopwatch({ incident, demoLoad, short }: StopwatchProps) {
             </li>
           ))}
           {demoLoad?.checked !== undefined && (
-            <li className={demoLoad.lost ? 'lost-records' : 'done'} title="The demo load checks that its acknowledged records are in the log">
+            <li
+              className={demoLoad.lost ? 'lost-records' : 'done'}
+              title="The demo load checks that its acknowledged records are in the log"
+            >
               <span>Acknowledged records lost</span>
               <time>
                 {grouped(demoLoad.lost ?? 0)} of {grouped(demoLoad.checked)}

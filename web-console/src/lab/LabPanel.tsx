@@ -3,7 +3,7 @@ import { api, type Schema } from '../api/client';
 import { useApiMutation } from '../api/mutation';
 import { useApiQuery } from '../api/query';
 import { useServing } from '../api/serving';
-import { AsyncContent, EmptyState } from '../ui/AsyncContent';
+import { AsyncContent } from '../ui/AsyncContent';
 import { Choice } from '../ui/Field';
 import { Panel } from '../ui/Panel';
 import { ProblemNotice } from '../ui/Problem';
@@ -18,6 +18,7 @@ interface LabPanelProps {
   choose: (node: number) => void;
 }
 
+/** Absent unless the nodes were started with the failure lab. */
 export function LabPanel({ nodes, chosen, choose }: LabPanelProps) {
   const query = useApiQuery(['lab'], (fetch) => api.GET('/api/v1/lab', { fetch }), { everyMs: 1_000 });
   const [verb, setVerb] = useState<Verb | 'link'>();
@@ -25,47 +26,50 @@ export function LabPanel({ nodes, chosen, choose }: LabPanelProps) {
   const self = useServing()?.self;
   const node = chosen ?? defaultNode(nodes, self);
   const close = () => setVerb(undefined);
+  if (node === undefined || (query.data ? !query.data.enabled : !query.error)) {
+    return null;
+  }
   return (
     <Panel
       title="Failure lab"
       actions={
         query.data?.faults.length ? (
-          <button type="button" className="button" onClick={() => heal.mutate((fetch) => api.POST('/api/v1/lab/heal', { fetch }))}>
+          <button
+            type="button"
+            className="button"
+            onClick={() => heal.mutate((fetch) => api.POST('/api/v1/lab/heal', { fetch }))}
+          >
             Heal all
           </button>
         ) : undefined
       }
     >
       <AsyncContent of={query}>
-        {(lab) =>
-          lab.enabled && node !== undefined ? (
-            <div className="stack">
-              <Choice
-                label="Node"
-                value={String(node)}
-                options={nodes.map((id) => [String(id), `Node ${id}`] as const)}
-                change={(id) => Number(id) !== chosen && choose(Number(id))}
-              />
-              {self !== undefined && <span className="quiet">Node {self} serves this page.</span>}
-              <div className="bar">
-                {verbsFor(lab, node).map(({ id, name }) => (
-                  <button key={id} type="button" className="button" onClick={() => setVerb(id)}>
-                    {name}…
-                  </button>
-                ))}
-                <button type="button" className="button" onClick={() => setVerb('link')}>
-                  Link…
+        {(lab) => (
+          <div className="stack">
+            <Choice
+              label="Node"
+              value={String(node)}
+              options={nodes.map((id) => [String(id), `Node ${id}`] as const)}
+              change={(id) => Number(id) !== chosen && choose(Number(id))}
+            />
+            {self !== undefined && <span className="quiet">Node {self} serves this page.</span>}
+            <div className="bar">
+              {verbsFor(lab, node).map(({ id, name }) => (
+                <button key={id} type="button" className="button" onClick={() => setVerb(id)}>
+                  {name}…
                 </button>
-              </div>
-              <Faults lab={lab} />
-              <ProblemNotice error={heal.error} />
-              {verb === 'link' && <LinkDialog nodes={nodes} from={node} close={close} />}
-              {verb && verb !== 'link' && <FaultDialog verb={verb} node={node} close={close} />}
+              ))}
+              <button type="button" className="button" onClick={() => setVerb('link')}>
+                Link…
+              </button>
             </div>
-          ) : (
-            <EmptyState title="Failure lab is disabled">{lab.note ?? 'Start the nodes with --lab to inject faults and watch the cluster recover.'}</EmptyState>
-          )
-        }
+            <Faults lab={lab} />
+            <ProblemNotice error={heal.error} />
+            {verb === 'link' && <LinkDialog nodes={nodes} from={node} close={close} />}
+            {verb && verb !== 'link' && <FaultDialog verb={verb} node={node} close={close} />}
+          </div>
+        )}
       </AsyncContent>
     </Panel>
   );

@@ -21,7 +21,10 @@ test('the lab preselects a node that does not serve the page', () => {
 test('a new controller is a step only if the old one was lost', () => {
   const incident = { id: 'a', cause: 'kill', at: '', done: false, detectedMs: 300, ledMs: 700 };
   expect(stepsOf(incident).map(({ name }) => name)).not.toContain('New controller elected');
-  expect(stepsOf({ ...incident, wasController: true, controllerMs: 400 })[1]).toEqual({ name: 'New controller elected', ms: 400 });
+  expect(stepsOf({ ...incident, wasController: true, controllerMs: 400 })[1]).toEqual({
+    name: 'New controller elected',
+    ms: 400,
+  });
 });
 
 test('only a demo load that ran during the incident can report lost records', () => {

@@ -25,15 +25,17 @@ export function EventLog({ events, complete }: { events: readonly ClusterEvent[]
       ) : (
         <div className="story" role="log" aria-label="Events, newest first" tabIndex={0}>
           <ol>
-          {newest.map(({ id, at, type, sentence, node, details }) => (
-            <li key={id} className={toneOf(type)} title={`${type}, reported by node ${node}`}>
-              <time dateTime={at}>{clock(at)}</time>
-              <span>
-                {sentence}
-                {type.startsWith('log.') && typeof details?.partition === 'string' && <LogPlace id={details.partition} node={node} />}
-              </span>
-            </li>
-          ))}
+            {newest.map(({ id, at, type, sentence, node, details }) => (
+              <li key={id} className={toneOf(type)} title={`${type}, reported by node ${node}`}>
+                <time dateTime={at}>{clock(at)}</time>
+                <span>
+                  {sentence}
+                  {type.startsWith('log.') && typeof details?.partition === 'string' && (
+                    <LogPlace id={details.partition} node={node} />
+                  )}
+                </span>
+              </li>
+            ))}
           </ol>
         </div>
       )}

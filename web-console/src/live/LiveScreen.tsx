@@ -7,7 +7,7 @@ import { DemoPanel } from '../demo/DemoPanel';
 import { Incidents } from '../lab/Incidents';
 import { LabPanel } from '../lab/LabPanel';
 import { ShowRequest } from '../ui/Curl';
-import { BackupLine } from './BackupLine';
+import { Attention } from '../home/Attention';
 import { EventLog } from './EventLog';
 import { useFeed } from './feed';
 import { FeedLoading } from './FeedLoading';
@@ -23,9 +23,20 @@ import { topologyStateOf } from './topologyState';
 const route = getRouteApi('/live');
 
 export function LiveScreen() {
+  return (
+    <div className="page">
+      <h1 className="hidden-text">Home</h1>
+      <Attention />
+      <Cluster />
+    </div>
+  );
+}
+
+function Cluster() {
   const search = route.useSearch();
   const navigate = route.useNavigate();
-  const change = (part: Partial<typeof search>) => void navigate({ search: (before) => ({ ...before, ...part }), replace: true });
+  const change = (part: Partial<typeof search>) =>
+    void navigate({ search: (before) => ({ ...before, ...part }), replace: true });
   const { metrics, events, flow, caughtUp } = useFeed();
   const newest = Date.parse(metrics.at(-1)?.at ?? '') || 0;
   const playhead = usePlayhead(search, newest, change);
@@ -36,21 +47,14 @@ export function LiveScreen() {
   );
   const sample = playhead.live ? metrics.at(-1) : (metrics[after(metrics, playhead.time) - 1] ?? metrics[0]);
   if (!sample) {
-    return (
-      <div className="page">
-        <h1 className="hidden-text">Live</h1>
-        <FeedLoading rows={12} />
-      </div>
-    );
+    return <FeedLoading rows={12} />;
   }
   const shownEvents = playhead.live ? events : events.slice(0, after(events, playhead.time));
   const chosen = search.node === undefined ? undefined : Number(search.node);
   const choose = (node?: number) => change({ node: node === undefined || node === chosen ? undefined : String(node) });
   return (
-    <div className="page">
-      <h1 className="hidden-text">Live</h1>
+    <>
       <Tiles sample={sample} />
-      <BackupLine />
       <div className="live-grid">
         <div className="column">
           <section className="panel" aria-label="Cluster topology">
@@ -68,8 +72,21 @@ export function LiveScreen() {
                 />
               </div>
             </header>
-            <Topology topology={topologyStateOf(sample, voters)} flow={flow} time={playhead.time} live={playhead.live} chosen={chosen} choose={choose} />
-            <TimeBar playhead={playhead} from={Date.parse(metrics[0]?.at ?? sample.at)} to={newest} events={events} change={change} />
+            <Topology
+              topology={topologyStateOf(sample, voters)}
+              flow={flow}
+              time={playhead.time}
+              live={playhead.live}
+              chosen={chosen}
+              choose={choose}
+            />
+            <TimeBar
+              playhead={playhead}
+              from={Date.parse(metrics[0]?.at ?? sample.at)}
+              to={newest}
+              events={events}
+              change={change}
+            />
           </section>
           <div className="columns">
             <DemoPanel />
@@ -83,13 +100,13 @@ export function LiveScreen() {
           <EventLog events={shownEvents} complete={caughtUp} />
         </div>
       </div>
-    </div>
+    </>
   );
 }
 
 function Legend() {
   return (
-    <ul className="legend">
+    <ul className="flow-legend">
       <li className="produce">produced</li>
       <li className="fetch">consumed and replicated</li>
     </ul>

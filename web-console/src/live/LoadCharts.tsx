@@ -9,7 +9,8 @@ const MINUTES = 3;
 export function LoadCharts({ metrics }: { metrics: readonly MetricSample[] }) {
   const shown = lastMinutes(metrics, MINUTES);
   const times = shown.map(({ at }) => Date.parse(at) / 1000);
-  const of = (value: (total: MetricSample['total']) => number | undefined) => shown.map(({ total }) => value(total) ?? null);
+  const of = (value: (total: MetricSample['total']) => number | undefined) =>
+    shown.map(({ total }) => value(total) ?? null);
   return (
     <section className="panel charts" aria-label="Load">
       <Chart

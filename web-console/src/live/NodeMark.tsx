@@ -35,7 +35,9 @@ export function NodeMark({ node, place, radius, chosen, choose }: NodeMarkProps)
         <circle className="body" r={radius} />
       </g>
       <g className={`label ${node.state}`} aria-hidden>
-        {node.state === 'leader' && <path className="crown" transform={`translate(0 ${-radius + 1})`} d="M-9 2l-2-11 6 5 5-8 5 8 6-5-2 11z" />}
+        {node.state === 'leader' && (
+          <path className="crown" transform={`translate(0 ${-radius + 1})`} d="M-9 2l-2-11 6 5 5-8 5 8 6-5-2 11z" />
+        )}
         <text y="4" className="id">
           {node.id}
         </text>

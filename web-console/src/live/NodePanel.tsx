@@ -20,7 +20,10 @@ export function NodePanel({ node, sample, close }: NodePanelProps) {
           ? ([
               ['Quorum', `${found.raft.role}, term ${found.raft.term}`],
               ['Vote', found.raft.votedFor === undefined ? 'none in this term' : `node ${found.raft.votedFor}`],
-              ['Metadata log', `${grouped(found.raft.committedOffset)} of ${grouped(found.raft.logEndOffset)} committed`],
+              [
+                'Metadata log',
+                `${grouped(found.raft.committedOffset)} of ${grouped(found.raft.logEndOffset)} committed`,
+              ],
             ] as [string, string][])
           : []),
         ...(found.load

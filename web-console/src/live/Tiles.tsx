@@ -13,7 +13,13 @@ export function Tiles({ sample }: { sample: MetricSample }) {
         name="Partitions"
         bad={offline > 0}
         value={grouped(partitions)}
-        more={offline > 0 ? `${grouped(offline)} offline` : underReplicated > 0 ? `${grouped(underReplicated)} under-replicated` : 'all in sync'}
+        more={
+          offline > 0
+            ? `${grouped(offline)} offline`
+            : underReplicated > 0
+              ? `${grouped(underReplicated)} under-replicated`
+              : 'all in sync'
+        }
       />
       <Tile name="Produced" value={short(total.producedRecords)} more="records/s" exact={total.producedRecords} />
       <Tile name="Consumed" value={short(total.fetchedRecords)} more="records/s" exact={total.fetchedRecords} />

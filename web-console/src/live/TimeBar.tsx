@@ -50,7 +50,12 @@ export function TimeBar({ playhead, from, to, events, change }: TimeBarProps) {
           onChange={({ target }) => change({ at: at(Number(target.value)), speed: undefined })}
         />
         {marks.map((event) => (
-          <i key={event.id} aria-hidden className={toneOf(event.type)} style={{ left: `${(100 * (Date.parse(event.at) - from)) / Math.max(1, to - from)}%` }} />
+          <i
+            key={event.id}
+            aria-hidden
+            className={toneOf(event.type)}
+            style={{ left: `${(100 * (Date.parse(event.at) - from)) / Math.max(1, to - from)}%` }}
+          />
         ))}
       </div>
       {live ? (

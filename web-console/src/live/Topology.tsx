@@ -22,7 +22,11 @@ export function Topology({ topology, flow, time, live, chosen, choose }: Topolog
   const still = useStill();
   const { nodes, controller, votes, term, committed } = topology;
   const endpoints = flowEndpointsAt(flow, time);
-  const shape = JSON.stringify([nodes.map(({ id, voter }) => [id, voter]), [...endpoints.sources.keys()], [...endpoints.sinks.keys()]]);
+  const shape = JSON.stringify([
+    nodes.map(({ id, voter }) => [id, voter]),
+    [...endpoints.sources.keys()],
+    [...endpoints.sinks.keys()],
+  ]);
   // Recompute the layout only when nodes or clients are added or removed, not with every sample.
   const plan = useMemo(() => {
     const [members, sources, sinks] = JSON.parse(shape) as [[number, boolean][], string[], string[]];
@@ -31,8 +35,18 @@ export function Topology({ topology, flow, time, live, chosen, choose }: Topolog
   }, [shape, narrow]);
   const lead = controller === undefined ? undefined : plan.nodes.get(controller);
   return (
-    <svg className="topology" viewBox={`0 0 ${plan.width} ${plan.height}`} role="group" aria-label="Cluster">
-      {lead && nodes.map(({ id, state, voter }) => voter && state !== 'down' && <Spoke key={id} from={lead} to={plan.nodes.get(id) ?? lead} />)}
+    <svg
+      className="topology"
+      style={nodes.length > 1 ? undefined : { maxHeight: plan.height }}
+      viewBox={`0 0 ${plan.width} ${plan.height}`}
+      role="group"
+      aria-label="Cluster"
+    >
+      {lead &&
+        nodes.map(
+          ({ id, state, voter }) =>
+            voter && state !== 'down' && <Spoke key={id} from={lead} to={plan.nodes.get(id) ?? lead} />,
+        )}
       {votes.map(({ from, to }) => (
         <Spoke key={from} vote from={plan.nodes.get(from) ?? plan.middle} to={plan.nodes.get(to) ?? plan.middle} />
       ))}
@@ -49,7 +63,14 @@ export function Topology({ topology, flow, time, live, chosen, choose }: Topolog
         const place = plan.nodes.get(node.id);
         return (
           place && (
-            <NodeMark key={node.id} node={node} place={place} radius={plan.radius} chosen={chosen === node.id} choose={() => choose(node.id)} />
+            <NodeMark
+              key={node.id}
+              node={node}
+              place={place}
+              radius={plan.radius}
+              chosen={chosen === node.id}
+              choose={() => choose(node.id)}
+            />
           )
         );
       })}

@@ -64,7 +64,9 @@ function summary(kind: string, events: ClusterEvent[]): string {
   return [...leaders]
     .map(([leader, led]) => {
       const partitions = led === 1 ? 'partition' : 'partitions';
-      return leader === undefined || leader === -1 ? `${led} ${partitions} offline` : `Node ${leader} leads ${led} more ${partitions}`;
+      return leader === undefined || leader === -1
+        ? `${led} ${partitions} offline`
+        : `Node ${leader} leads ${led} more ${partitions}`;
     })
     .join('. ');
 }

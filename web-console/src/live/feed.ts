@@ -42,9 +42,15 @@ function publish(disconnectedSince?: number) {
 async function catchUp() {
   const query = (after: number) => ({ params: { query: { after, limit: PAGE } } });
   await Promise.all([
-    allAfter(metrics.lastId, (id) => (fetch) => api.GET('/api/v1/metrics/live', { ...query(id), fetch })).then((all) => metrics.take(all)),
-    allAfter(events.lastId, (id) => (fetch) => api.GET('/api/v1/events', { ...query(id), fetch })).then((all) => events.take(all)),
-    allAfter(flow.lastId, (id) => (fetch) => api.GET('/api/v1/flow', { ...query(id), fetch })).then((all) => flow.take(all)),
+    allAfter(metrics.lastId, (id) => (fetch) => api.GET('/api/v1/metrics/live', { ...query(id), fetch })).then((all) =>
+      metrics.take(all),
+    ),
+    allAfter(events.lastId, (id) => (fetch) => api.GET('/api/v1/events', { ...query(id), fetch })).then((all) =>
+      events.take(all),
+    ),
+    allAfter(flow.lastId, (id) => (fetch) => api.GET('/api/v1/flow', { ...query(id), fetch })).then((all) =>
+      flow.take(all),
+    ),
   ]);
   caughtUp = true;
   publish(feed.disconnectedSince);

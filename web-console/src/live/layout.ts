@@ -50,7 +50,9 @@ export function layout({ voters, others, sources, sinks, narrow }: Wanted): Layo
     nodes.set(node, { x, y: below + row * (2 * radius + 34) });
   });
   const end = Math.max(middle.y + 30, ...[...nodes.values()].map(({ y }) => y + radius + 26));
-  const height = Math.max(narrow ? 0 : 300, end + edge + 10);
+  // One node needs only the height of its clients.
+  const least = nodes.size > 1 ? 300 : Math.min(300, 60 * (Math.max(sources.length, sinks.length) + 1));
+  const height = Math.max(narrow ? 0 : least, end + edge + 10);
   return {
     width,
     height,

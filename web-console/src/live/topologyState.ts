@@ -32,7 +32,9 @@ export function topologyStateOf(sample: MetricSample, voters: ReadonlySet<number
     votes: elected
       ? []
       : sample.nodes.flatMap(({ node, raft: own }) =>
-          own?.term === term && own.votedFor !== undefined && own.votedFor !== node ? [{ from: node, to: own.votedFor }] : [],
+          own?.term === term && own.votedFor !== undefined && own.votedFor !== node
+            ? [{ from: node, to: own.votedFor }]
+            : [],
         ),
     term,
     committed: Math.max(0, ...raft.map(({ committedOffset }) => committedOffset)),

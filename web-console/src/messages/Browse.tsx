@@ -1,29 +1,25 @@
 import { IconPlayerStop } from '@tabler/icons-react';
-import { useMemo } from 'react';
 import { Action } from '../ui/Action';
 import { AsyncContent, EmptyState } from '../ui/AsyncContent';
 import { ShowRequest } from '../ui/Curl';
 import { clock, grouped, plural } from '../ui/numbers';
 import { Pill } from '../ui/Pill';
 import { ProblemNotice } from '../ui/Problem';
-import { Table } from '../ui/Table';
 import { FailedNotice } from './FailedNotice';
-import type { LogRecord } from './incoming';
 import { filtered } from './place';
-import { recordColumns, recordKey } from './recordColumns';
+import { type Listing, RecordTable } from './RecordTable';
 import { type Found, pageCall, type Search } from './search';
 import { UnreadableNotices } from './UnreadableNotices';
 import { useSearch } from './useSearch';
 
 interface BrowseProps {
   search: Search;
-  open: (record: LogRecord) => void;
+  listing: Listing;
   produce: () => void;
 }
 
-export function Browse({ search, open, produce }: BrowseProps) {
+export function Browse({ search, listing, produce }: BrowseProps) {
   const { query, running, error, stop, resume } = useSearch(search);
-  const columns = useMemo(() => recordColumns(open), [open]);
   const newest = search.place.kind === 'newest';
   const bounded = Boolean(search.since || search.until);
   const searched = filtered(search.filters) || bounded;
@@ -51,7 +47,11 @@ export function Browse({ search, open, produce }: BrowseProps) {
             <ProblemNotice error={error} />
             <FailedNotice of={found.progress} />
             <UnreadableNotices topic={search.topic} of={found.unreadable} />
-            {found.records.length === 0 ? empty(found) : <Table label="Records" rows={found.records} columns={columns} rowKey={recordKey} open={open} />}
+            {found.records.length === 0 ? (
+              empty(found)
+            ) : (
+              <RecordTable topic={search.topic} label="Records" records={found.records} listing={listing} />
+            )}
             <footer className="bar foot-bar">
               <span className="quiet" role="status">
                 {plural(found.records.length, 'record')}
@@ -81,7 +81,13 @@ function Progress({ found, running, toggle }: { found: Found; running: boolean; 
   const { scanned, remaining } = found.progress;
   return (
     <header>
-      {running ? <Pill tone="candidate">Searching</Pill> : isComplete(found) ? <Pill tone="ok">Search complete</Pill> : <Pill tone="neutral">Search incomplete</Pill>}
+      {running ? (
+        <Pill tone="candidate">Searching</Pill>
+      ) : isComplete(found) ? (
+        <Pill tone="ok">Search complete</Pill>
+      ) : (
+        <Pill tone="neutral">Search incomplete</Pill>
+      )}
       {remaining > 0 && <progress aria-label="Search progress" value={scanned} max={scanned + remaining} />}
       <span className="quiet">
         {grouped(scanned)} scanned{remaining > 0 && `, ${grouped(remaining)} remaining`}

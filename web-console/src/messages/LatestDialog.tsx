@@ -8,26 +8,33 @@ import { Check, Field, Input } from '../ui/Field';
 import { grouped } from '../ui/numbers';
 import { ProblemNotice } from '../ui/Problem';
 import { asText, type LogRecord } from './incoming';
-import { RecordDetails, SHOWN_BYTES } from './RecordDialog';
+import { partOf } from './outgoing';
+import { RecordDetails, SHOWN_BYTES } from './RecordDetails';
+import { formatsOf, type Preview, useView } from './view';
 
 interface Lookup {
-  key: string;
+  key?: string;
+  keyBase64?: string;
   partition?: 'all';
 }
 
 const absences: Record<string, string> = { UNKNOWN_KEY: 'No record has this key', KEY_DELETED: 'This key was deleted' };
 
-function latest(topic: string, query: Lookup & { cursor?: string; timeoutMs?: number; maxValueBytes?: number }): Call<LogRecord> {
+function latest(
+  topic: string,
+  query: Lookup & Partial<Preview> & { cursor?: string; timeoutMs?: number },
+): Call<LogRecord> {
   return (fetch) => api.GET('/api/v1/topics/{topic}/records/latest', { params: { path: { topic }, query }, fetch });
 }
 
 /** Continues an incomplete scan until it ends or the user leaves. */
-async function lookUp(topic: string, lookup: Lookup, signal: AbortSignal): Promise<LogRecord> {
+async function lookUp(topic: string, lookup: Lookup & Partial<Preview>, signal: AbortSignal): Promise<LogRecord> {
   for (let cursor: string | undefined; ; ) {
     try {
       return await run(asText(latest(topic, { ...lookup, cursor, timeoutMs: 1_000, maxValueBytes: SHOWN_BYTES })));
     } catch (error) {
-      const next = error instanceof Failure && error.problem && 'cursor' in error.problem ? String(error.problem.cursor) : cursor;
+      const next =
+        error instanceof Failure && error.problem && 'cursor' in error.problem ? String(error.problem.cursor) : cursor;
       if (next === cursor || signal.aborted) {
         throw error;
       }
@@ -36,28 +43,58 @@ async function lookUp(topic: string, lookup: Lookup, signal: AbortSignal): Promi
   }
 }
 
-export function LatestDialog({ topic, initialKey = '', close }: { topic: string; initialKey?: string; close: () => void }) {
-  const [form, setForm] = useState<Lookup>({ key: initialKey });
+export function LatestDialog({
+  topic,
+  initialKey = '',
+  close,
+}: {
+  topic: string;
+  initialKey?: string;
+  close: () => void;
+}) {
+  const [view] = useView(topic);
+  const [form, setForm] = useState<Lookup & { key: string }>({ key: initialKey });
+  const format = view.key === 'auto' ? 'text' : view.key;
+  const { members, error } = partOf('key', format, form.key);
+  const lookup = { ...members, partition: form.partition };
   const [asked, setAsked] = useState<{ lookup: Lookup; at: number }>();
   const query = useQuery({
     queryKey: ['latest', topic, asked],
-    queryFn: ({ signal }) => (asked ? lookUp(topic, asked.lookup, signal) : null),
+    queryFn: ({ signal }) => (asked ? lookUp(topic, { ...asked.lookup, ...formatsOf(view) }, signal) : null),
     refetchOnWindowFocus: false,
     gcTime: 0,
   });
   const searching = asked !== undefined && query.isFetching;
   const absence = query.error instanceof Failure && absences[query.error.problem?.code ?? ''];
   return (
-    <Dialog title="Latest value of a key" close={close} submit={() => setAsked(searching ? undefined : { lookup: form, at: Date.now() })} wide>
-      <Field label="Key" hint="As text, or as JSON if keys have a schema">
+    <Dialog
+      title="Latest value of a key"
+      close={close}
+      submit={() => setAsked(searching || error ? undefined : { lookup, at: Date.now() })}
+      wide
+    >
+      <Field
+        label="Key"
+        hint={
+          format === 'text' ? 'As text, or as JSON if keys have a schema' : `As ${format}, like the keys in the list`
+        }
+        error={form.key ? error : undefined}
+      >
         <Input value={form.key} change={(key) => setForm({ ...form, key })} />
       </Field>
-      <Check checked={form.partition === 'all'} change={(all) => setForm({ ...form, partition: all ? 'all' : undefined })}>
+      <Check
+        checked={form.partition === 'all'}
+        change={(all) => setForm({ ...form, partition: all ? 'all' : undefined })}
+      >
         Compare all partitions, in case the key was written to more than one
       </Check>
-      <Curl of={latest(topic, form)} />
+      <Curl of={latest(topic, lookup)} />
       {searching && <p role="status">Searching…</p>}
-      {absence ? <EmptyState title={absence}>{query.error?.message}</EmptyState> : <ProblemNotice error={query.error} />}
+      {absence ? (
+        <EmptyState title={absence}>{query.error?.message}</EmptyState>
+      ) : (
+        <ProblemNotice error={query.error} />
+      )}
       {query.data && (
         <>
           <h3>

@@ -1,16 +1,15 @@
 import { IconPlayerPause, IconPlayerPlay } from '@tabler/icons-react';
-import { useMemo, useState } from 'react';
+import { useState } from 'react';
 import { api } from '../api/client';
 import { useApiQuery } from '../api/query';
 import { EmptyState } from '../ui/AsyncContent';
 import { grouped } from '../ui/numbers';
 import { Pill } from '../ui/Pill';
 import { ProblemNotice } from '../ui/Problem';
-import { Table } from '../ui/Table';
 import { FailedNotice } from './FailedNotice';
-import type { LogRecord } from './incoming';
 import { type Filters, filterQuery } from './place';
-import { recordColumns, recordKey } from './recordColumns';
+import { type Listing, RecordTable } from './RecordTable';
+import type { Preview } from './view';
 import { UnreadableNotices } from './UnreadableNotices';
 import { useTail } from './useTail';
 
@@ -18,18 +17,33 @@ interface LiveTailProps {
   topic: string;
   partition?: number;
   filters: Filters;
-  open: (record: LogRecord) => void;
+  preview: Preview;
+  listing: Listing;
 }
 
-export function LiveTail({ topic, partition, filters, open }: LiveTailProps) {
+export function LiveTail({ topic, partition, filters, preview, listing }: LiveTailProps) {
   const [paused, setPaused] = useState(false);
-  const tail = useTail(topic, partition, filters, paused);
+  const tail = useTail(topic, partition, filters, preview, paused);
   // An EventSource does not say why it was rejected, so an ordinary request finds out.
   const query = { ...filterQuery(filters), from: 'latest', maxRecords: 1 };
-  const probe = useApiQuery(['tail', topic, query], (fetch) => api.GET('/api/v1/topics/{topic}/records', { params: { path: { topic }, query }, fetch }), {
-    enabled: tail.state === 'ended',
-  });
-  const columns = useMemo(() => recordColumns(open), [open]);
+  const probe = useApiQuery(
+    ['tail', topic, query],
+    (fetch) => api.GET('/api/v1/topics/{topic}/records', { params: { path: { topic }, query }, fetch }),
+    {
+      enabled: tail.state === 'ended',
+    },
+  );
+  const pausing: Listing = {
+    ...listing,
+    open: (record) => {
+      setPaused(true);
+      listing.open(record);
+    },
+    select: (records, isSelected) => {
+      setPaused(true);
+      listing.select(records, isSelected);
+    },
+  };
   return (
     <section className="panel fill records" aria-label="Live records">
       <header>
@@ -52,15 +66,11 @@ export function LiveTail({ topic, partition, filters, open }: LiveTailProps) {
       {tail.state !== 'open' && <ProblemNotice error={probe.error} />}
       <FailedNotice of={tail.progress} />
       <UnreadableNotices topic={topic} of={tail.unreadable} />
-      <Table
+      <RecordTable
+        topic={topic}
         label="Live records"
-        rows={tail.records}
-        columns={columns}
-        rowKey={recordKey}
-        open={(record) => {
-          setPaused(true);
-          open(record);
-        }}
+        records={tail.records}
+        listing={pausing}
         empty={<EmptyState title="Waiting for records">New records in {topic} appear here.</EmptyState>}
       />
     </section>

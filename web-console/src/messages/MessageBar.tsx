@@ -1,9 +1,17 @@
 import { IconDownload, IconFilter, IconKey, IconUpload } from '@tabler/icons-react';
 import { useState } from 'react';
 import { Choice, Field, Input, Select } from '../ui/Field';
+import { fromInput, toInput, useZone } from '../ui/zone';
 import { type Filters, placeOf } from './place';
 
-type MessageSearch = Filters & { from?: string; partition?: string; since?: string; until?: string; file?: string; latest?: string };
+type MessageSearch = Filters & {
+  from?: string;
+  partition?: string;
+  since?: string;
+  until?: string;
+  file?: string;
+  latest?: string;
+};
 
 interface MessageBarProps {
   search: MessageSearch;
@@ -21,7 +29,10 @@ const places = [
 
 export function MessageBar({ search, change, partitions }: MessageBarProps) {
   const place = placeOf(search.from);
-  const [more, setMore] = useState(Boolean(search.key || search.header || search.pointer || search.since || search.until));
+  const [zone] = useZone();
+  const [more, setMore] = useState(
+    Boolean(search.key || search.header || search.pointer || search.since || search.until),
+  );
   const choose = (kind: (typeof places)[number][0]) =>
     change({
       from: { newest: undefined, live: 'live', earliest: 'earliest', time: hourAgo(), offset: '0' }[kind],
@@ -36,15 +47,21 @@ export function MessageBar({ search, change, partitions }: MessageBarProps) {
           style={{ width: 220 }}
           type="datetime-local"
           step="1"
-          aria-label="Start time (UTC)"
-          title="UTC"
-          value={place.at.slice(0, 19)}
-          change={(time) => time && change({ from: utc(time) })}
+          aria-label={`Start time (${zone})`}
+          title={zone}
+          value={toInput(zone, place.at)}
+          change={(time) => change({ from: fromInput(zone, time) ?? place.at })}
         />
       )}
       {place.kind === 'offset' && (
         <div style={{ width: 130 }}>
-          <Input type="number" min={0} aria-label="Start offset" value={place.offset} change={(offset) => change({ from: offset || '0' })} />
+          <Input
+            type="number"
+            min={0}
+            aria-label="Start offset"
+            value={place.offset}
+            change={(offset) => change({ from: offset || '0' })}
+          />
         </div>
       )}
       <div style={{ width: 140 }}>
@@ -69,11 +86,24 @@ export function MessageBar({ search, change, partitions }: MessageBarProps) {
         <IconDownload size={15} aria-hidden /> Save file
       </button>
       <div className="bar" style={{ flex: '1 0 100%' }}>
-        <div style={{ flex: '3 1 320px' }}>
-          <DeferredInput type="search" label="Where" placeholder='Where (CEL), such as value.total > 100 && key == "a"' value={search.where} change={(where) => change({ where })} />
+        <div style={{ flex: '2 1 240px' }}>
+          <DeferredInput
+            data-filter
+            type="search"
+            label="Contains"
+            placeholder="Search keys, values and headers  /"
+            value={search.text}
+            change={(text) => change({ text })}
+          />
         </div>
-        <div style={{ flex: '1 1 180px' }}>
-          <DeferredInput data-filter type="search" label="Contains" value={search.text} change={(text) => change({ text })} />
+        <div style={{ flex: '3 1 320px' }}>
+          <DeferredInput
+            type="search"
+            label="Where"
+            placeholder='Where (CEL), such as value.total > 100 && key == "a"'
+            value={search.where}
+            change={(where) => change({ where })}
+          />
         </div>
         <button type="button" className="button" aria-expanded={more} onClick={() => setMore(!more)}>
           <IconFilter size={15} aria-hidden /> More filters
@@ -88,25 +118,37 @@ export function MessageBar({ search, change, partitions }: MessageBarProps) {
             <DeferredInput value={search.header} placeholder="name:value" change={(header) => change({ header })} />
           </Field>
           <Field label="JSON pointer">
-            <DeferredInput value={search.pointer} placeholder="/customer/id" change={(pointer) => change({ pointer })} />
+            <DeferredInput
+              value={search.pointer}
+              placeholder="/customer/id"
+              change={(pointer) => change({ pointer })}
+            />
           </Field>
           <Field label="JSON value equals">
             <DeferredInput value={search.equals} change={(equals) => change({ equals })} />
           </Field>
-          {place.kind === 'newest' && <TimeBound label="Since (UTC)" value={search.since} change={(since) => change({ since })} />}
-          {place.kind !== 'live' && <TimeBound label="Until (UTC)" value={search.until} change={(until) => change({ until })} />}
+          {place.kind === 'newest' && (
+            <TimeBound label="Since" value={search.since} change={(since) => change({ since })} />
+          )}
+          {place.kind !== 'live' && (
+            <TimeBound label="Until" value={search.until} change={(until) => change({ until })} />
+          )}
         </div>
       )}
     </div>
   );
 }
 
-const utc = (time: string) => `${time.padEnd(19, ':00')}Z`;
-
 function TimeBound({ label, value, change }: DeferredInputProps & { label: string }) {
+  const [zone] = useZone();
   return (
-    <Field label={label}>
-      <DeferredInput type="datetime-local" step="1" value={value?.slice(0, 19)} change={(time) => change(time && utc(time))} />
+    <Field label={`${label} (${zone})`}>
+      <DeferredInput
+        type="datetime-local"
+        step="1"
+        value={toInput(zone, value)}
+        change={(time = '') => change(fromInput(zone, time))}
+      />
     </Field>
   );
 }

@@ -1,70 +1,165 @@
 import { useState } from 'react';
-import { Failure, type Schema } from '../api/client';
+import { api, Failure, type Schema } from '../api/client';
 import { useApiMutation } from '../api/mutation';
-import { problemOf, rawItems } from '../files/rawJson';
-import { useEncoding, useTopicSchemas } from '../schemas/encoding';
+import { useApiQuery } from '../api/query';
+import { useTopicSchemas } from '../schemas/encoding';
+import { TopicInput } from '../topics/TopicInput';
 import { Curl } from '../ui/Curl';
 import { Dialog } from '../ui/Dialog';
-import { Area, Check, Field, Input } from '../ui/Field';
+import { Area, Check, Field, Input, Select } from '../ui/Field';
 import { grouped } from '../ui/numbers';
 import { ProblemNotice } from '../ui/Problem';
+import { DataText } from './DataText';
 import { parseHeaders } from './headers';
 import { pretty } from './json';
-import { fieldErrors, JsonText, produce } from './outgoing';
+import { fieldErrors, produce } from './outgoing';
+import { type Draft, usePart } from './usePart';
+import { useView } from './view';
+
+/** A stored record that the form starts with. Absent parts are null. */
+export interface Original {
+  target: string;
+  partition: number;
+  key?: Draft;
+  value?: Draft;
+  headers: Schema['RecordHeader'][];
+}
 
 interface ProduceDialogProps {
   topic: string;
+  original?: Original;
   close: () => void;
-  /** Replaces this dialog with that of a record, given as partition:offset. */
-  open: (record: string) => void;
+  /** Replaces this dialog with the panel of a record, given as partition:offset. */
+  open: (topic: string, record: string) => void;
 }
 
-/** Text without a schema is sent as a string, which the node stores unchanged, including all digits and spaces. */
-function dataOf(text: string, typed: boolean): { data: string | JsonText; error?: string } {
-  const problem = typed && problemOf(text);
-  return problem ? { data: text, error: `Not valid JSON: ${problem}` } : { data: typed ? new JsonText(rawItems(`[${text}]`).join()) : text };
-}
-
-export function ProduceDialog({ topic, close, open }: ProduceDialogProps) {
+export function ProduceDialog({ topic: source, original, close, open }: ProduceDialogProps) {
+  const [topic, setTopic] = useState(original?.target ?? source);
+  const [view] = useView(source);
   const schemas = useTopicSchemas(topic);
-  const keys = useEncoding('key', schemas.data?.key);
-  const values = useEncoding('value', schemas.data?.value);
+  const described = useApiQuery(['topic', topic], (fetch) =>
+    api.GET('/api/v1/topics/{topic}', { params: { path: { topic } }, fetch }),
+  );
+  const draftOf = (part: 'key' | 'value', example: string): Draft => {
+    const format = view[part] === 'auto' ? 'text' : view[part];
+    const stored = original?.[part];
+    // Another typed topic encodes with a schema of its own.
+    const usesOwn = topic !== source && (schemas.data?.[part].validation ?? 'off') !== 'off';
+    return stored
+      ? { ...stored, schema: usesOwn ? undefined : stored.schema }
+      : { text: original || format !== 'text' ? '' : example, format };
+  };
   const example = schemas.data?.value.exampleJson;
-  const [key = schemas.data?.key.exampleJson ?? '', setKey] = useState<string>();
-  const [value = example ? pretty(example) : schemas.isPending ? '' : '{"hello":"world"}', setValue] = useState<string>();
-  const [tombstone, setTombstone] = useState(false);
-  const [headers, setHeaders] = useState('');
+  const key = usePart('key', schemas.data?.key, draftOf('key', schemas.data?.key.exampleJson ?? ''));
+  const value = usePart(
+    'value',
+    schemas.data?.value,
+    draftOf('value', example ? pretty(example) : schemas.isPending ? '' : '{"hello":"world"}'),
+  );
+  const [tombstone, setTombstone] = useState(original !== undefined && !original.value);
+  const [
+    partition = original && topic === source && key.text === (original.key?.text ?? '')
+      ? String(original.partition)
+      : '',
+    setPartition,
+  ] = useState<string>();
+  const [dropped, setDropped] = useState<number[]>([]);
+  const [headerText, setHeaderText] = useState('');
+  const added = parseHeaders(headerText);
+  const headers = [...(original?.headers.filter((_, at) => !dropped.includes(at)) ?? []), ...added.headers];
+  const hasKey = key.text !== '' || original?.key?.text === '';
   const mutation = useApiMutation<Schema['ProduceResult']>();
-  const parts = { key: key ? dataOf(key, keys.typed) : undefined, value: tombstone ? undefined : dataOf(value, values.typed) };
   const call = produce(topic, [
     {
-      ...(parts.key && { key: parts.key.data, ...keys.members }),
-      ...(parts.value ? { value: parts.value.data, ...values.members } : { value: null }),
-      ...(headers.trim() && { headers: parseHeaders(headers) }),
+      ...(partition && { partition: Number(partition) }),
+      ...(hasKey && key.members),
+      ...(tombstone ? { value: null } : value.members),
+      ...(headers.length > 0 && { headers }),
     },
   ]);
+  const invalid = { key: hasKey ? key.error : undefined, value: tombstone ? undefined : value.error };
   const rejected = fieldErrors(mutation.error instanceof Failure ? mutation.error.problem?.errors : []);
   const errorOf = (name: 'key' | 'value') =>
-    parts[name]?.error ?? rejected.flatMap(({ part, detail }) => (part === name ? [detail] : [])).join('\n');
-  const isReady = !schemas.isPending && !mutation.isPending && !parts.key?.error && !parts.value?.error;
-  const submit = () => isReady && mutation.mutate(call);
+    invalid[name] ?? rejected.flatMap(({ part, detail }) => (part === name ? [detail] : [])).join('\n');
+  const isReady = !schemas.isPending && !mutation.isPending && !invalid.key && !invalid.value && !added.error;
+  const [sentTo, setSentTo] = useState(topic);
+  const submit = () => {
+    if (isReady) {
+      setSentTo(topic);
+      mutation.mutate(call);
+    }
+  };
   const stored = mutation.data?.results[0];
+  const partitions = Array.from(
+    { length: described.data?.partitions ?? 0 },
+    (_, at) => [String(at), `Partition ${at}`] as const,
+  );
   return (
-    <Dialog title={`Produce to ${topic}`} close={close} submit={submit}>
-      <ProblemNotice error={schemas.error} />
+    <Dialog
+      title={original ? 'Edit and resend' : `Produce to ${topic}`}
+      close={close}
+      submit={submit}
+      wide={original !== undefined}
+    >
+      {original ? (
+        <Field
+          label="Topic"
+          hint="The original record stays as it is"
+          error={topic ? schemas.error?.message : undefined}
+        >
+          <TopicInput
+            value={topic}
+            change={(name) => {
+              setTopic(name);
+              setPartition(undefined);
+            }}
+          />
+        </Field>
+      ) : (
+        <ProblemNotice error={schemas.error} />
+      )}
       <Field label="Key" hint="Records with the same key go to the same partition" error={errorOf('key')}>
-        <Input value={key} change={setKey} />
+        <Input value={key.text} change={key.setText} />
       </Field>
-      {keys.fields}
+      {key.schemaFields}
       <Field label="Value" error={errorOf('value')}>
-        <Area rows={example ? 8 : 6} disabled={tombstone || schemas.isPending} value={value} change={setValue} onKeyDown={(event) => event.ctrlKey && event.key === 'Enter' && submit()} />
+        <Area
+          rows={original ? 10 : example ? 8 : 6}
+          disabled={tombstone || schemas.isPending}
+          value={value.text}
+          change={value.setText}
+          onKeyDown={(event) => event.ctrlKey && event.key === 'Enter' && submit()}
+        />
       </Field>
-      {values.fields}
+      {value.schemaFields}
       <Check checked={tombstone} change={setTombstone}>
         Tombstone: no value, deletes the key in a compacted topic
       </Check>
-      <Field label="Headers" hint="One per line, as name: value">
-        <Area rows={2} value={headers} change={setHeaders} />
+      <div className="pair thirds">
+        <Field label="Format of the key">{key.formatSelect}</Field>
+        <Field label="Format of the value">{value.formatSelect}</Field>
+        <Field label="Partition">
+          <Select label="Partition" value={partition} options={[['', 'By key'], ...partitions]} change={setPartition} />
+        </Field>
+      </div>
+      {original?.headers.map(({ name, value: text, valueBase64: base64 }, at) => (
+        <Check
+          // biome-ignore lint/suspicious/noArrayIndexKey: headers may share a name, and never move
+          key={at}
+          checked={!dropped.includes(at)}
+          change={(keeps) => setDropped(keeps ? dropped.filter((each) => each !== at) : [...dropped, at])}
+        >
+          <span className="one-line">
+            Keep header {name}: <DataText data={{ text, base64 }} />
+          </span>
+        </Check>
+      ))}
+      <Field
+        label={original ? 'More headers' : 'Headers'}
+        hint="One per line as name: value, or a JSON object"
+        error={added.error}
+      >
+        <Area rows={2} value={headerText} change={setHeaderText} />
       </Field>
       <Curl of={call} />
       <div className="pinned">
@@ -72,7 +167,7 @@ export function ProduceDialog({ topic, close, open }: ProduceDialogProps) {
         {stored?.offset !== undefined && (
           <div className="notice ok" role="status">
             <strong>Acknowledged</strong>
-            <button type="button" className="text" onClick={() => open(`${stored.partition}:${stored.offset}`)}>
+            <button type="button" className="text" onClick={() => open(sentTo, `${stored.partition}:${stored.offset}`)}>
               partition {stored.partition}, offset {grouped(stored.offset)}
             </button>
           </div>
@@ -81,7 +176,12 @@ export function ProduceDialog({ topic, close, open }: ProduceDialogProps) {
           <button type="button" className="button" onClick={close}>
             Close
           </button>
-          <button type="submit" className="button primary" disabled={!isReady}>
+          <button
+            type="submit"
+            className="button primary"
+            disabled={!isReady}
+            onClick={(event) => event.detail > 1 && event.preventDefault()}
+          >
             Produce
           </button>
         </footer>

@@ -17,7 +17,11 @@ export function UnreadableNotices({ topic, of }: { topic: string; of: Unreadable
             </strong>
             <span>{problem.detail}</span>
             {next && (
-              <Link to="/topics/$topic/messages" params={{ topic }} search={(before) => ({ ...before, partition: String(partition), from: next })}>
+              <Link
+                to="/topics/$topic/messages"
+                params={{ topic }}
+                search={(before) => ({ ...before, partition: String(partition), from: next })}
+              >
                 Continue at offset {next}
               </Link>
             )}

@@ -1,10 +1,29 @@
-import { type Call, type Schema, send } from '../api/client';
+import { api, type Call, type Schema, send } from '../api/client';
 import { TOKEN } from '../files/rawJson';
+import { bytesOf, type Data } from './decoders';
+import type { Preview } from './view';
 
 export type LogRecord = Schema['LogRecord'];
 
-/** Options for values in lists. The node truncates them, so that no record is too large for the browser. */
-export const PREVIEW = { maxValueBytes: 2_048 } as const;
+type Stored = Pick<LogRecord, 'key' | 'keyBase64' | 'value' | 'valueBase64'>;
+
+export const recordKey = ({ partition, offset }: Pick<LogRecord, 'partition' | 'offset'>) => `${partition}:${offset}`;
+export const keyOf = ({ key, keyBase64 }: Stored): Data => ({ text: key, base64: keyBase64 });
+export const contentOf = ({ value, valueBase64 }: Stored): Data => ({ text: value, base64: valueBase64 });
+export const isDecoded = (record: LogRecord) => record.valueSchemaId !== undefined && !record.valueError;
+export const sizeOf = (record: LogRecord) => record.valueSizeBytes ?? bytesOf(contentOf(record)).length;
+
+export function readOne(
+  topic: string,
+  { partition, offset }: Pick<LogRecord, 'partition' | 'offset'>,
+  options: Partial<Preview> = {},
+): Call<Schema['RecordPage']> {
+  return (fetch) =>
+    api.GET('/api/v1/topics/{topic}/partitions/{partition}/records', {
+      params: { path: { topic, partition }, query: { offset: String(offset), maxRecords: 1, ...options } },
+      fetch,
+    });
+}
 
 /** Turns the keys and values in a response into strings with their JSON text, because JSON.parse would round numbers. */
 export function quoteData(json: string): string {

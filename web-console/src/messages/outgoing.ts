@@ -1,5 +1,6 @@
 import { api, type Call, type Schema } from '../api/client';
 import { problemOf } from '../files/rawJson';
+import { type Decoded, encode, toBase64 } from './decoders';
 
 type Input = Schema['RecordInput'];
 
@@ -14,6 +15,19 @@ export class JsonText {
 
 /** Text that is not JSON is sent as a string. */
 export const jsonOrString = (text: string) => (problemOf(text) ? text : new JsonText(text));
+
+/** The members for a key or value that a user has typed. Text is sent as a string, which the node stores unchanged. */
+export function partOf(
+  part: 'key' | 'value',
+  format: Decoded['decoder'],
+  text: string,
+): { members: Record<string, string>; error?: string } {
+  try {
+    return { members: format === 'text' ? { [part]: text } : { [`${part}Base64`]: toBase64(encode(format, text)) } };
+  } catch (invalid) {
+    return { members: {}, error: (invalid as Error).message };
+  }
+}
 
 export function bodyOf({ records }: { records: Input[] }): string {
   const members = (record: Input) =>

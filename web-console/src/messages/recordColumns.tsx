@@ -1,17 +1,52 @@
-import { bytes, clock, grouped } from '../ui/numbers';
 import type { Column } from '../ui/columns';
+import { bytes, grouped } from '../ui/numbers';
 import { Pill } from '../ui/Pill';
-import type { LogRecord } from './incoming';
+import { clockIn, fullTime, type Zone } from '../ui/zone';
+import { DataText } from './DataText';
+import { decode } from './decoders';
+import { contentOf, isDecoded, keyOf, type LogRecord, sizeOf } from './incoming';
+import { cellOf, type Json, treeOf, valueAt } from './jsonTree';
+import type { View } from './view';
 
-export const recordKey = ({ partition, offset }: LogRecord) => `${partition}:${offset}`;
-
-export function recordColumns(open: (record: LogRecord) => void): Column<LogRecord>[] {
+/** With the side panel, `isCompact` leaves out what that shows too. */
+export function recordColumns(
+  view: View,
+  zone: Zone,
+  isCompact: boolean,
+  open: (record: LogRecord) => void,
+): Column<LogRecord>[] {
+  const value: Column<LogRecord> = {
+    id: 'value',
+    title: 'Value',
+    width: view.fields.length > 0 ? 'minmax(100px, 2fr)' : 'minmax(90px, 5fr)',
+    cell: (record) =>
+      record.unreadable ? (
+        <span style={{ color: 'var(--down)' }}>Unreadable: {record.unreadable}</span>
+      ) : (
+        <>
+          <Decoding id={record.valueSchemaId} error={record.valueError} />
+          <DataText data={contentOf(record)} decoder={view.value} />
+        </>
+      ),
+  };
+  const size: Column<LogRecord> = {
+    id: 'size',
+    title: 'Size',
+    width: '56px',
+    number: true,
+    wideOnly: true,
+    cell: (record) => (
+      <span className="quiet" title={isDecoded(record) ? 'Size as JSON' : undefined}>
+        {bytes(sizeOf(record))}
+      </span>
+    ),
+  };
   return [
-    { id: 'partition', title: 'Part.', width: '44px', number: true, cell: ({ partition }) => partition },
+    { id: 'partition', title: 'Part.', width: '32px', number: true, cell: ({ partition }) => partition },
     {
       id: 'offset',
       title: 'Offset',
-      width: 'minmax(64px, 96px)',
+      width: 'minmax(56px, 96px)',
       number: true,
       cell: (record) => (
         <button type="button" className="text" onClick={() => open(record)}>
@@ -22,50 +57,51 @@ export function recordColumns(open: (record: LogRecord) => void): Column<LogReco
     },
     {
       id: 'time',
-      title: 'Time (UTC)',
-      width: '160px',
+      title: `Time (${zone})`,
+      width: '148px',
       wideOnly: true,
       cell: ({ timestampMs }) =>
-        timestampMs === undefined ? '' : <time title={new Date(timestampMs).toISOString()}>{clock(timestampMs)}</time>,
+        timestampMs === undefined ? '' : <time title={fullTime(zone, timestampMs)}>{clockIn(zone, timestampMs)}</time>,
     },
     {
       id: 'key',
       title: 'Key',
-      width: 'minmax(60px, 1fr)',
+      width: isCompact ? 'minmax(80px, 2fr)' : 'minmax(56px, 1.3fr)',
       cell: (record) => (
         <>
           <Decoding error={record.keyError} />
-          <span className="mono">{shown(record.key, record.keyBase64) ?? <i className="quiet">none</i>}</span>
+          <DataText data={keyOf(record)} decoder={view.key} absent="none" />
         </>
       ),
     },
-    {
-      id: 'value',
-      title: 'Value',
-      width: 'minmax(120px, 5fr)',
-      cell: (record) =>
-        record.unreadable ? (
-          <span style={{ color: 'var(--down)' }}>Unreadable: {record.unreadable}</span>
-        ) : (
-          <>
-            <Decoding id={record.valueSchemaId} error={record.valueError} />
-            <span className="mono">{shown(record.value, record.valueBase64)?.slice(0, 400) ?? <i className="quiet">null</i>}</span>
-          </>
-        ),
-    },
-    {
-      id: 'size',
-      title: 'Size',
-      width: '62px',
-      number: true,
-      wideOnly: true,
-      cell: (record) => (
-        <span className="quiet" title={isDecoded(record) ? 'Size as JSON' : undefined}>
-          {bytes(sizeOf(record))}
-        </span>
-      ),
-    },
+    ...view.fields.map(fieldColumn),
+    ...(isCompact ? (view.fields.length > 0 ? [] : [value]) : [value, size]),
   ];
+}
+
+const trees = new WeakMap<LogRecord, Json | undefined>();
+
+/** The JSON of a record's value, as far as the list has it. */
+export function treeOfValue(record: LogRecord): Json | undefined {
+  if (!trees.has(record)) {
+    trees.set(record, treeOf(decode('auto', contentOf(record))?.text ?? ''));
+  }
+  return trees.get(record);
+}
+
+function fieldColumn(path: string[]): Column<LogRecord> {
+  return {
+    id: JSON.stringify(path),
+    title: path.slice(-2).join('.'),
+    width: 'minmax(100px, 1.3fr)',
+    cell: (record) => {
+      const field = valueAt(treeOfValue(record), path);
+      if (record.valueTruncated && !(field && 'scalar' in field)) {
+        return <i className="quiet">open to see</i>;
+      }
+      return field && <DataText data={{ text: cellOf(field) }} decoder="text" />;
+    },
+  };
 }
 
 function Decoding({ id, error }: { id?: number; error?: string }) {
@@ -85,23 +121,4 @@ function Decoding({ id, error }: { id?: number; error?: string }) {
       </span>
     )
   );
-}
-
-export const isDecoded = (record: LogRecord) => record.valueSchemaId !== undefined && !record.valueError;
-
-/** Keys and values are read as text. Binary data is returned as base64. */
-export function shown(text: unknown, base64?: string): string | undefined {
-  if (text !== undefined && text !== null) {
-    return typeof text === 'string' ? text : JSON.stringify(text);
-  }
-  return base64 === undefined ? undefined : `base64 ${base64}`;
-}
-
-export function sizeOf(record: LogRecord): number {
-  if (record.valueSizeBytes !== undefined) {
-    return record.valueSizeBytes;
-  }
-  return record.valueBase64 === undefined
-    ? new TextEncoder().encode(typeof record.value === 'string' ? record.value : '').length
-    : Math.floor((record.valueBase64.replace(/=+$/, '').length * 3) / 4);
 }

@@ -1,7 +1,8 @@
 import { api, type Call, run, type Schema } from '../api/client';
-import { asText, type LogRecord, PREVIEW } from './incoming';
+import { asText, type LogRecord } from './incoming';
 import { type Filters, filterQuery, type Place } from './place';
 import { damageOf, type Unreadable } from './unreadable';
+import type { Preview } from './view';
 
 /** A read of one partition or all, with or without filters. */
 export interface Search {
@@ -12,6 +13,7 @@ export interface Search {
   /** Time bounds. `since` applies to a read that starts with the newest records. */
   since?: string;
   until?: string;
+  preview?: Preview;
 }
 
 /** The result of one page, or of all pages so far. */
@@ -33,16 +35,48 @@ const SCAN_MS = 500;
 
 const NO_PROGRESS = { scanned: 0, remaining: 0, failed: 0 };
 
-export function pageCall({ topic, place, partition, filters, since, until }: Search, next?: string): Call<Schema['TopicRecordPage'] | Schema['RecordPage']> {
+export function pageCall(
+  { topic, place, partition, filters, since, until, preview }: Search,
+  next?: string,
+): Call<Schema['TopicRecordPage'] | Schema['RecordPage']> {
   const newest = place.kind === 'newest';
   const time = newest ? since : place.kind === 'time' ? place.at : undefined;
-  const query = { ...filterQuery(filters), order: newest ? ('newest' as const) : undefined, to: until, maxRecords: PAGE, timeoutMs: SCAN_MS, ...PREVIEW };
+  const query = {
+    ...filterQuery(filters),
+    order: newest ? ('newest' as const) : undefined,
+    to: until,
+    maxRecords: PAGE,
+    timeoutMs: SCAN_MS,
+    ...preview,
+  };
   if (partition === undefined) {
     const start = next ? { cursor: next } : { from: time };
-    return (fetch) => api.GET('/api/v1/topics/{topic}/records', { params: { path: { topic }, query: { ...query, ...start } }, fetch });
+    return (fetch) =>
+      api.GET('/api/v1/topics/{topic}/records', { params: { path: { topic }, query: { ...query, ...start } }, fetch });
   }
-  const start = { offset: next ?? (place.kind === 'offset' ? place.offset : undefined), at: newest || !next ? time : undefined };
-  return (fetch) => api.GET('/api/v1/topics/{topic}/partitions/{partition}/records', { params: { path: { topic, partition }, query: { ...query, ...start } }, fetch });
+  const start = {
+    offset: next ?? (place.kind === 'offset' ? place.offset : undefined),
+    at: newest || !next ? time : undefined,
+  };
+  return (fetch) =>
+    api.GET('/api/v1/topics/{topic}/partitions/{partition}/records', {
+      params: { path: { topic, partition }, query: { ...query, ...start } },
+      fetch,
+    });
+}
+
+/** The same search as the parameters of a copy, which always reads all partitions. */
+export function copyQuery({ place, partition, filters, since, until }: Search) {
+  const conditions = [
+    partition !== undefined && `partition == ${partition}`,
+    place.kind === 'offset' && `offset >= ${place.offset}`,
+  ].filter(Boolean);
+  const where =
+    conditions.length > 0
+      ? [...conditions, ...(filters.where ? [`(${filters.where})`] : [])].join(' && ')
+      : filters.where;
+  const from = place.kind === 'newest' ? since : place.kind === 'time' ? place.at : undefined;
+  return { ...filterQuery({ ...filters, where }), ...(from && { from }), ...(until && { to: until }) };
 }
 
 export async function readPage(search: Search, next?: string): Promise<Found> {
@@ -53,19 +87,30 @@ export async function readPage(search: Search, next?: string): Promise<Found> {
   const { records, progress = NO_PROGRESS } = page;
   return 'cursor' in page
     ? { records, progress, next: page.cursor, atEnd: page.atEnd, unreadable: page.unavailable ?? [] }
-    : { records, progress, next: String(page.nextOffset), atEnd: page.atEnd ?? page.nextOffset >= page.highWatermark, unreadable: [] };
+    : {
+        records,
+        progress,
+        next: String(page.nextOffset),
+        atEnd: page.atEnd ?? page.nextOffset >= page.highWatermark,
+        unreadable: [],
+      };
 }
 
 export function append(found: Found, page: Found): Found {
   return {
     ...page,
     records: page.records.length > 0 ? [...found.records, ...page.records] : found.records,
-    stalled: page.next === found.next || (page.unreadable.length > 0 && page.records.length + page.progress.scanned === 0),
-    progress: {
-      scanned: found.progress.scanned + page.progress.scanned,
-      remaining: page.progress.remaining,
-      failed: found.progress.failed + page.progress.failed,
-      firstFailure: found.progress.firstFailure ?? page.progress.firstFailure,
-    },
+    stalled:
+      page.next === found.next || (page.unreadable.length > 0 && page.records.length + page.progress.scanned === 0),
+    progress: addProgress(found.progress, page.progress),
+  };
+}
+
+export function addProgress(before: Found['progress'], page: Found['progress']): Found['progress'] {
+  return {
+    scanned: before.scanned + page.scanned,
+    remaining: page.remaining,
+    failed: before.failed + page.failed,
+    firstFailure: before.firstFailure ?? page.firstFailure,
   };
 }

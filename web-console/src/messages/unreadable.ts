@@ -14,4 +14,5 @@ export function damageOf(partition: number | undefined, error: unknown): Unreada
 }
 
 /** Refetch interval: reads again while records are being repaired. */
-export const whileRepairing = (unreadable: Unreadable[] = []) => unreadable.some(({ problem }) => problem.code === 'RECORDS_DAMAGED') && 2_000;
+export const whileRepairing = (unreadable: Unreadable[] = []) =>
+  unreadable.some(({ problem }) => problem.code === 'RECORDS_DAMAGED') && 2_000;

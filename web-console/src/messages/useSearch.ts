@@ -42,7 +42,8 @@ export function useSearch(search: Search) {
       current = false;
     };
   }, [first, run, running]);
-  const aim = (goal: number) => run && setLater({ first, run: { search, found: { ...run.found, stalled: false }, goal } });
+  const aim = (goal: number) =>
+    run && setLater({ first, run: { search, found: { ...run.found, stalled: false }, goal } });
   return {
     query: { ...query, data: run },
     running,

@@ -2,10 +2,11 @@ import { useEffect, useRef, useState } from 'react';
 import type { Problem, Schema } from '../api/client';
 import { root } from '../api/root';
 import { followRecords } from './follow';
-import { type LogRecord, PREVIEW, quoteData } from './incoming';
+import { type LogRecord, quoteData } from './incoming';
 import { type Filters, filtered, filterQuery } from './place';
 import { Tail } from './tail';
 import { isDamage, type Unreadable } from './unreadable';
+import type { Preview } from './view';
 
 /** Refresh interval of the list, independent of the rate of records. */
 const SHOW_MS = 200;
@@ -22,14 +23,27 @@ interface TailState {
 }
 
 /** The live tail of a topic. */
-export function useTail(topic: string, partition: number | undefined, filters: Filters, paused: boolean): TailState {
-  const [shown, setShown] = useState<TailState>({ records: [], seen: 0, waiting: 0, state: 'connecting', unreadable: [] });
+export function useTail(
+  topic: string,
+  partition: number | undefined,
+  filters: Filters,
+  preview: Preview,
+  paused: boolean,
+): TailState {
+  const [shown, setShown] = useState<TailState>({
+    records: [],
+    seen: 0,
+    waiting: 0,
+    state: 'connecting',
+    unreadable: [],
+  });
   const still = useRef(paused);
   still.current = paused;
   const address = `${root}/api/v1/topics/${topic}/records?${new URLSearchParams({
     ...filterQuery(filters),
     ...(filtered(filters) && { progress: 'true' }),
-    maxValueBytes: String(PREVIEW.maxValueBytes),
+    ...preview,
+    maxValueBytes: String(preview.maxValueBytes),
   })}`;
   useEffect(() => {
     const tail = new Tail();
@@ -68,8 +82,14 @@ export function useTail(topic: string, partition: number | undefined, filters: F
       setShown((before) => {
         const records = still.current ? before.records : tail.newest();
         const waiting = still.current ? before.waiting + tail.seen - before.seen : 0;
-        const same = before.seen === tail.seen && before.records === records && before.state === state && before.waiting === waiting;
-        return same && before.note === note && before.progress === progress && before.unreadable === unreadable ? before : { records, seen: tail.seen, waiting, state, note, progress, unreadable };
+        const same =
+          before.seen === tail.seen &&
+          before.records === records &&
+          before.state === state &&
+          before.waiting === waiting;
+        return same && before.note === note && before.progress === progress && before.unreadable === unreadable
+          ? before
+          : { records, seen: tail.seen, waiting, state, note, progress, unreadable };
       });
     }, SHOW_MS);
     return () => {

@@ -15,23 +15,57 @@ const route = getRouteApi('/metrics');
 type Load = Schema['LoadFigures'];
 type Value = (load: Load) => number | undefined;
 
-const charts: { title: string; unit: (value: number) => string; lines: [name: string, colour: string, value: Value][] }[] = [
-  { title: 'Records per second', unit: short, lines: [['produced', '--ok', (load) => load.producedRecords], ['consumed', '--follower', (load) => load.fetchedRecords]] },
-  { title: 'Bytes per second', unit: bytes, lines: [['produced', '--ok', (load) => load.producedBytes], ['consumed', '--follower', (load) => load.fetchedBytes]] },
-  { title: 'Produce latency', unit: duration, lines: [['p50', '--ok', (load) => load.produceP50Ms], ['p99', '--leader', (load) => load.produceP99Ms]] },
-  { title: 'Failed produce requests per second', unit: short, lines: [['failed', '--down', (load) => load.failedProduces]] },
+const charts: {
+  title: string;
+  unit: (value: number) => string;
+  lines: [name: string, colour: string, value: Value][];
+}[] = [
+  {
+    title: 'Records per second',
+    unit: short,
+    lines: [
+      ['produced', '--ok', (load) => load.producedRecords],
+      ['consumed', '--follower', (load) => load.fetchedRecords],
+    ],
+  },
+  {
+    title: 'Bytes per second',
+    unit: bytes,
+    lines: [
+      ['produced', '--ok', (load) => load.producedBytes],
+      ['consumed', '--follower', (load) => load.fetchedBytes],
+    ],
+  },
+  {
+    title: 'Produce latency',
+    unit: duration,
+    lines: [
+      ['p50', '--ok', (load) => load.produceP50Ms],
+      ['p99', '--leader', (load) => load.produceP99Ms],
+    ],
+  },
+  {
+    title: 'Failed produce requests per second',
+    unit: short,
+    lines: [['failed', '--down', (load) => load.failedProduces]],
+  },
   { title: 'CPU', unit: (value) => `${value.toFixed(0)}%`, lines: [['used', '--follower', (load) => load.cpuPercent]] },
   { title: 'Heap', unit: bytes, lines: [['used', '--follower', (load) => load.heapUsedBytes]] },
   { title: 'Client connections', unit: short, lines: [['open', '--follower', (load) => load.clients]] },
   { title: 'Disk', unit: bytes, lines: [['used', '--follower', (load) => load.diskUsedBytes]] },
 ];
 
-const spans = [['1', '1 min'], ['5', '5 min'], ['10', '10 min']] as const;
+const spans = [
+  ['1', '1 min'],
+  ['5', '5 min'],
+  ['10', '10 min'],
+] as const;
 
 export function MetricsScreen() {
   const { node = '', minutes = '5' } = route.useSearch();
   const navigate = route.useNavigate();
-  const change = (part: { node?: string; minutes?: string }) => void navigate({ search: (before) => ({ ...before, ...part }), replace: true });
+  const change = (part: { node?: string; minutes?: string }) =>
+    void navigate({ search: (before) => ({ ...before, ...part }), replace: true });
   const { metrics, caughtUp } = useFeed();
   const shown = lastMinutes(metrics, Number(minutes));
   const times = shown.map(({ at }) => Date.parse(at) / 1000);
@@ -46,7 +80,10 @@ export function MetricsScreen() {
             <Select
               label="Node"
               value={node}
-              options={[['', 'Whole cluster'] as const, ...nodes.map((each) => [String(each.node), `Node ${each.node}`] as const)]}
+              options={[
+                ['', 'Whole cluster'] as const,
+                ...nodes.map((each) => [String(each.node), `Node ${each.node}`] as const),
+              ]}
               change={(id) => change({ node: id })}
             />
           </div>
@@ -58,7 +95,20 @@ export function MetricsScreen() {
       ) : (
         <section className="panel charts" aria-label="Charts">
           {charts.map(({ title, unit, lines }) => (
-            <Chart key={title} title={title} unit={unit} times={times} lines={lines.map(([name, colour, value]): Line => ({ name, colour, values: shown.map((sample) => measured(sample, node, value)) }))} height={170} />
+            <Chart
+              key={title}
+              title={title}
+              unit={unit}
+              times={times}
+              lines={lines.map(
+                ([name, colour, value]): Line => ({
+                  name,
+                  colour,
+                  values: shown.map((sample) => measured(sample, node, value)),
+                }),
+              )}
+              height={170}
+            />
           ))}
           <Chart
             title="Partitions"
@@ -66,14 +116,19 @@ export function MetricsScreen() {
             times={times}
             height={170}
             lines={[
-              { name: 'under-replicated', colour: '--leader', values: shown.map(({ underReplicated }) => underReplicated) },
+              {
+                name: 'under-replicated',
+                colour: '--leader',
+                values: shown.map(({ underReplicated }) => underReplicated),
+              },
               { name: 'offline', colour: '--down', values: shown.map(({ offline }) => offline) },
             ]}
           />
         </section>
       )}
       <p className="quiet">
-        The last ten minutes. For a longer history, scrape <a href={`${root}/metrics`}>/metrics</a> on each node with Prometheus.
+        The last ten minutes. For a longer history, scrape <a href={`${root}/metrics`}>/metrics</a> on each node with
+        Prometheus.
       </p>
     </div>
   );

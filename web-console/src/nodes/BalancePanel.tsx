@@ -15,13 +15,30 @@ import { ProblemNotice } from '../ui/Problem';
 const ALTER = ['alter', 'cluster'] as const;
 const SHOWN = 100;
 
-const states = { balanced: ['ok', 'Balanced'], moving: ['candidate', 'Moving'], waiting: ['warning', 'Waiting'], proposed: ['neutral', 'Moves proposed'], off: ['neutral', 'Off'] } as const;
-const modes = [['auto', 'Automatic'], ['propose', 'Propose only'], ['off', 'Off']] as const;
-const reasons = { replace: 'A node is gone', rack: 'Spans more racks or nodes', spread: 'Evens out replicas', leader: 'Evens out leaders' };
+const states = {
+  balanced: ['ok', 'Balanced'],
+  moving: ['candidate', 'Moving'],
+  waiting: ['warning', 'Waiting'],
+  proposed: ['neutral', 'Moves proposed'],
+  off: ['neutral', 'Off'],
+} as const;
+const modes = [
+  ['auto', 'Automatic'],
+  ['propose', 'Propose only'],
+  ['off', 'Off'],
+] as const;
+const reasons = {
+  replace: 'A node is gone',
+  rack: 'Spans more racks or nodes',
+  spread: 'Evens out replicas',
+  leader: 'Evens out leaders',
+};
 
 const getStatus: Call<Schema['BalanceStatus']> = (fetch) => api.GET('/api/v1/balance', { fetch });
-const getMoves: Call<Schema['ReassignmentPage']> = (fetch) => api.GET('/api/v1/reassignments', { params: { query: { limit: SHOWN } }, fetch });
-const getPins: Call<Schema['TopicPinsPage']> = (fetch) => api.GET('/api/v1/balance/pins', { params: { query: { limit: SHOWN } }, fetch });
+const getMoves: Call<Schema['ReassignmentPage']> = (fetch) =>
+  api.GET('/api/v1/reassignments', { params: { query: { limit: SHOWN } }, fetch });
+const getPins: Call<Schema['TopicPinsPage']> = (fetch) =>
+  api.GET('/api/v1/balance/pins', { params: { query: { limit: SHOWN } }, fetch });
 
 /** The balancer's mode, and the running moves, proposed moves and pins, if there are any. */
 export function BalancePanel() {
@@ -50,7 +67,13 @@ export function BalancePanel() {
             <div className="bar">
               <span className="quiet">Mode</span>
               {modes.map(([mode, name]) => (
-                <Action key={mode} needs={ALTER} primary={mode === current} aria-pressed={mode === current} onClick={() => mutate((fetch) => api.PUT('/api/v1/balance', { body: { mode }, fetch }))}>
+                <Action
+                  key={mode}
+                  needs={ALTER}
+                  primary={mode === current}
+                  aria-pressed={mode === current}
+                  onClick={() => mutate((fetch) => api.PUT('/api/v1/balance', { body: { mode }, fetch }))}
+                >
                   {name}
                 </Action>
               ))}
@@ -66,7 +89,17 @@ export function BalancePanel() {
             <>
               <td>{remainingBytes === undefined ? 'unknown' : bytes(remainingBytes)}</td>
               <td>
-                <Action needs={ALTER} onClick={() => mutate((fetch) => api.DELETE('/api/v1/reassignments/{topic}/{partition}', { params: { path: { topic, partition } }, fetch }))}>
+                <Action
+                  needs={ALTER}
+                  onClick={() =>
+                    mutate((fetch) =>
+                      api.DELETE('/api/v1/reassignments/{topic}/{partition}', {
+                        params: { path: { topic, partition } },
+                        fetch,
+                      }),
+                    )
+                  }
+                >
                   Cancel and pin
                 </Action>
               </td>
@@ -80,7 +113,17 @@ export function BalancePanel() {
             <>
               <td>{reasons[reason]}</td>
               <td>
-                <Action needs={ALTER} onClick={() => mutate((fetch) => api.PUT('/api/v1/balance/pins/{topic}', { params: { path: { topic }, query: { partition } }, fetch }))}>
+                <Action
+                  needs={ALTER}
+                  onClick={() =>
+                    mutate((fetch) =>
+                      api.PUT('/api/v1/balance/pins/{topic}', {
+                        params: { path: { topic }, query: { partition } },
+                        fetch,
+                      }),
+                    )
+                  }
+                >
                   Pin
                 </Action>
               </td>
@@ -95,7 +138,14 @@ export function BalancePanel() {
               <TopicCell topic={topic} />
               <td>{partitions.length > 20 ? plural(partitions.length, 'partition') : partitions.join(', ')}</td>
               <td>
-                <Action needs={ALTER} onClick={() => mutate((fetch) => api.DELETE('/api/v1/balance/pins/{topic}', { params: { path: { topic } }, fetch }))}>
+                <Action
+                  needs={ALTER}
+                  onClick={() =>
+                    mutate((fetch) =>
+                      api.DELETE('/api/v1/balance/pins/{topic}', { params: { path: { topic } }, fetch }),
+                    )
+                  }
+                >
                   Release
                 </Action>
               </td>
@@ -114,10 +164,19 @@ function BalanceDialog({ close }: { close: () => void }) {
       title="Balance replicas now"
       action="Start moves"
       close={close}
-      call={(dryRun) => (fetch) => api.POST('/api/v1/reassignments', { params: { query: { dryRun: dryRun || undefined } }, body: { strategy: 'balance' }, fetch })}
+      call={(dryRun) => (fetch) =>
+        api.POST('/api/v1/reassignments', {
+          params: { query: { dryRun: dryRun || undefined } },
+          body: { strategy: 'balance' },
+          fetch,
+        })
+      }
       plan={({ items, total }) => (
         <>
-          <p>{plural(total, 'partition')} will move. This can include partitions that were pinned by a manual assignment or a cancelled move.</p>
+          <p>
+            {plural(total, 'partition')} will move. This can include partitions that were pinned by a manual assignment
+            or a cancelled move.
+          </p>
           {total > 0 && <Moves moves={items.slice(0, SHOWN)} />}
         </>
       )}
@@ -127,7 +186,11 @@ function BalanceDialog({ close }: { close: () => void }) {
 
 function Listing({ title, total, children }: { title: string; total?: number; children: ReactNode }) {
   return total ? (
-    <Panel title={title} bare aside={<span className="quiet">{total > SHOWN ? `first ${SHOWN} of ${grouped(total)}` : total}</span>}>
+    <Panel
+      title={title}
+      bare
+      aside={<span className="quiet">{total > SHOWN ? `first ${SHOWN} of ${grouped(total)}` : total}</span>}
+    >
       {children}
     </Panel>
   ) : null;

@@ -6,11 +6,11 @@ import { EventLog } from '../live/EventLog';
 import { useFeed } from '../live/feed';
 import { Action } from '../ui/Action';
 import { AsyncContent } from '../ui/AsyncContent';
-import { ConfigTable } from '../ui/ConfigTable';
 import { ShowRequest } from '../ui/Curl';
 import { bytes, grouped, plural } from '../ui/numbers';
 import { Panel } from '../ui/Panel';
 import { PlanDialog } from '../ui/PlanDialog';
+import { NodeConfigs } from './NodeConfigs';
 import { NodeState } from './NodesScreen';
 
 const route = getRouteApi('/nodes/$node');
@@ -20,19 +20,22 @@ export function NodeScreen() {
   const params = { path: { node: id } };
   const call: Call<Schema['Node']> = (fetch) => api.GET('/api/v1/nodes/{node}', { params, fetch });
   const query = useApiQuery(['node', id], call, { everyMs: 2_000 });
-  const configs = useApiQuery(['node', id, 'configs'], (fetch) =>
-    api.GET('/api/v1/nodes/{node}/configs', { params: { path: { node: String(id) } }, fetch }),
-  );
   const { events, caughtUp, metrics } = useFeed();
   const [moving, setMoving] = useState(false);
   const sample = metrics.at(-1);
-  const own = events.filter(({ node, details }) => details?.node === id || (details?.node === undefined && node === id));
+  const own = events.filter(
+    ({ node, details }) => details?.node === id || (details?.node === undefined && node === id),
+  );
   return (
     <div className="page">
       <div className="head">
         <h1>Node {id}</h1>
         {query.data && (
-          <NodeState node={query.data} answers={sample?.nodes.find(({ node }) => node === id)?.answers} controller={sample?.controller === id} />
+          <NodeState
+            node={query.data}
+            answers={sample?.nodes.find(({ node }) => node === id)?.answers}
+            controller={sample?.controller === id}
+          />
         )}
         <div className="push bar">
           <ShowRequest of={[call]} />
@@ -50,9 +53,7 @@ export function NodeScreen() {
               <Facts node={node} />
               <EventLog events={own} complete={caughtUp} />
             </div>
-            <Panel title="Dynamic configuration" bare>
-              <AsyncContent of={configs}>{({ items }) => <ConfigTable items={items} />}</AsyncContent>
-            </Panel>
+            <NodeConfigs node={id} />
             {moving && <LeadDialog node={node} close={() => setMoving(false)} />}
           </>
         )}
@@ -95,7 +96,9 @@ function LeadDialog({ node, close }: { node: Schema['Node']; close: () => void }
       title={node.draining ? `Resume node ${node.id}` : `Drain node ${node.id}`}
       action={node.draining ? 'Resume' : 'Drain'}
       close={close}
-      call={(dryRun) => (fetch) => api.POST(way, { params: { path: { node: node.id }, query: { dryRun: dryRun || undefined } }, fetch })}
+      call={(dryRun) => (fetch) =>
+        api.POST(way, { params: { path: { node: node.id }, query: { dryRun: dryRun || undefined } }, fetch })
+      }
       plan={(plan) => (
         <div className="notice">
           {node.draining

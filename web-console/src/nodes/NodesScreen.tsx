@@ -31,7 +31,12 @@ export function NodesScreen() {
         {({ items, controller }) => (
           <ul className="columns cards">
             {items.map((node) => (
-              <NodeCard key={node.id} node={node} controller={controller === node.id} samples={metrics.slice(-120).map((sample) => sample.nodes.find((each) => each.node === node.id))} />
+              <NodeCard
+                key={node.id}
+                node={node}
+                controller={controller === node.id}
+                samples={metrics.slice(-120).map((sample) => sample.nodes.find((each) => each.node === node.id))}
+              />
             ))}
           </ul>
         )}
@@ -42,14 +47,26 @@ export function NodesScreen() {
   );
 }
 
-export function NodeState({ node, answers = true, controller }: { node: Node; answers?: boolean; controller: boolean }) {
+export function NodeState({
+  node,
+  answers = true,
+  controller,
+}: {
+  node: Node;
+  answers?: boolean;
+  controller: boolean;
+}) {
   if (node.fenced || !answers) {
     return <Pill tone="down">{answers ? 'Fenced' : 'Not responding'}</Pill>;
   }
   return (
     <>
       {controller ? <Pill tone="leader">Controller</Pill> : <Pill tone="ok">Online</Pill>}
-      {node.decommissioning ? <Pill tone="candidate">Decommissioning</Pill> : node.draining && <Pill tone="candidate">Drained</Pill>}
+      {node.decommissioning ? (
+        <Pill tone="candidate">Decommissioning</Pill>
+      ) : (
+        node.draining && <Pill tone="candidate">Drained</Pill>
+      )}
     </>
   );
 }
@@ -74,7 +91,10 @@ function NodeCard({ node, controller, samples }: NodeCardProps) {
         <NodeState node={node} answers={now?.answers} controller={controller} />
         {load && (
           <span className="push">
-            <Sparkline values={samples.map((sample) => sample?.load?.producedRecords ?? 0)} label={`Records produced per second through node ${node.id}`} />
+            <Sparkline
+              values={samples.map((sample) => sample?.load?.producedRecords ?? 0)}
+              label={`Records produced per second through node ${node.id}`}
+            />
           </span>
         )}
       </header>

@@ -12,14 +12,21 @@ const getResilience: Call<Schema['Resilience']> = (fetch) => api.GET('/api/v1/re
 export function ResiliencePanel() {
   const query = useApiQuery(['resilience'], getResilience);
   return (
-    <Panel title="Resilience" aside={query.data && <Verdict of={query.data} />} actions={<ShowRequest of={[getResilience]} />}>
+    <Panel
+      title="Resilience"
+      aside={query.data && <Verdict of={query.data} />}
+      actions={<ShowRequest of={[getResilience]} />}
+    >
       <AsyncContent of={query}>
         {({ summary, risks, totalRisks }) => (
           <>
             <p>{summary}</p>
             {risks.length > 0 && (
               <details>
-                <summary>What to repair ({totalRisks > risks.length ? `the first ${risks.length} of ${grouped(totalRisks)}` : totalRisks})</summary>
+                <summary>
+                  What to repair (
+                  {totalRisks > risks.length ? `the first ${risks.length} of ${grouped(totalRisks)}` : totalRisks})
+                </summary>
                 {risks.map(({ detail, command }) => (
                   <p key={detail}>
                     {detail}

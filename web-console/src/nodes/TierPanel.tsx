@@ -29,7 +29,8 @@ export function TierPanel() {
               <Store {...status} />
             ) : (
               <span className="quiet">
-                No object store is configured. With <code>jofka.tier.url</code>, topics can keep more records than the disks hold.
+                No object store is configured. With <code>jofka.tier.url</code>, topics can keep more records than the
+                disks hold.
               </span>
             )}
             {status.waitingTopics.length > 0 && (
@@ -57,7 +58,9 @@ function Store({ url, remoteBytes, nodes, unknownPrefixes = [] }: Schema['TierSt
       {unknownPrefixes.length > 0 && (
         <>
           <dt>Other data</dt>
-          <dd title={unknownPrefixes.slice(0, 20).join('\n')}>{plural(unknownPrefixes.length, 'folder')} that this cluster neither uses nor deletes</dd>
+          <dd title={unknownPrefixes.slice(0, 20).join('\n')}>
+            {plural(unknownPrefixes.length, 'folder')} that this cluster neither uses nor deletes
+          </dd>
         </>
       )}
       {nodes.map(({ node, state, problem, pendingBytes }) => {

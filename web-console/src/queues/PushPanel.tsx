@@ -8,14 +8,28 @@ import { ProblemNotice } from '../ui/Problem';
 
 const SHOWN = 10;
 
-const result = ({ status, error, durationMs }: Schema['PushAttempt']) => `${error ?? `Status ${status}.`} It took ${duration(durationMs)}.`;
+const result = ({ status, error, durationMs }: Schema['PushAttempt']) =>
+  `${error ?? `Status ${status}.`} It took ${duration(durationMs)}.`;
 
-export function PushPanel({ queue, of: { url, state, failures, lastError, lastSuccess, throttledUntil, where } }: { queue: string; of: Schema['Push'] }) {
+export function PushPanel({
+  queue,
+  of: { url, state, failures, lastError, lastSuccess, throttledUntil, where },
+}: {
+  queue: string;
+  of: Schema['Push'];
+}) {
   const params = { path: { queue } };
-  const attempts = useApiQuery(['queue attempts', queue], (fetch) => api.GET('/api/v1/queues/{queue}/push/attempts', { params, fetch }), { everyMs: 2_000 });
+  const attempts = useApiQuery(
+    ['queue attempts', queue],
+    (fetch) => api.GET('/api/v1/queues/{queue}/push/attempts', { params, fetch }),
+    { everyMs: 2_000 },
+  );
   const test = useApiMutation<Schema['PushAttempt']>();
   const actions = (
-    <Action needs={['alterConfigs', 'group', queue]} onClick={() => test.mutate((fetch) => api.POST('/api/v1/queues/{queue}/push/test', { params, fetch }))}>
+    <Action
+      needs={['alterConfigs', 'group', queue]}
+      onClick={() => test.mutate((fetch) => api.POST('/api/v1/queues/{queue}/push/test', { params, fetch }))}
+    >
       Send a test
     </Action>
   );
@@ -40,7 +54,9 @@ export function PushPanel({ queue, of: { url, state, failures, lastError, lastSu
         <dt>Recent attempts</dt>
         <dd>
           {attempts.data?.items.slice(0, SHOWN).map((one) => {
-            const record = one.record ? `${one.record.topic}:${one.record.partition}:${one.record.offset}` : 'a deleted record';
+            const record = one.record
+              ? `${one.record.topic}:${one.record.partition}:${one.record.offset}`
+              : 'a deleted record';
             return (
               <div key={`${one.time} ${record}`}>
                 {clock(one.time)}, {record}: {result(one)}

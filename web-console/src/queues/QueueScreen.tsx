@@ -3,6 +3,7 @@ import { Fragment, useEffect, useState } from 'react';
 import { api, type Call, type Schema } from '../api/client';
 import { useApiMutation } from '../api/mutation';
 import { useApiQuery } from '../api/query';
+import { readable } from '../config/units';
 import { Action } from '../ui/Action';
 import { AsyncContent } from '../ui/AsyncContent';
 import { Chart } from '../ui/Chart';
@@ -32,7 +33,10 @@ export function QueueScreen() {
   const query = useApiQuery(['queue', name], call, { everyMs: 1_000 });
   const pause = useApiMutation<Queue>();
   const paused = query.data?.paused;
-  const toggle = () => pause.mutate((fetch) => api.PUT('/api/v1/queues/{queue}', { params, body: { configs: { 'queue.paused': !paused } }, fetch }));
+  const toggle = () =>
+    pause.mutate((fetch) =>
+      api.PUT('/api/v1/queues/{queue}', { params, body: { configs: { 'queue.paused': !paused } }, fetch }),
+    );
   return (
     <div className="page">
       <div className="head">
@@ -77,7 +81,12 @@ function Warnings({ of: { blocked, expired } }: { of: Queue }) {
           {blocked}
         </div>
       )}
-      {expired > 0 && <div className="notice">The queue has lost {plural(expired, 'record')} that no worker had accepted, because they or their topics were deleted.</div>}
+      {expired > 0 && (
+        <div className="notice">
+          The queue has lost {plural(expired, 'record')} that no worker had accepted, because they or their topics were
+          deleted.
+        </div>
+      )}
     </>
   );
 }
@@ -85,9 +94,16 @@ function Warnings({ of: { blocked, expired } }: { of: Queue }) {
 function History({ of: queue, at }: { of: Queue; at: number }) {
   // a time axis needs two samples
   const [samples, setSamples] = useState([{ at: at - 1_000, queue }]);
-  useEffect(() => setSamples((before) => [...before.filter((one) => one.at < at).slice(1 - MAX_SAMPLES), { at, queue }]), [at, queue]);
+  useEffect(
+    () => setSamples((before) => [...before.filter((one) => one.at < at).slice(1 - MAX_SAMPLES), { at, queue }]),
+    [at, queue],
+  );
   const times = samples.map((one) => one.at / 1000);
-  const line = (name: 'ready' | 'locked' | 'delayed' | 'dead', colour: string) => ({ name, colour, values: samples.map((one) => one.queue[name]) });
+  const line = (name: 'ready' | 'locked' | 'delayed' | 'dead', colour: string) => ({
+    name,
+    colour,
+    values: samples.map((one) => one.queue[name]),
+  });
   return (
     <Panel title="Since this page was opened" bare>
       <div className="charts">
@@ -95,7 +111,12 @@ function History({ of: queue, at }: { of: Queue; at: number }) {
           title="Records"
           times={times}
           unit={short}
-          lines={[line('ready', '--follower'), line('locked', '--ok'), line('delayed', '--leader'), line('dead', '--down')]}
+          lines={[
+            line('ready', '--follower'),
+            line('locked', '--ok'),
+            line('delayed', '--leader'),
+            line('dead', '--down'),
+          ]}
         />
         <Chart
           title="Waiting time"
@@ -134,7 +155,7 @@ function Details({ of: { topics, members, coordinator, configs } }: { of: Queue 
         {Object.entries(configs).map(([key, value]) => (
           <Fragment key={key}>
             <dt>{key}</dt>
-            <dd>{value === '' ? 'none' : value}</dd>
+            <dd>{readable(key, value) || 'none'}</dd>
           </Fragment>
         ))}
       </dl>

@@ -1,30 +1,33 @@
-import { useQuery } from '@tanstack/react-query';
+import { IconPlus } from '@tabler/icons-react';
 import { getRouteApi } from '@tanstack/react-router';
 import { api } from '../api/client';
-import { allPages, PAGE } from '../api/pages';
 import { AsyncContent, EmptyState } from '../ui/AsyncContent';
 import { ShowRequest } from '../ui/Curl';
 import { Input } from '../ui/Field';
 import { grouped, plural } from '../ui/numbers';
+import { matches } from '../ui/filter';
 import { Table } from '../ui/Table';
+import { CreateQueue } from './CreateQueue';
 import { queueColumns } from './queueColumns';
+import { useQueues } from './useQueues';
 
 const route = getRouteApi('/queues');
 
 export function QueuesScreen() {
-  const { q = '', sort = 'name' } = route.useSearch();
+  const { q = '', sort = 'name', create } = route.useSearch();
   const navigate = route.useNavigate();
   const change = (search: object) => void navigate({ search: (before) => ({ ...before, ...search }), replace: true });
-  const query = useQuery({
-    queryKey: ['queues'],
-    refetchInterval: 2_000,
-    queryFn: () => allPages((pageToken) => (fetch) => api.GET('/api/v1/queues', { params: { query: { limit: PAGE, pageToken } }, fetch })),
-  });
+  const query = useQueues(2_000);
+  const creation = (
+    <button type="button" className="button primary" onClick={() => change({ create: 'yes' })}>
+      <IconPlus size={16} aria-hidden /> Create queue
+    </button>
+  );
   const empty = q ? (
     <EmptyState title={`No queues match “${q}”`} />
   ) : (
-    <EmptyState title="No queues yet">
-      Workers of a queue take single records of a topic and acknowledge each one. Create one with <code>jofka queue create QUEUE TOPIC</code>.
+    <EmptyState title="No queues yet" action={creation}>
+      Workers of a queue take single records of a topic and acknowledge each one.
     </EmptyState>
   );
   return (
@@ -34,15 +37,23 @@ export function QueuesScreen() {
         {query.data && <span className="quiet">{grouped(query.data.total)}</span>}
         <div className="push bar">
           <ShowRequest of={[(fetch) => api.GET('/api/v1/queues', { fetch })]} />
+          {creation}
         </div>
       </div>
       <div className="filter">
-        <Input data-filter type="search" aria-label="Filter by name" placeholder="Filter by name  /" value={q} change={(text) => change({ q: text })} />
+        <Input
+          data-filter
+          type="search"
+          aria-label="Filter by name"
+          placeholder="Filter by name  /"
+          value={q}
+          change={(text) => change({ q: text })}
+        />
       </div>
       <section className="panel fill" aria-label="List of queues">
         <AsyncContent of={query}>
           {({ items }) => {
-            const rows = items.filter(({ name }) => name.toLowerCase().includes(q.toLowerCase()));
+            const rows = items.filter(({ name }) => matches(name, q));
             return (
               <Table
                 label={`Queues, ${plural(rows.length, 'row')}`}
@@ -58,6 +69,7 @@ export function QueuesScreen() {
           }}
         </AsyncContent>
       </section>
+      {create && <CreateQueue close={() => change({ create: undefined })} />}
     </div>
   );
 }

@@ -5,7 +5,11 @@ import { Panel } from '../ui/Panel';
 
 /** Absent if the queue has no schedules. */
 export function SchedulesPanel({ queue }: { queue: string }) {
-  const { data } = useApiQuery(['queue schedules', queue], (fetch) => api.GET('/api/v1/queues/{queue}/schedules', { params: { path: { queue } }, fetch }), { everyMs: 5_000 });
+  const { data } = useApiQuery(
+    ['queue schedules', queue],
+    (fetch) => api.GET('/api/v1/queues/{queue}/schedules', { params: { path: { queue } }, fetch }),
+    { everyMs: 5_000 },
+  );
   if (!data?.items.length) {
     return null;
   }

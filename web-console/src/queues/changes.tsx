@@ -26,11 +26,26 @@ const changesByState: Record<string, readonly (readonly [Change['verb'], string]
 };
 
 /** Offers what can be done with records in this state. */
-export function ChangeButtons({ queue, state, body, begin }: { queue: string; state: string; body: Change['body']; begin: (change: Change) => void }) {
+export function ChangeButtons({
+  queue,
+  state,
+  body,
+  begin,
+}: {
+  queue: string;
+  state: string;
+  body: Change['body'];
+  begin: (change: Change) => void;
+}) {
   return (
     <span className="bar" style={{ flexWrap: 'nowrap' }}>
       {changesByState[state]?.map(([verb, name]) => (
-        <Action key={verb} needs={['read', 'group', queue]} danger={verb === 'discard' && !body.records} onClick={() => begin({ verb, name, state, body })}>
+        <Action
+          key={verb}
+          needs={['read', 'group', queue]}
+          danger={verb === 'discard' && !body.records}
+          onClick={() => begin({ verb, name, state, body })}
+        >
           {`${name}${body.records ? '' : ' all'}${name === 'Run' ? ' now' : ''}…`}
         </Action>
       ))}
@@ -38,7 +53,15 @@ export function ChangeButtons({ queue, state, body, begin }: { queue: string; st
   );
 }
 
-export function ChangeDialog({ queue, change: { verb, name, state, body }, close }: { queue: string; change: Change; close: () => void }) {
+export function ChangeDialog({
+  queue,
+  change: { verb, name, state, body },
+  close,
+}: {
+  queue: string;
+  change: Change;
+  close: () => void;
+}) {
   const discards = verb === 'discard';
   return (
     <PlanDialog<Schema['RecordCount']>
@@ -46,10 +69,18 @@ export function ChangeDialog({ queue, change: { verb, name, state, body }, close
       action={name === 'Cancel' ? 'Remove from the queue' : name}
       confirm={discards && !body.records ? queue : undefined}
       close={close}
-      call={(dryRun) => (fetch) => api.POST(`/api/v1/queues/{queue}/${verb}`, { params: { path: { queue }, query: { dryRun: dryRun || undefined } }, body, fetch })}
+      call={(dryRun) => (fetch) =>
+        api.POST(`/api/v1/queues/{queue}/${verb}`, {
+          params: { path: { queue }, query: { dryRun: dryRun || undefined } },
+          body,
+          fetch,
+        })
+      }
       plan={({ records }) => (
         <div className={`notice${discards ? ' down' : ''}`}>
-          {discards ? `The queue forgets ${plural(records, 'record')}. The topic keeps them.` : `Workers get ${plural(records, 'record')} ${name === 'Run' ? 'now' : 'again'}.`}
+          {discards
+            ? `The queue forgets ${plural(records, 'record')}. The topic keeps them.`
+            : `Workers get ${plural(records, 'record')} ${name === 'Run' ? 'now' : 'again'}.`}
         </div>
       )}
     />

@@ -2,6 +2,7 @@ import { Link } from '@tanstack/react-router';
 import type { Schema } from '../api/client';
 import type { Column } from '../ui/columns';
 import { duration, grouped } from '../ui/numbers';
+import { LongName } from '../ui/LongName';
 import { Pill, type Tone } from '../ui/Pill';
 
 type Queue = Schema['QueueInfo'];
@@ -13,7 +14,9 @@ function stateOf({ paused, blocked, push }: Queue): [Tone, string] {
   if (blocked) {
     return ['down', 'Blocked'];
   }
-  return push && push.state !== 'active' ? ['warning', push.state === 'throttled' ? 'Throttled' : 'Push failing'] : ['ok', 'Active'];
+  return push && push.state !== 'active'
+    ? ['warning', push.state === 'throttled' ? 'Throttled' : 'Push failing']
+    : ['ok', 'Active'];
 }
 
 export function QueueState({ of: queue }: { of: Queue }) {
@@ -35,15 +38,22 @@ export const queueColumns: Column<Queue>[] = [
   {
     id: 'name',
     title: 'Queue',
-    width: 'minmax(84px, 2fr)',
+    width: 'minmax(84px, 1fr)',
     order: ({ name }) => name,
     cell: ({ name }) => (
-      <Link to="/queues/$queue" params={{ queue: name }} title={name}>
-        {name}
+      <Link to="/queues/$queue" params={{ queue: name }} title={name} aria-label={name}>
+        <LongName name={name} />
       </Link>
     ),
   },
-  { id: 'state', title: 'State', width: 'minmax(116px, 1fr)', wideOnly: true, order: (queue) => stateOf(queue)[1], cell: (queue) => <QueueState of={queue} /> },
+  {
+    id: 'state',
+    title: 'State',
+    width: '116px',
+    wideOnly: true,
+    order: (queue) => stateOf(queue)[1],
+    cell: (queue) => <QueueState of={queue} />,
+  },
   count('ready', 'Ready'),
   count('locked', 'Locked', true),
   count('delayed', 'Delayed', true),

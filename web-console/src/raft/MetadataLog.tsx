@@ -23,7 +23,8 @@ const PAGE = 50;
 export function MetadataLog() {
   const { from, type = '' } = route.useSearch();
   const navigate = route.useNavigate();
-  const change = (part: { from?: string; type?: string }) => void navigate({ search: (before) => ({ ...before, ...part }), replace: true });
+  const change = (part: { from?: string; type?: string }) =>
+    void navigate({ search: (before) => ({ ...before, ...part }), replace: true });
   const query = useApiQuery(
     ['raft', 'log', from, type],
     (fetch) =>
@@ -41,10 +42,22 @@ export function MetadataLog() {
       actions={
         <>
           <div style={{ width: 130 }}>
-            <Input type="number" min={0} aria-label="Start index" placeholder="Newest" value={from ?? ''} change={(index) => change({ from: index })} />
+            <Input
+              type="number"
+              min={0}
+              aria-label="Start index"
+              placeholder="Newest"
+              value={from ?? ''}
+              change={(index) => change({ from: index })}
+            />
           </div>
           <div style={{ width: 130 }}>
-            <Select label="Record type" value={type} options={types.map(([id, name]) => [id as string, name] as const)} change={(kind) => change({ type: kind })} />
+            <Select
+              label="Record type"
+              value={type}
+              options={types.map(([id, name]) => [id as string, name] as const)}
+              change={(kind) => change({ type: kind })}
+            />
           </div>
         </>
       }
@@ -83,13 +96,21 @@ export function MetadataLog() {
             <footer className="bar foot-bar">
               <span className="quiet">Committed up to {grouped(endIndex)}</span>
               {from ? (
-                <button type="button" className="button push" onClick={() => change({ from: nextFrom === undefined ? undefined : String(nextFrom) })}>
+                <button
+                  type="button"
+                  className="button push"
+                  onClick={() => change({ from: nextFrom === undefined ? undefined : String(nextFrom) })}
+                >
                   {nextFrom === undefined ? 'Newest' : 'Next'}
                 </button>
               ) : (
                 items[0] &&
                 items[0].index > firstIndex && (
-                  <button type="button" className="button push" onClick={() => change({ from: String(Math.max(firstIndex, (items[0]?.index ?? 0) - PAGE)) })}>
+                  <button
+                    type="button"
+                    className="button push"
+                    onClick={() => change({ from: String(Math.max(firstIndex, (items[0]?.index ?? 0) - PAGE)) })}
+                  >
                     Older
                   </button>
                 )

@@ -16,7 +16,13 @@ export function RaftScreen() {
         <h1>Raft</h1>
         <span className="quiet">The quorum that stores the cluster metadata</span>
         <div className="push bar">
-          <ShowRequest of={[call, (fetch) => api.GET('/api/v1/raft/log', { fetch }), (fetch) => api.GET('/api/v1/raft/snapshots', { fetch })]} />
+          <ShowRequest
+            of={[
+              call,
+              (fetch) => api.GET('/api/v1/raft/log', { fetch }),
+              (fetch) => api.GET('/api/v1/raft/snapshots', { fetch }),
+            ]}
+          />
         </div>
       </div>
       <AsyncContent of={query}>

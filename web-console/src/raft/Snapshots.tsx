@@ -15,7 +15,11 @@ export function Snapshots() {
       title="Snapshots on this node"
       bare
       actions={
-        <Action needs={['alter', 'cluster']} disabled={mutation.isPending} onClick={() => mutation.mutate((fetch) => api.POST('/api/v1/raft/snapshots', { fetch }))}>
+        <Action
+          needs={['alter', 'cluster']}
+          disabled={mutation.isPending}
+          onClick={() => mutation.mutate((fetch) => api.POST('/api/v1/raft/snapshots', { fetch }))}
+        >
           Create snapshot
         </Action>
       }

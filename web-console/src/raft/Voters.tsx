@@ -13,7 +13,10 @@ const DOWN_MS = 2_000;
 
 export function Voters({ raft }: { raft: Schema['RaftStatus'] }) {
   const [next, setNext] = useState<number>();
-  const rows = [...raft.voters.map((each) => ({ ...each, voter: true })), ...raft.observers.map((each) => ({ ...each, voter: false }))];
+  const rows = [
+    ...raft.voters.map((each) => ({ ...each, voter: true })),
+    ...raft.observers.map((each) => ({ ...each, voter: false })),
+  ];
   // Only the leader knows the last fetch of each voter. On the leader, a voter that never fetched is down.
   const unheard = raft.node === raft.leader ? Number.POSITIVE_INFINITY : 0;
   return (
@@ -45,7 +48,9 @@ export function Voters({ raft }: { raft: Schema['RaftStatus'] }) {
                 </td>
                 <td className="number wide-only">{logEndOffset === undefined ? '' : grouped(logEndOffset)}</td>
                 <td className="number">{lagRecords === undefined ? '' : grouped(lagRecords)}</td>
-                <td className="number wide-only">{node === raft.leader || lastFetchMsAgo === undefined ? '' : `${duration(lastFetchMsAgo)} ago`}</td>
+                <td className="number wide-only">
+                  {node === raft.leader || lastFetchMsAgo === undefined ? '' : `${duration(lastFetchMsAgo)} ago`}
+                </td>
                 <td className="number">
                   {voter && node !== raft.leader && (
                     <button type="button" className="text" onClick={() => setNext(node)}>
@@ -65,7 +70,8 @@ export function Voters({ raft }: { raft: Schema['RaftStatus'] }) {
 
 function TransferDialog({ node, close }: { node: number; close: () => void }) {
   const mutation = useApiMutation<Schema['RaftStatus']>(close);
-  const call: Call<Schema['RaftStatus']> = (fetch) => api.POST('/api/v1/raft/transfer-leadership', { body: { node }, fetch });
+  const call: Call<Schema['RaftStatus']> = (fetch) =>
+    api.POST('/api/v1/raft/transfer-leadership', { body: { node }, fetch });
   return (
     <Dialog title={`Transfer leadership to node ${node}`} close={close} submit={() => mutation.mutate(call)}>
       <p>Metadata cannot change during the transfer. Produce and fetch requests are not affected.</p>

@@ -12,7 +12,13 @@ export interface Deletion {
   permanent: boolean;
 }
 
-export function DeleteDialog({ subject, version, permanent, close, done }: Deletion & { subject: string; close: () => void; done: () => void }) {
+export function DeleteDialog({
+  subject,
+  version,
+  permanent,
+  close,
+  done,
+}: Deletion & { subject: string; close: () => void; done: () => void }) {
   const [typed, setTyped] = useState('');
   const mutation = useApiMutation(() => {
     close();
@@ -24,7 +30,11 @@ export function DeleteDialog({ subject, version, permanent, close, done }: Delet
       ? api.DELETE('/subjects/{subject}', { params: { path: { subject }, query }, fetch })
       : api.DELETE('/subjects/{subject}/versions/{version}', { params: { path: { subject, version }, query }, fetch });
   return (
-    <Dialog title={`Delete ${version === undefined ? 'all versions' : `version ${version}`} of ${subject}`} close={close} submit={() => mutation.mutate(call)}>
+    <Dialog
+      title={`Delete ${version === undefined ? 'all versions' : `version ${version}`} of ${subject}`}
+      close={close}
+      submit={() => mutation.mutate(call)}
+    >
       <div className={`notice ${permanent ? 'down' : 'leader'}`}>
         {permanent
           ? 'Stored records can no longer be decoded, unless another subject has the same schema. This cannot be undone.'

@@ -43,8 +43,15 @@ export function RegisterDialog({ subject: given, base, close, done }: RegisterDi
   const [schema = pretty(base?.schema ?? examples[schemaType] ?? ''), setSchema] = useState<string>();
   const [references, setReferences] = useState(base?.references ?? []);
   const [view, setView] = useState<(typeof views)[number][0]>('edit');
-  const body = { schemaType, schema, ...(references.length > 0 && { references }), metadata: base?.metadata, ruleSet: base?.ruleSet };
-  const call: Call<Version> = (fetch) => api.POST('/subjects/{subject}/versions', { params: { path: { subject } }, body, fetch });
+  const body = {
+    schemaType,
+    schema,
+    ...(references.length > 0 && { references }),
+    metadata: base?.metadata,
+    ruleSet: base?.ruleSet,
+  };
+  const call: Call<Version> = (fetch) =>
+    api.POST('/subjects/{subject}/versions', { params: { path: { subject } }, body, fetch });
   const register = useApiMutation<Version>((registered) => {
     close();
     done?.(registered);
@@ -52,7 +59,13 @@ export function RegisterDialog({ subject: given, base, close, done }: RegisterDi
   const draft = { subject, body };
   const check = useMutation({
     mutationFn: (of: typeof draft) =>
-      run((fetch) => api.POST('/compatibility/subjects/{subject}/versions', { params: { path: { subject: of.subject }, query: { verbose: true } }, body: of.body, fetch })),
+      run((fetch) =>
+        api.POST('/compatibility/subjects/{subject}/versions', {
+          params: { path: { subject: of.subject }, query: { verbose: true } },
+          body: of.body,
+          fetch,
+        }),
+      ),
     onMutate: () => register.reset(),
   });
   const isChecked = JSON.stringify(check.variables) === JSON.stringify(draft);
@@ -68,7 +81,12 @@ export function RegisterDialog({ subject: given, base, close, done }: RegisterDi
       <div className="bar pickers">
         <Select label="Type" value={schemaType} options={schemaTypes} change={setType} />
         <span className="push" />
-        <Choice label="View" value={view} options={views.filter(([each]) => base || each !== 'changes')} change={setView} />
+        <Choice
+          label="View"
+          value={view}
+          options={views.filter(([each]) => base || each !== 'changes')}
+          change={setView}
+        />
       </div>
       <Area aria-label="Schema" hidden={view !== 'edit'} rows={16} value={schema} change={setSchema} />
       {view === 'edit' && <References of={references} change={setReferences} />}
@@ -84,7 +102,11 @@ export function RegisterDialog({ subject: given, base, close, done }: RegisterDi
           <button type="button" className="button" disabled={!isReady} onClick={() => check.mutate(draft)}>
             Check compatibility
           </button>
-          <button type="submit" className="button primary" disabled={!isReady || (isChecked && check.data?.is_compatible === false)}>
+          <button
+            type="submit"
+            className="button primary"
+            disabled={!isReady || (isChecked && check.data?.is_compatible === false)}
+          >
             Register
           </button>
         </footer>
@@ -125,21 +147,41 @@ function References({ of, change }: { of: Reference[]; change: (references: Refe
           // biome-ignore lint/suspicious/noArrayIndexKey: all members are edited, and the inputs have no state
           <div key={at} className="reference" role="group" aria-label={`Reference ${at + 1}`}>
             <Field label="Reference">
-              <Input required placeholder="Type name, import path or URI" value={reference.name} change={(name) => set({ name })} />
+              <Input
+                required
+                placeholder="Type name, import path or URI"
+                value={reference.name}
+                change={(name) => set({ name })}
+              />
             </Field>
             <Field label="From subject">
               <Input required value={reference.subject} change={(subject) => set({ subject })} />
             </Field>
             <Field label="Version">
-              <Input type="number" min={1} placeholder="latest" value={reference.version === LATEST ? '' : String(reference.version)} change={(text) => set({ version: text ? Number(text) : LATEST })} />
+              <Input
+                type="number"
+                min={1}
+                placeholder="latest"
+                value={reference.version === LATEST ? '' : String(reference.version)}
+                change={(text) => set({ version: text ? Number(text) : LATEST })}
+              />
             </Field>
-            <button type="button" className="button plain icon" aria-label="Remove reference" onClick={() => change(of.toSpliced(at, 1))}>
+            <button
+              type="button"
+              className="button plain icon"
+              aria-label="Remove reference"
+              onClick={() => change(of.toSpliced(at, 1))}
+            >
               <IconX size={15} />
             </button>
           </div>
         );
       })}
-      <button type="button" className="text" onClick={() => change([...of, { name: '', subject: '', version: LATEST }])}>
+      <button
+        type="button"
+        className="text"
+        onClick={() => change([...of, { name: '', subject: '', version: LATEST }])}
+      >
         Add reference
       </button>
     </div>

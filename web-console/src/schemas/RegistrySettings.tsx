@@ -28,12 +28,22 @@ const modes = {
 /** The compatibility level and mode of a subject, or the global ones. */
 export function RegistrySettings({ subject, withPolicy }: { subject?: string; withPolicy?: boolean }) {
   const path = { subject: subject ?? '' };
-  const readConfig = (defaultToGlobal: boolean): Call<Schema['RegistryConfig']> => (fetch) =>
-    subject ? api.GET('/config/{subject}', { params: { path, query: { defaultToGlobal } }, fetch }) : api.GET('/config', { fetch });
-  const readMode = (defaultToGlobal: boolean): Call<Schema['RegistryMode']> => (fetch) =>
-    subject ? api.GET('/mode/{subject}', { params: { path, query: { defaultToGlobal } }, fetch }) : api.GET('/mode', { fetch });
-  const setConfig = (body: Schema['RegistryConfigChange']): Call<unknown> => (fetch) =>
-    subject ? api.PUT('/config/{subject}', { params: { path }, body, fetch }) : api.PUT('/config', { body, fetch });
+  const readConfig =
+    (defaultToGlobal: boolean): Call<Schema['RegistryConfig']> =>
+    (fetch) =>
+      subject
+        ? api.GET('/config/{subject}', { params: { path, query: { defaultToGlobal } }, fetch })
+        : api.GET('/config', { fetch });
+  const readMode =
+    (defaultToGlobal: boolean): Call<Schema['RegistryMode']> =>
+    (fetch) =>
+      subject
+        ? api.GET('/mode/{subject}', { params: { path, query: { defaultToGlobal } }, fetch })
+        : api.GET('/mode', { fetch });
+  const setConfig =
+    (body: Schema['RegistryConfigChange']): Call<unknown> =>
+    (fetch) =>
+      subject ? api.PUT('/config/{subject}', { params: { path }, body, fetch }) : api.PUT('/config', { body, fetch });
   const config = useSetting('config', subject, readConfig);
   const mode = useSetting('mode', subject, readMode);
   const scope = { of: subject ?? 'the registry', needs: rightOn('alterConfigs', subject) };
@@ -51,7 +61,13 @@ export function RegistrySettings({ subject, withPolicy }: { subject?: string; wi
         />
       )}
       {config.data && withPolicy && (
-        <Setting {...scope} name="Policy" value={config.data.compatibilityPolicy ?? 'STRICT'} options={policies} set={(compatibilityPolicy) => setConfig({ compatibilityPolicy })} />
+        <Setting
+          {...scope}
+          name="Policy"
+          value={config.data.compatibilityPolicy ?? 'STRICT'}
+          options={policies}
+          set={(compatibilityPolicy) => setConfig({ compatibilityPolicy })}
+        />
       )}
       {mode.data && (
         <Setting
@@ -59,7 +75,11 @@ export function RegistrySettings({ subject, withPolicy }: { subject?: string; wi
           name="Mode"
           value={mode.data.mode}
           options={modes}
-          set={(next) => (fetch) => (subject ? api.PUT('/mode/{subject}', { params: { path }, body: { mode: next }, fetch }) : api.PUT('/mode', { body: { mode: next }, fetch }))}
+          set={(next) => (fetch) =>
+            subject
+              ? api.PUT('/mode/{subject}', { params: { path }, body: { mode: next }, fetch })
+              : api.PUT('/mode', { body: { mode: next }, fetch })
+          }
           inherited={mode.inherited}
           inherit={subject ? (fetch) => api.DELETE('/mode/{subject}', { params: { path }, fetch }) : undefined}
         />
@@ -71,6 +91,9 @@ export function RegistrySettings({ subject, withPolicy }: { subject?: string; wi
 
 function useSetting<T>(name: string, subject: string | undefined, read: (defaultToGlobal: boolean) => Call<T>) {
   const { data, error } = useApiQuery(['subject', subject, name], read(true), { everyMs: 30_000 });
-  const own = useApiQuery(['subject', subject, name, 'own'], orElse(read(false), null), { everyMs: 30_000, enabled: subject !== undefined });
+  const own = useApiQuery(['subject', subject, name, 'own'], orElse(read(false), null), {
+    everyMs: 30_000,
+    enabled: subject !== undefined,
+  });
   return { data, error, inherited: own.data === null };
 }

@@ -8,6 +8,7 @@ import type { Column } from '../ui/columns';
 import { ShowRequest } from '../ui/Curl';
 import { Choice, Input } from '../ui/Field';
 import { grouped, plural } from '../ui/numbers';
+import { matches } from '../ui/filter';
 import { Table } from '../ui/Table';
 import { SubjectLink, Usages } from './links';
 import { RegisterDialog } from './RegisterDialog';
@@ -28,10 +29,34 @@ function Newest({ of, show }: { of: Row; show: (version: Version) => ReactNode }
 }
 
 const columns: Column<Row>[] = [
-  { id: 'name', title: 'Subject', width: 'minmax(120px, 1fr)', order: ({ subject }) => subject, cell: ({ subject }) => <SubjectLink subject={subject} /> },
-  { id: 'type', title: 'Type', width: '100px', cell: (row) => <Newest of={row} show={({ schemaType }) => typeName(schemaType)} /> },
-  { id: 'version', title: 'Version', width: '56px', number: true, cell: (row) => <Newest of={row} show={({ version }) => version} /> },
-  { id: 'id', title: 'Schema id', width: '100px', number: true, wideOnly: true, cell: (row) => <Newest of={row} show={({ id }) => id} /> },
+  {
+    id: 'name',
+    title: 'Subject',
+    width: 'minmax(120px, 1fr)',
+    order: ({ subject }) => subject,
+    cell: ({ subject }) => <SubjectLink subject={subject} />,
+  },
+  {
+    id: 'type',
+    title: 'Type',
+    width: '100px',
+    cell: (row) => <Newest of={row} show={({ schemaType }) => typeName(schemaType)} />,
+  },
+  {
+    id: 'version',
+    title: 'Version',
+    width: '56px',
+    number: true,
+    cell: (row) => <Newest of={row} show={({ version }) => version} />,
+  },
+  {
+    id: 'id',
+    title: 'Schema id',
+    width: '100px',
+    number: true,
+    wideOnly: true,
+    cell: (row) => <Newest of={row} show={({ id }) => id} />,
+  },
 ];
 
 export function SchemasScreen() {
@@ -39,14 +64,20 @@ export function SchemasScreen() {
   const navigate = route.useNavigate();
   const change = (search: object) => void navigate({ search: (before) => ({ ...before, ...search }), replace: true });
   const [registering, setRegistering] = useState(false);
-  const call: Call<string[]> = (fetch) => api.GET('/subjects', { params: { query: { deletedOnly: deleted ? true : undefined } }, fetch });
+  const call: Call<string[]> = (fetch) =>
+    api.GET('/subjects', { params: { query: { deletedOnly: deleted ? true : undefined } }, fetch });
   const query = useApiQuery(['subjects', deleted], call);
-  const rows = (query.data ?? []).filter((name) => name.toLowerCase().includes(q.toLowerCase())).map((subject) => ({ subject, deleted: deleted !== '' }));
+  const rows = (query.data ?? [])
+    .filter((name) => matches(name, q))
+    .map((subject) => ({ subject, deleted: deleted !== '' }));
   const empty =
     q || deleted ? (
       <EmptyState title={q ? `No subjects match “${q}”` : 'No deleted subjects'} />
     ) : (
-      <EmptyState title="No schemas yet">Register an Avro, Protobuf or JSON schema here, or use the address of this node as the schema registry URL of your clients.</EmptyState>
+      <EmptyState title="No schemas yet">
+        Register an Avro, Protobuf or JSON schema here, or use the address of this node as the schema registry URL of
+        your clients.
+      </EmptyState>
     );
   return (
     <div className="page fill">
@@ -68,9 +99,24 @@ export function SchemasScreen() {
       )}
       <div className="bar">
         <div className="filter">
-          <Input data-filter type="search" aria-label="Filter by name" placeholder="Filter by name  /" value={q} change={(text) => change({ q: text })} />
+          <Input
+            data-filter
+            type="search"
+            aria-label="Filter by name"
+            placeholder="Filter by name  /"
+            value={q}
+            change={(text) => change({ q: text })}
+          />
         </div>
-        <Choice label="Subjects" value={deleted} options={[['', 'Active'], ['yes', 'Deleted']]} change={(next) => change({ deleted: next })} />
+        <Choice
+          label="Subjects"
+          value={deleted}
+          options={[
+            ['', 'Active'],
+            ['yes', 'Deleted'],
+          ]}
+          change={(next) => change({ deleted: next })}
+        />
         <span className="push" />
         <RegistrySettings />
       </div>
@@ -90,7 +136,12 @@ export function SchemasScreen() {
           )}
         </AsyncContent>
       </section>
-      {registering && <RegisterDialog close={() => setRegistering(false)} done={({ subject }) => void navigate({ to: '/schemas/$subject', params: { subject } })} />}
+      {registering && (
+        <RegisterDialog
+          close={() => setRegistering(false)}
+          done={({ subject }) => void navigate({ to: '/schemas/$subject', params: { subject } })}
+        />
+      )}
     </div>
   );
 }

@@ -29,8 +29,14 @@ const strategies = {
 };
 
 function topicSetting(topic: string, name: string) {
-  const set = (value: string): Call<unknown> => (fetch) =>
-    api.PATCH('/api/v1/topics/{topic}/configs', { params: { path: { topic } }, body: { configs: { [name]: value } }, fetch });
+  const set =
+    (value: string): Call<unknown> =>
+    (fetch) =>
+      api.PATCH('/api/v1/topics/{topic}/configs', {
+        params: { path: { topic } },
+        body: { configs: { [name]: value } },
+        fetch,
+      });
   return { needs: ['alterConfigs', 'topic', topic] as const, set };
 }
 
@@ -38,7 +44,11 @@ export function SchemasTab() {
   const { topic } = route.useParams();
   const schemas = useTopicSchemas(topic, 5_000);
   const mayDescribe = useMissing(['describeConfigs', 'topic', topic]) === undefined;
-  const configs = useApiQuery(['topic', topic, 'configs'], (fetch) => api.GET('/api/v1/topics/{topic}/configs', { params: { path: { topic } }, fetch }), { enabled: mayDescribe });
+  const configs = useApiQuery(
+    ['topic', topic, 'configs'],
+    (fetch) => api.GET('/api/v1/topics/{topic}/configs', { params: { path: { topic } }, fetch }),
+    { enabled: mayDescribe },
+  );
   const strategy = configs.data?.items.find(({ name }) => name === 'schema.subjects')?.value;
   return (
     <AsyncContent of={schemas}>
@@ -46,7 +56,13 @@ export function SchemasTab() {
         <>
           {strategy && (
             <div className="bar">
-              <Setting name="Subject name strategy" of={topic} value={strategy} options={strategies} {...topicSetting(topic, 'schema.subjects')} />
+              <Setting
+                name="Subject name strategy"
+                of={topic}
+                value={strategy}
+                options={strategies}
+                {...topicSetting(topic, 'schema.subjects')}
+              />
             </div>
           )}
           <div className="columns">
@@ -59,9 +75,25 @@ export function SchemasTab() {
   );
 }
 
-function Part({ topic, part, schema: { validation, subject, version } }: { topic: string; part: 'key' | 'value'; schema: Schema['TopicSchema'] }) {
+function Part({
+  topic,
+  part,
+  schema: { validation, subject, version },
+}: {
+  topic: string;
+  part: 'key' | 'value';
+  schema: Schema['TopicSchema'];
+}) {
   const [registering, setRegistering] = useState(false);
-  const setting = <Setting name="Validation" of={`${part}s in ${topic}`} value={validation} options={validations} {...topicSetting(topic, `schema.${part}`)} />;
+  const setting = (
+    <Setting
+      name="Validation"
+      of={`${part}s in ${topic}`}
+      value={validation}
+      options={validations}
+      {...topicSetting(topic, `schema.${part}`)}
+    />
+  );
   const register = (
     <Action needs={rightOn('write', subject)} onClick={() => setRegistering(true)}>
       Register schema
@@ -70,10 +102,14 @@ function Part({ topic, part, schema: { validation, subject, version } }: { topic
   return (
     <Panel title={part === 'key' ? 'Keys' : 'Values'} actions={setting}>
       {subject === undefined ? (
-        <EmptyState title="Subjects are named after record types" action={<Link to="/schemas">Show all subjects</Link>} />
+        <EmptyState
+          title="Subjects are named after record types"
+          action={<Link to="/schemas">Show all subjects</Link>}
+        />
       ) : version === undefined ? (
         <EmptyState title="No schema" action={register}>
-          The subject <code>{subject}</code> has no version{validation !== 'off' && `, so every record with a ${part} is rejected`}.
+          The subject <code>{subject}</code> has no version
+          {validation !== 'off' && `, so every record with a ${part} is rejected`}.
         </EmptyState>
       ) : (
         <Newest subject={subject} version={version} />

@@ -27,14 +27,24 @@ export function Setting(props: SettingProps) {
   return (
     <>
       <Action needs={props.needs} title="Change" onClick={() => setOpen(true)}>
-        <span className="quiet">{props.name}:</span> {props.value} {props.inherited && <span className="quiet">(global)</span>}
+        <span className="quiet">{props.name}:</span> {props.value}{' '}
+        {props.inherited && <span className="quiet">(global)</span>}
       </Action>
       {open && <SettingDialog {...props} close={() => setOpen(false)} />}
     </>
   );
 }
 
-function SettingDialog({ name, of, value, options, set, inherited, inherit, close }: SettingProps & { close: () => void }) {
+function SettingDialog({
+  name,
+  of,
+  value,
+  options,
+  set,
+  inherited,
+  inherit,
+  close,
+}: SettingProps & { close: () => void }) {
   const [chosen, choose] = useState(value);
   const mutation = useApiMutation(close);
   const group = useId();

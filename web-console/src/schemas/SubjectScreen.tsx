@@ -27,7 +27,8 @@ const SHOWN_REFERRERS = 20;
 const LATEST = ['latest', '-1'];
 
 function versionsCall(subject: string, deleted?: true): Call<number[]> {
-  return (fetch) => api.GET('/subjects/{subject}/versions', { params: { path: { subject }, query: { deleted } }, fetch });
+  return (fetch) =>
+    api.GET('/subjects/{subject}/versions', { params: { path: { subject }, query: { deleted } }, fetch });
 }
 
 export function SubjectScreen() {
@@ -38,7 +39,10 @@ export function SubjectScreen() {
   const [deletion, setDeletion] = useState<Deletion>();
   const versions = useQuery({
     queryKey: ['subject', subject, 'versions'],
-    queryFn: async () => ({ all: await run(versionsCall(subject, true)), active: await run(orElse(versionsCall(subject), [] as number[])) }),
+    queryFn: async () => ({
+      all: await run(versionsCall(subject, true)),
+      active: await run(orElse(versionsCall(subject), [] as number[])),
+    }),
     refetchInterval: 5_000,
   });
   const { all = [], active = [] } = versions.data ?? {};
@@ -47,25 +51,42 @@ export function SubjectScreen() {
   const shown = useVersion(subject, chosen);
   const isActive = new Set(active);
   const isDeleted = !isActive.has(Number(chosen));
-  const options = (prefix: string) => all.toReversed().map((each) => [String(each), `${prefix} ${each}${isActive.has(each) ? '' : ' (deleted)'}`] as const);
+  const options = (prefix: string) =>
+    all
+      .toReversed()
+      .map((each) => [String(each), `${prefix} ${each}${isActive.has(each) ? '' : ' (deleted)'}`] as const);
   const compare = search.compare === chosen ? undefined : search.compare;
   const afterDeletion = ({ version, permanent }: Deletion) =>
-    void (version === undefined || (permanent && all.length === 1) ? navigate({ to: '/schemas' }) : navigate({ search: permanent ? {} : { version } }));
+    void (version === undefined || (permanent && all.length === 1)
+      ? navigate({ to: '/schemas' })
+      : navigate({ search: permanent ? {} : { version } }));
   const pickers = (
     <div className="bar pickers">
-      <Select label="Version" value={chosen} options={options('Version')} change={(version) => void navigate({ search: { version, compare } })} />
+      <Select
+        label="Version"
+        value={chosen}
+        options={options('Version')}
+        change={(version) => void navigate({ search: { version, compare } })}
+      />
       {all.length > 1 && (
         <Select
           label="Compare with"
           value={compare ?? ''}
-          options={[['', compare ? 'No comparison' : 'Compare with…'], ...options('Changes from version').filter(([each]) => each !== chosen)]}
+          options={[
+            ['', compare ? 'No comparison' : 'Compare with…'],
+            ...options('Changes from version').filter(([each]) => each !== chosen),
+          ]}
           change={(other) => void navigate({ search: { version: chosen, compare: other } })}
         />
       )}
     </div>
   );
   const deleteVersion = (
-    <Action needs={rightOn('delete', subject)} danger onClick={() => setDeletion({ version: chosen, permanent: isDeleted })}>
+    <Action
+      needs={rightOn('delete', subject)}
+      danger
+      onClick={() => setDeletion({ version: chosen, permanent: isDeleted })}
+    >
       {isDeleted ? 'Delete version permanently…' : 'Delete version…'}
     </Action>
   );
@@ -75,13 +96,26 @@ export function SubjectScreen() {
         <h1>{subject}</h1>
         {versions.data && (
           <>
-            {active.length === 0 ? <Pill tone="warning">Deleted</Pill> : <span className="quiet">{plural(active.length, 'version')}</span>}
+            {active.length === 0 ? (
+              <Pill tone="warning">Deleted</Pill>
+            ) : (
+              <span className="quiet">{plural(active.length, 'version')}</span>
+            )}
             <div className="push bar">
               <ShowRequest of={[versionsCall(subject), versionCall(subject, chosen, isDeleted)]} />
-              <Action needs={rightOn('delete', subject)} danger onClick={() => setDeletion({ permanent: active.length === 0 })}>
+              <Action
+                needs={rightOn('delete', subject)}
+                danger
+                onClick={() => setDeletion({ permanent: active.length === 0 })}
+              >
                 {active.length === 0 ? 'Delete subject permanently…' : 'Delete subject…'}
               </Action>
-              <Action needs={rightOn('write', subject)} primary disabled={!shown.data} onClick={() => setBase(shown.data)}>
+              <Action
+                needs={rightOn('write', subject)}
+                primary
+                disabled={!shown.data}
+                onClick={() => setBase(shown.data)}
+              >
                 <IconPlus size={16} aria-hidden /> New version
               </Action>
             </div>
@@ -97,7 +131,11 @@ export function SubjectScreen() {
                 {(version) => (
                   <div className="schema">
                     <Facts of={version} />
-                    {compare ? <Comparison from={compare} to={version} /> : <Code label="schema text" text={pretty(version.schema)} />}
+                    {compare ? (
+                      <Comparison from={compare} to={version} />
+                    ) : (
+                      <Code label="schema text" text={pretty(version.schema)} />
+                    )}
                   </div>
                 )}
               </AsyncContent>
@@ -106,9 +144,21 @@ export function SubjectScreen() {
         )}
       </AsyncContent>
       {base && (
-        <RegisterDialog subject={subject} base={base} close={() => setBase(undefined)} done={({ version }) => void navigate({ search: { version: String(version), compare: String(base.version) } })} />
+        <RegisterDialog
+          subject={subject}
+          base={base}
+          close={() => setBase(undefined)}
+          done={({ version }) => void navigate({ search: { version: String(version), compare: String(base.version) } })}
+        />
       )}
-      {deletion && <DeleteDialog subject={subject} {...deletion} close={() => setDeletion(undefined)} done={() => afterDeletion(deletion)} />}
+      {deletion && (
+        <DeleteDialog
+          subject={subject}
+          {...deletion}
+          close={() => setDeletion(undefined)}
+          done={() => afterDeletion(deletion)}
+        />
+      )}
     </div>
   );
 }
@@ -117,10 +167,21 @@ function Comparison({ from, to }: { from: string; to: Version }) {
   return <AsyncContent of={useVersion(to.subject, from)}>{(older) => <Diff older={older} newer={to} />}</AsyncContent>;
 }
 
-function Facts({ of: { subject, version, id, guid, schemaType, references = [], metadata, ruleSet, deleted } }: { of: Version }) {
+function Facts({
+  of: { subject, version, id, guid, schemaType, references = [], metadata, ruleSet, deleted },
+}: {
+  of: Version;
+}) {
   const { data: referrers = [], error } = useApiQuery(
     ['subject', subject, 'referrers', version],
-    orElse((fetch) => api.GET('/subjects/{subject}/versions/{version}/referencedby', { params: { path: { subject, version: String(version) } }, fetch }), []),
+    orElse(
+      (fetch) =>
+        api.GET('/subjects/{subject}/versions/{version}/referencedby', {
+          params: { path: { subject, version: String(version) } },
+          fetch,
+        }),
+      [],
+    ),
     { everyMs: false, enabled: !deleted },
   );
   const facts = {

@@ -1,7 +1,10 @@
 import { expect, test } from 'vitest';
 import { changesOf } from './changes';
 
-const changed = (...schemas: Parameters<typeof changesOf>) => changesOf(...schemas)?.filter(({ kind }) => kind !== 'same').map(({ kind, text }) => `${kind} ${text.trim()}`);
+const changed = (...schemas: Parameters<typeof changesOf>) =>
+  changesOf(...schemas)
+    ?.filter(({ kind }) => kind !== 'same')
+    .map(({ kind, text }) => `${kind} ${text.trim()}`);
 const numbered = (count: number, prefix = 'line') => Array.from({ length: count }, (_, at) => `${prefix} ${at + 1}`);
 
 test('the layout of JSON and line endings make no difference', () => {
@@ -14,7 +17,10 @@ test('a new last member is one added line', () => {
 });
 
 test('defaults that are equal as doubles differ', () => {
-  expect(changed({ schema: '[9007199254740992]' }, { schema: '[9007199254740993]' })).toEqual(['removed 9007199254740992', 'added 9007199254740993']);
+  expect(changed({ schema: '[9007199254740992]' }, { schema: '[9007199254740993]' })).toEqual([
+    'removed 9007199254740992',
+    'added 9007199254740993',
+  ]);
 });
 
 test('a version can differ only in its references or metadata', () => {
@@ -25,7 +31,11 @@ test('a version can differ only in its references or metadata', () => {
 
 test('distant lines are skipped, and the others keep their numbers', () => {
   const lines = changesOf({ schema: numbered(100).join('\n') }, { schema: numbered(100).toSpliced(49, 1).join('\n') });
-  expect(lines?.filter(({ kind }) => kind !== 'same').map(({ text }) => text)).toEqual(['41 unchanged lines', 'line 50', '42 unchanged lines']);
+  expect(lines?.filter(({ kind }) => kind !== 'same').map(({ text }) => text)).toEqual([
+    '41 unchanged lines',
+    'line 50',
+    '42 unchanged lines',
+  ]);
   expect(lines?.at(-2)).toEqual({ kind: 'same', text: 'line 58', before: 58, after: 57 });
 });
 

@@ -17,12 +17,17 @@ const CONTEXT = 8;
 const MAX_EDITS = 2_000;
 
 /** Everything that identifies a schema. JSON is formatted, so that its layout makes no difference. */
-function linesOf({ schema, schemaType = 'AVRO', references = [], metadata, ruleSet }: Schema['SchemaSpec'], withType: boolean): string[] {
+function linesOf(
+  { schema, schemaType = 'AVRO', references = [], metadata, ruleSet }: Schema['SchemaSpec'],
+  withType: boolean,
+): string[] {
   return [
     ...(withType ? [`type: ${schemaType}`] : []),
     pretty(schema).trimEnd(),
     ...references.map(({ name, subject, version }) => `reference ${name}: ${subject}, version ${version}`),
-    ...Object.entries({ metadata, ruleSet }).flatMap(([name, value]) => (value ? [`${name}: ${JSON.stringify(value, null, 2)}`] : [])),
+    ...Object.entries({ metadata, ruleSet }).flatMap(([name, value]) =>
+      value ? [`${name}: ${JSON.stringify(value, null, 2)}`] : [],
+    ),
   ].flatMap((text) => text.split(/\r?\n/));
 }
 
@@ -40,14 +45,18 @@ export function changesOf(older: Schema['SchemaSpec'], newer: Schema['SchemaSpec
   let before = 0;
   let after = 0;
   return parts?.flatMap(({ value, added, removed }, at): Line[] => {
-    const lines = value.map((): Line => ({
-      kind: added ? 'added' : removed ? 'removed' : 'same',
-      text: (removed ? from[before] : to[after]) ?? '',
-      before: added ? undefined : ++before,
-      after: removed ? undefined : ++after,
-    }));
+    const lines = value.map(
+      (): Line => ({
+        kind: added ? 'added' : removed ? 'removed' : 'same',
+        text: (removed ? from[before] : to[after]) ?? '',
+        before: added ? undefined : ++before,
+        after: removed ? undefined : ++after,
+      }),
+    );
     const head = at === 0 ? 0 : CONTEXT;
     const skipped = lines.length - head - (at === parts.length - 1 ? 0 : CONTEXT);
-    return added || removed || skipped < 3 ? lines : lines.toSpliced(head, skipped, { kind: 'skipped', text: `${skipped} unchanged lines` });
+    return added || removed || skipped < 3
+      ? lines
+      : lines.toSpliced(head, skipped, { kind: 'skipped', text: `${skipped} unchanged lines` });
   });
 }

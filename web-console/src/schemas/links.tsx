@@ -13,9 +13,13 @@ export function SubjectLink({ subject, version }: { subject: string; version?: n
 
 /** Links to the versions that have a schema id. */
 export function Usages({ id }: { id: number }) {
-  const { data, error } = useApiQuery(['schema', id], (fetch) => api.GET('/schemas/ids/{id}/versions', { params: { path: { id }, query: { deleted: true } }, fetch }), {
-    everyMs: false,
-  });
+  const { data, error } = useApiQuery(
+    ['schema', id],
+    (fetch) => api.GET('/schemas/ids/{id}/versions', { params: { path: { id }, query: { deleted: true } }, fetch }),
+    {
+      everyMs: false,
+    },
+  );
   return (
     <ul>
       {error && <li>{error.message}</li>}

@@ -17,11 +17,17 @@ export const rightOn = (operation: Right[0], subject?: string): Right =>
   subject === undefined ? [operation, 'cluster'] : [operation, 'topic', subject.replace(/(?<=.)-(key|value)$/, '')];
 
 export function versionCall(subject: string, version: number | string, deleted = true): Call<Version> {
-  return (fetch) => api.GET('/subjects/{subject}/versions/{version}', { params: { path: { subject, version: String(version) }, query: { deleted: deleted || undefined } }, fetch });
+  return (fetch) =>
+    api.GET('/subjects/{subject}/versions/{version}', {
+      params: { path: { subject, version: String(version) }, query: { deleted: deleted || undefined } },
+      fetch,
+    });
 }
 
 export const useVersion = (subject: string, version: number | string, deleted = true) =>
-  useApiQuery(['subject', subject, 'version', version, deleted], versionCall(subject, version, deleted), { everyMs: false });
+  useApiQuery(['subject', subject, 'version', version, deleted], versionCall(subject, version, deleted), {
+    everyMs: false,
+  });
 
 /** Turns "not found" into a result. */
 export function orElse<T, A>(call: Call<T>, absent: A): Call<T | A> {

@@ -43,12 +43,18 @@ export function ApplicationScreen() {
           return (
             <div className="application">
               <Panel title="Topology" bare>
-                <DiagramView application={data} table={shown} choose={(name) => change({ table: name, key: undefined })} />
+                <DiagramView
+                  application={data}
+                  table={shown}
+                  choose={(name) => change({ table: name, key: undefined })}
+                />
                 {data.leftOut && <p className="quiet more">{data.leftOut}</p>}
               </Panel>
               <div className="column">
                 <TasksPanel of={data} />
-                {shown && <RowsPanel application={application} tables={tables} table={shown} searched={key} change={change} />}
+                {shown && (
+                  <RowsPanel application={application} tables={tables} table={shown} searched={key} change={change} />
+                )}
               </div>
             </div>
           );

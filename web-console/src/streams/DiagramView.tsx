@@ -20,7 +20,16 @@ export function DiagramView({ application, table, choose }: DiagramViewProps) {
         <svg width={width} height={height} aria-hidden>
           <defs>
             {['tip', 'busy'].map((id) => (
-              <marker key={id} id={id} viewBox="0 0 8 8" refX="5" refY="4" markerWidth="7" markerHeight="7" orient="auto">
+              <marker
+                key={id}
+                id={id}
+                viewBox="0 0 8 8"
+                refX="5"
+                refY="4"
+                markerWidth="7"
+                markerHeight="7"
+                orient="auto"
+              >
                 <path d="M0 0L8 4L0 8z" />
               </marker>
             ))}
@@ -70,7 +79,10 @@ interface StepBoxProps {
 function StepBox({ box: { step, at }, application, chosen, choose }: StepBoxProps) {
   const { kind, name, operation, lag, errors } = step;
   return (
-    <li className={`${kind}${chosen ? ' chosen' : ''}`} style={{ left: at.x - BOX.width / 2, top: at.y - BOX.height / 2, ...BOX }}>
+    <li
+      className={`${kind}${chosen ? ' chosen' : ''}`}
+      style={{ left: at.x - BOX.width / 2, top: at.y - BOX.height / 2, ...BOX }}
+    >
       {kind === 'topic' ? (
         <Link to="/topics/$topic" params={{ topic: name }} title={`Topic ${name}`}>
           <IconLayoutList size={14} stroke={1.8} aria-hidden />
@@ -85,7 +97,12 @@ function StepBox({ box: { step, at }, application, chosen, choose }: StepBoxProp
         <span title={name}>{name}</span>
       )}
       {errors > 0 ? (
-        <Link className="errors" to="/topics/$topic/messages" params={{ topic: `${application}.errors` }} title="Show the records that failed">
+        <Link
+          className="errors"
+          to="/topics/$topic/messages"
+          params={{ topic: `${application}.errors` }}
+          title="Show the records that failed"
+        >
           {plural(errors, 'error')}
         </Link>
       ) : lag !== undefined ? (

@@ -27,7 +27,8 @@ export function RowsPanel({ application, tables, table, searched, change }: Rows
     setTyped(searched);
   }
   const params = { path: { group: application, table }, query: searched ? { key: searched } : { limit: MOST } };
-  const call: Call<Schema['StreamsRowPage']> = (fetch) => api.GET('/api/v1/streams/{group}/tables/{table}/rows', { params, fetch });
+  const call: Call<Schema['StreamsRowPage']> = (fetch) =>
+    api.GET('/api/v1/streams/{group}/tables/{table}/rows', { params, fetch });
   const query = useApiQuery(['streams', application, 'rows', table, searched], call, { everyMs: 2_000 });
   return (
     <Panel title="Rows" actions={<ShowRequest of={[call]} />} bare>
@@ -38,8 +39,22 @@ export function RowsPanel({ application, tables, table, searched, change }: Rows
           change({ key: typed });
         }}
       >
-        {tables.length > 1 && <Select label="Table" value={table} options={tables.map((name) => [name, name] as const)} change={(name) => change({ table: name })} />}
-        <Input data-filter type="search" aria-label={`Key in ${table}`} placeholder={`Key in ${table}  /`} value={typed} change={setTyped} />
+        {tables.length > 1 && (
+          <Select
+            label="Table"
+            value={table}
+            options={tables.map((name) => [name, name] as const)}
+            change={(name) => change({ table: name })}
+          />
+        )}
+        <Input
+          data-filter
+          type="search"
+          aria-label={`Key in ${table}`}
+          placeholder={`Key in ${table}  /`}
+          value={typed}
+          change={setTyped}
+        />
         <button type="submit" className="button">
           Look up
         </button>
@@ -49,7 +64,15 @@ export function RowsPanel({ application, tables, table, searched, change }: Rows
   );
 }
 
-function Rows({ page: { items, nextPageToken }, table, searched }: { page: Schema['StreamsRowPage']; table: string; searched: string }) {
+function Rows({
+  page: { items, nextPageToken },
+  table,
+  searched,
+}: {
+  page: Schema['StreamsRowPage'];
+  table: string;
+  searched: string;
+}) {
   if (items.length === 0) {
     return nextPageToken ? (
       <EmptyState title="No rows found yet">The application has many rows of other tables. Look up a key.</EmptyState>

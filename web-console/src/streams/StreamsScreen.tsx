@@ -6,6 +6,7 @@ import { AsyncContent, EmptyState } from '../ui/AsyncContent';
 import { ShowRequest } from '../ui/Curl';
 import { Input } from '../ui/Field';
 import { grouped, plural } from '../ui/numbers';
+import { matches } from '../ui/filter';
 import { Table } from '../ui/Table';
 import { streamsColumns } from './streamsColumns';
 
@@ -18,7 +19,10 @@ export function StreamsScreen() {
   const query = useQuery({
     queryKey: ['streams'],
     refetchInterval: 2_000,
-    queryFn: () => allPages((pageToken) => (fetch) => api.GET('/api/v1/streams', { params: { query: { limit: PAGE, pageToken } }, fetch })),
+    queryFn: () =>
+      allPages(
+        (pageToken) => (fetch) => api.GET('/api/v1/streams', { params: { query: { limit: PAGE, pageToken } }, fetch }),
+      ),
   });
   return (
     <div className="page fill">
@@ -30,12 +34,19 @@ export function StreamsScreen() {
         </div>
       </div>
       <div className="filter">
-        <Input data-filter type="search" aria-label="Filter by name" placeholder="Filter by name  /" value={q} change={(text) => change({ q: text })} />
+        <Input
+          data-filter
+          type="search"
+          aria-label="Filter by name"
+          placeholder="Filter by name  /"
+          value={q}
+          change={(text) => change({ q: text })}
+        />
       </div>
       <section className="panel fill" aria-label="List of applications">
         <AsyncContent of={query}>
           {({ items }) => {
-            const rows = items.filter(({ application }) => application.toLowerCase().includes(q.toLowerCase()));
+            const rows = items.filter(({ application }) => matches(application, q));
             return (
               <Table
                 label={`Applications, ${plural(rows.length, 'row')}`}
@@ -50,7 +61,8 @@ export function StreamsScreen() {
                     <EmptyState title={`No applications match “${q}”`} />
                   ) : (
                     <EmptyState title="No application runs">
-                      Programs that use the Java library jofka-streams appear here while they run, with their topology, tasks and tables.
+                      Programs that use the Java library jofka-streams appear here while they run, with their topology,
+                      tasks and tables.
                     </EmptyState>
                   )
                 }

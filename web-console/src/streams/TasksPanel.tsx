@@ -52,7 +52,9 @@ export function TasksPanel({ of: { tasks, members, summary } }: { of: Schema['St
                   <td className="number">{grouped(lag)}</td>
                   <td className="number">{grouped(rows)}</td>
                   <td className="number wide-only">{bytes(stateBytes)}</td>
-                  <td className="number wide-only">{eventTimeMs === undefined ? <Unknown /> : clock(eventTimeMs).replace(/\.\d+$/, '')}</td>
+                  <td className="number wide-only">
+                    {eventTimeMs === undefined ? <Unknown /> : clock(eventTimeMs).replace(/\.\d+$/, '')}
+                  </td>
                 </tr>
               ))}
             </tbody>

@@ -2,7 +2,13 @@ import { expect, test } from 'vitest';
 import type { Schema } from '../api/client';
 import { BOX, diagramOf, edgesOf } from './diagram';
 
-const step = (kind: string, name: string, inPerSecond?: number, outPerSecond?: number, errors = 0): Schema['StreamsStep'] => ({
+const step = (
+  kind: string,
+  name: string,
+  inPerSecond?: number,
+  outPerSecond?: number,
+  errors = 0,
+): Schema['StreamsStep'] => ({
   kind,
   name,
   inPerSecond,
@@ -43,8 +49,19 @@ test('a chain is a straight line from above', () => {
 });
 
 test('a table is just above the join that looks it up, and no boxes overlap', () => {
-  const steps = ['orders', 'map', 'filter', 'join', 'customers', 'table', 'other', 'sink'].map((name) => step('step', name));
-  const { boxes } = diagramOf(steps, [arrow(0, 1), arrow(1, 2), arrow(2, 3), arrow(4, 5), arrow(5, 3, true), arrow(0, 6), arrow(3, 7), arrow(0, 7)]);
+  const steps = ['orders', 'map', 'filter', 'join', 'customers', 'table', 'other', 'sink'].map((name) =>
+    step('step', name),
+  );
+  const { boxes } = diagramOf(steps, [
+    arrow(0, 1),
+    arrow(1, 2),
+    arrow(2, 3),
+    arrow(4, 5),
+    arrow(5, 3, true),
+    arrow(0, 6),
+    arrow(3, 7),
+    arrow(0, 7),
+  ]);
   const at = (name: string) => boxes.find((box) => box.step.name === name)?.at ?? { x: 0, y: 0 };
   expect(at('table').y).toBe(at('filter').y);
   expect(at('customers').y).toBe(at('map').y);
@@ -56,7 +73,10 @@ test('a table is just above the join that looks it up, and no boxes overlap', ()
 });
 
 test('an application that reads what it writes is drawn, too', () => {
-  const { boxes, lines } = diagramOf([step('topic', 'again'), step('step', 'map'), step('step', 'keyBy again')], [arrow(0, 1), arrow(1, 2), arrow(2, 0)]);
+  const { boxes, lines } = diagramOf(
+    [step('topic', 'again'), step('step', 'map'), step('step', 'keyBy again')],
+    [arrow(0, 1), arrow(1, 2), arrow(2, 0)],
+  );
   expect(boxes).toHaveLength(3);
   expect(lines.every(({ points }) => points.length >= 2)).toBe(true);
   expect(diagramOf([], []).boxes).toEqual([]);

@@ -38,7 +38,13 @@ const SWEEPS = 40;
 /** A step that only writes a topic says no more than its arrow, unless it has errors. */
 function isHidden(step: Step, number: number, steps: Step[], arrows: Arrow[]): boolean {
   const after = arrows.filter(({ from }) => from === number);
-  return step.kind === 'step' && step.name.startsWith('to ') && step.errors === 0 && after.length === 1 && steps[after[0]?.to ?? 0]?.kind === 'topic';
+  return (
+    step.kind === 'step' &&
+    step.name.startsWith('to ') &&
+    step.errors === 0 &&
+    after.length === 1 &&
+    steps[after[0]?.to ?? 0]?.kind === 'topic'
+  );
 }
 
 interface Edge {
@@ -61,7 +67,13 @@ export function edgesOf(steps: Step[], arrows: Arrow[]): Edge[] {
         to: hidden.has(to) ? (arrows.find((next) => next.from === to)?.to ?? to) : to,
         lookup,
         // a branch passes everything on to both of its ways, which take what is theirs
-        rate: lookup ? undefined : writes ? writer?.inPerSecond : steps[from]?.name === 'branch' ? steps[to]?.outPerSecond : writer?.outPerSecond,
+        rate: lookup
+          ? undefined
+          : writes
+            ? writer?.inPerSecond
+            : steps[from]?.name === 'branch'
+              ? steps[to]?.outPerSecond
+              : writer?.outPerSecond,
       };
     });
 }

@@ -9,7 +9,11 @@ type Summary = Schema['StreamsSummary'];
 
 /** Whether all tasks have a member. */
 export function ApplicationState({ of: { running, tasks } }: { of: Summary }) {
-  return running >= tasks ? <Pill tone="ok">Running</Pill> : <Pill tone="candidate">{`${running} of ${tasks} tasks`}</Pill>;
+  return running >= tasks ? (
+    <Pill tone="ok">Running</Pill>
+  ) : (
+    <Pill tone="candidate">{`${running} of ${tasks} tasks`}</Pill>
+  );
 }
 
 export const streamsColumns: Column<Summary>[] = [
@@ -24,7 +28,13 @@ export const streamsColumns: Column<Summary>[] = [
       </Link>
     ),
   },
-  { id: 'state', title: 'State', width: 'minmax(106px, 1fr)', order: ({ running, tasks }) => running / tasks, cell: (row) => <ApplicationState of={row} /> },
+  {
+    id: 'state',
+    title: 'State',
+    width: 'minmax(106px, 1fr)',
+    order: ({ running, tasks }) => running / tasks,
+    cell: (row) => <ApplicationState of={row} />,
+  },
   {
     id: 'rate',
     title: 'Records/s',
@@ -33,7 +43,15 @@ export const streamsColumns: Column<Summary>[] = [
     order: ({ recordsPerSecond = -1 }) => recordsPerSecond,
     cell: ({ recordsPerSecond }) => (recordsPerSecond === undefined ? <Unknown /> : short(recordsPerSecond)),
   },
-  { id: 'lag', title: 'Lag', width: '78px', number: true, wideOnly: true, order: ({ lag }) => lag, cell: ({ lag }) => grouped(lag) },
+  {
+    id: 'lag',
+    title: 'Lag',
+    width: '78px',
+    number: true,
+    wideOnly: true,
+    order: ({ lag }) => lag,
+    cell: ({ lag }) => grouped(lag),
+  },
   {
     id: 'errors',
     title: 'Errors',
@@ -45,10 +63,22 @@ export const streamsColumns: Column<Summary>[] = [
       errors === 0 ? (
         '0'
       ) : (
-        <Link to="/topics/$topic/messages" params={{ topic: `${application}.errors` }} title="Show the records that failed">
+        <Link
+          to="/topics/$topic/messages"
+          params={{ topic: `${application}.errors` }}
+          title="Show the records that failed"
+        >
           {grouped(errors)}
         </Link>
       ),
   },
-  { id: 'members', title: 'Members', width: '72px', number: true, wideOnly: true, order: ({ members }) => members, cell: ({ members }) => grouped(members) },
+  {
+    id: 'members',
+    title: 'Members',
+    width: '72px',
+    number: true,
+    wideOnly: true,
+    order: ({ members }) => members,
+    cell: ({ members }) => grouped(members),
+  },
 ];

@@ -2,17 +2,27 @@ import { useNavigate } from '@tanstack/react-router';
 import { useState } from 'react';
 import { api, type Call, type Schema } from '../api/client';
 import { useApiMutation } from '../api/mutation';
+import { useApiQuery } from '../api/query';
+import { useMissing } from '../api/right';
+import { useServing } from '../api/serving';
+import { readable } from '../config/units';
 import { Curl } from '../ui/Curl';
 import { Dialog } from '../ui/Dialog';
 import { Field, Input, Select } from '../ui/Field';
 import { ProblemNotice } from '../ui/Problem';
 
 const retentions = [
-  ['', '7 days'],
   ['3600000', '1 hour'],
   ['86400000', '1 day'],
+  ['604800000', '7 days'],
   ['2592000000', '30 days'],
   ['-1', 'Forever'],
+] as const;
+
+const policies = [
+  ['delete', 'Delete old records'],
+  ['compact', 'Compact: keep the newest record of each key'],
+  ['compact,delete', 'Compact, and delete old records'],
 ] as const;
 
 export function CreateTopic({ close }: { close: () => void }) {
@@ -20,12 +30,27 @@ export function CreateTopic({ close }: { close: () => void }) {
   const [name, setName] = useState('');
   const [partitions, setPartitions] = useState('6');
   const [replicas, setReplicas] = useState('');
-  const [retention, setRetention] = useState<(typeof retentions)[number][0]>('');
-  const [compact, setCompact] = useState<'delete' | 'compact'>('delete');
-  const mutation = useApiMutation<Schema['Topic'] | Schema['TopicPlan']>(() => void navigate({ to: '/topics/$topic', params: { topic: name } }));
+  const [retention, setRetention] = useState('');
+  const [policy, setPolicy] = useState('');
+  const mayDescribe = useMissing(['describeConfigs', 'cluster']) === undefined;
+  const self = useServing()?.self;
+  const defaults = useApiQuery(
+    ['node', self, 'configs'],
+    (fetch) => api.GET('/api/v1/nodes/{node}/configs', { params: { path: { node: String(self) } }, fetch }),
+    { enabled: mayDescribe && self !== undefined },
+  );
+  const defaultOf = (key: string) => defaults.data?.items.find((entry) => entry.name === key)?.value;
+  const byDefault = (key: string) => {
+    const value = defaultOf(key);
+    return value === undefined ? 'Default of the cluster' : `Default: ${readable(key, value) || 'none'}`;
+  };
+  const expires = (policy || (defaultOf('log.cleanup.policy') ?? 'delete')).includes('delete');
+  const mutation = useApiMutation<Schema['Topic'] | Schema['TopicPlan']>(
+    () => void navigate({ to: '/topics/$topic', params: { topic: name } }),
+  );
   const configs = {
-    ...(retention && { 'retention.ms': Number(retention) }),
-    ...(compact === 'compact' && { 'cleanup.policy': 'compact' }),
+    ...(retention && expires && { 'retention.ms': Number(retention) }),
+    ...(policy && { 'cleanup.policy': policy }),
   };
   const call: Call<Schema['Topic'] | Schema['TopicPlan']> = (fetch) =>
     api.POST('/api/v1/topics', {
@@ -46,25 +71,29 @@ export function CreateTopic({ close }: { close: () => void }) {
         <Field label="Partitions" hint="Can only be increased later">
           <Input type="number" min={1} max={10000} value={partitions} change={setPartitions} />
         </Field>
-        <Field label="Replicas" hint="Empty: the cluster default, 3 with three or more brokers">
+        <Field label="Replicas" hint={byDefault('default.replication.factor')}>
           <Input type="number" min={1} max={100} value={replicas} change={setReplicas} />
         </Field>
       </div>
       <div className="pair">
-        <Field label="Retention">
-          <Select label="Retention" value={retention} options={retentions} change={setRetention} />
-        </Field>
         <Field label="Cleanup policy">
           <Select
             label="Cleanup policy"
-            value={compact}
-            options={[
-              ['delete', 'Delete old records'],
-              ['compact', 'Compact: keep the newest record of each key'],
-            ]}
-            change={setCompact}
+            value={policy}
+            options={[['', byDefault('log.cleanup.policy')], ...policies]}
+            change={setPolicy}
           />
         </Field>
+        {expires && (
+          <Field label="Retention">
+            <Select
+              label="Retention"
+              value={retention}
+              options={[['', byDefault('log.retention.ms')], ...retentions]}
+              change={setRetention}
+            />
+          </Field>
+        )}
       </div>
       <Curl of={call} />
       <ProblemNotice error={mutation.error} />

@@ -44,7 +44,10 @@ export function ElectDialog({ partition, close }: ElectDialogProps) {
         <Select
           label="New leader"
           value={node}
-          options={[['', offline ? 'Replica with the most records' : 'Preferred leader'] as const, ...able.map((id) => [String(id), `Node ${id}`] as const)]}
+          options={[
+            ['', offline ? 'Replica with the most records' : 'Preferred leader'] as const,
+            ...able.map((id) => [String(id), `Node ${id}`] as const),
+          ]}
           change={setNode}
         />
       </Field>

@@ -21,7 +21,8 @@ const route = getRouteApi('/topics/$topic/partitions/$partition');
 export function PartitionScreen() {
   const { topic, partition } = route.useParams();
   const params = { path: { topic, partition: Number(partition) } };
-  const describe: Call<Report> = (fetch) => api.GET('/api/v1/topics/{topic}/partitions/{partition}/damage', { params, fetch });
+  const describe: Call<Report> = (fetch) =>
+    api.GET('/api/v1/topics/{topic}/partitions/{partition}/damage', { params, fetch });
   const repair =
     (body: Schema['RepairSpec']): Call<Report> =>
     (fetch) =>
@@ -35,7 +36,9 @@ export function PartitionScreen() {
       <ProblemNotice error={scrub.error} />
       {accepted?.partition === params.path.partition && (
         <div className="notice" role="status">
-          {accepted.givenUp.length > 0 ? `Offsets given up: ${offsetsOf(accepted.givenUp)}.` : 'No records were given up.'}
+          {accepted.givenUp.length > 0
+            ? `Offsets given up: ${offsetsOf(accepted.givenUp)}.`
+            : 'No records were given up.'}
         </div>
       )}
       <Panel
@@ -45,7 +48,11 @@ export function PartitionScreen() {
         actions={
           <>
             <ShowRequest of={[describe, repair({ scrub: true })]} />
-            <Action needs={['alter', 'cluster']} title="Reads all replicas to find damage" onClick={() => scrub.mutate(repair({ scrub: true }))}>
+            <Action
+              needs={['alter', 'cluster']}
+              title="Reads all replicas to find damage"
+              onClick={() => scrub.mutate(repair({ scrub: true }))}
+            >
               Check now
             </Action>
             {query.data && damagedIn(query.data).some(({ lost }) => lost) && (
@@ -76,9 +83,19 @@ export function PartitionScreen() {
 function Summary({ report }: { report: Report }) {
   const damaged = damagedIn(report);
   if (damaged.length === 0) {
-    return <span className="quiet">{report.replicas.some(({ error }) => error) ? 'Not all replicas answer' : 'No damage found'}</span>;
+    return (
+      <span className="quiet">
+        {report.replicas.some(({ error }) => error) ? 'Not all replicas answer' : 'No damage found'}
+      </span>
+    );
   }
-  return <span className="quiet">{damaged.some(({ lost }) => lost) ? 'Some records have no intact copy' : 'The damage is being repaired from other replicas'}</span>;
+  return (
+    <span className="quiet">
+      {damaged.some(({ lost }) => lost)
+        ? 'Some records have no intact copy'
+        : 'The damage is being repaired from other replicas'}
+    </span>
+  );
 }
 
 function Replicas({ replicas }: { replicas: Schema['ReplicaDamage'][] }) {
@@ -108,7 +125,8 @@ function Replicas({ replicas }: { replicas: Schema['ReplicaDamage'][] }) {
                       <span className="quiet">{cause}</span>
                     </div>
                   ))}
-                  {damaged.length === 0 && (error ? <span className="quiet">Unknown. {error}</span> : <Pill tone="ok">None</Pill>)}
+                  {damaged.length === 0 &&
+                    (error ? <span className="quiet">Unknown. {error}</span> : <Pill tone="ok">None</Pill>)}
                 </div>
               </td>
               <td>{scrubbing ? 'Checking…' : scrubbedMs && clock(scrubbedMs).replace(/\.\d+$/, '')}</td>
@@ -128,9 +146,16 @@ function Loss({ report }: { report: Report }) {
     <>
       <div className="notice down">
         <strong>Damaged offsets: {offsetsOf(damaged) || 'none'}</strong>
-        <span>Records that no running replica has intact are given up for good, and readers skip them. If you have a copy of the file, restore it instead.</span>
+        <span>
+          Records that no running replica has intact are given up for good, and readers skip them. If you have a copy of
+          the file, restore it instead.
+        </span>
       </div>
-      {silent.length > 0 && <div className="notice leader">No answer from {silent.join(', ')}. Start all replicas first: they may have the records.</div>}
+      {silent.length > 0 && (
+        <div className="notice leader">
+          No answer from {silent.join(', ')}. Start all replicas first: they may have the records.
+        </div>
+      )}
     </>
   );
 }

@@ -20,8 +20,12 @@ export function PartitionsTab() {
     queryKey: ['partitions', topic],
     refetchInterval: 2_000,
     queryFn: () =>
-      allPages((pageToken) => (fetch) =>
-        api.GET('/api/v1/topics/{topic}/partitions', { params: { path: { topic }, query: { limit: PAGE, pageToken } }, fetch }),
+      allPages(
+        (pageToken) => (fetch) =>
+          api.GET('/api/v1/topics/{topic}/partitions', {
+            params: { path: { topic }, query: { limit: PAGE, pageToken } },
+            fetch,
+          }),
       ),
   });
   return (
@@ -31,7 +35,11 @@ export function PartitionsTab() {
           <Table
             label="Partitions"
             rows={items}
-            columns={partitionColumns(setElect, waiting, items.some(({ remoteBytes }) => remoteBytes !== undefined))}
+            columns={partitionColumns(
+              setElect,
+              waiting,
+              items.some(({ remoteBytes }) => remoteBytes !== undefined),
+            )}
             rowKey={({ partition }) => String(partition)}
             sort={sort}
             setSort={setSort}

@@ -2,6 +2,9 @@ import { getRouteApi, useNavigate } from '@tanstack/react-router';
 import { useState } from 'react';
 import { api, type Schema } from '../api/client';
 import { useApiQuery } from '../api/query';
+import { ConfigDialog } from '../config/ConfigDialog';
+import { ConfigTable } from '../config/ConfigTable';
+import { AsyncContent } from '../ui/AsyncContent';
 import { Action } from '../ui/Action';
 import { Field, Input, Select } from '../ui/Field';
 import { bytes, grouped, plural } from '../ui/numbers';
@@ -9,33 +12,67 @@ import { PlanDialog } from '../ui/PlanDialog';
 
 const route = getRouteApi('/topics/$topic/settings');
 
-const parts = [
-  ['grow', 'Add partitions', 'More partitions allow more parallel producers and consumers. Keys may map to different partitions, and partitions cannot be removed.', 'Add partitions…', 'alter'],
-  ['truncate', 'Delete old records', 'Deletes all records of a partition before an offset, for all consumers.', 'Delete records…', 'delete'],
-  ['delete', 'Delete topic', 'Deletes the topic and all its records. Groups keep their other topics.', 'Delete topic…', 'delete'],
+const actions = [
+  ['grow', 'Add partitions…', 'alter'],
+  ['truncate', 'Delete old records…', 'delete'],
+  ['empty', 'Empty topic…', 'delete'],
+  ['delete', 'Delete topic…', 'delete'],
 ] as const;
 
 export function SettingsTab() {
   const { topic } = route.useParams();
-  const [open, setOpen] = useState<(typeof parts)[number][0]>();
+  const { q = '' } = route.useSearch();
+  const navigate = route.useNavigate();
+  const [open, setOpen] = useState<(typeof actions)[number][0]>();
+  const [edited, setEdited] = useState<Schema['ConfigEntry']>();
   const close = () => setOpen(undefined);
+  const path = { topic };
+  const query = useApiQuery(['topic', topic, 'configs'], (fetch) =>
+    api.GET('/api/v1/topics/{topic}/configs', { params: { path }, fetch }),
+  );
   return (
-    <div className="columns">
-      {parts.map(([id, title, text, action, right]) => (
-        <section key={id} className="panel" aria-label={title}>
-          <div className="body stack">
-            <h2>{title}</h2>
-            <p className="quiet">{text}</p>
-            <Action needs={[right, 'topic', topic]} danger={id !== 'grow'} onClick={() => setOpen(id)}>
-              {action}
-            </Action>
-          </div>
-        </section>
-      ))}
+    <>
+      <div className="bar">
+        <div className="filter">
+          <Input
+            data-filter
+            type="search"
+            aria-label="Filter configuration"
+            placeholder="Filter by name or description  /"
+            value={q}
+            change={(text) => void navigate({ search: { q: text }, replace: true })}
+          />
+        </div>
+        <span className="push" />
+        {actions.map(([id, name, right]) => (
+          <Action key={id} needs={[right, 'topic', topic]} danger={id !== 'grow'} onClick={() => setOpen(id)}>
+            {name}
+          </Action>
+        ))}
+      </div>
+      <section className="panel" aria-label={`Configuration of ${topic}`}>
+        <AsyncContent of={query}>
+          {({ items }) => (
+            <ConfigTable items={items} filter={q} needs={['alterConfigs', 'topic', topic]} edit={setEdited} />
+          )}
+        </AsyncContent>
+      </section>
+      {edited && (
+        <ConfigDialog
+          entry={edited}
+          source="topic"
+          confirm={topic}
+          call={(body, dryRun) => (fetch) =>
+            api.PATCH('/api/v1/topics/{topic}/configs', { params: { path, query: { dryRun } }, body, fetch })
+          }
+          close={() => setEdited(undefined)}
+        />
+      )}
       {open === 'grow' && <Grow topic={topic} close={close} />}
       {open === 'truncate' && <Truncate topic={topic} close={close} />}
+      {open === 'empty' && <Empty topic={topic} close={close} />}
       {open === 'delete' && <Delete topic={topic} close={close} />}
-    </div>
+    </>
   );
 }
 
@@ -45,7 +82,9 @@ interface PartProps {
 }
 
 function Grow({ topic, close }: PartProps) {
-  const now = useApiQuery(['topic', topic], (fetch) => api.GET('/api/v1/topics/{topic}', { params: { path: { topic } }, fetch }));
+  const now = useApiQuery(['topic', topic], (fetch) =>
+    api.GET('/api/v1/topics/{topic}', { params: { path: { topic } }, fetch }),
+  );
   const least = (now.data?.partitions ?? 0) + 1;
   const [partitions, setPartitions] = useState(String(least));
   return (
@@ -66,7 +105,7 @@ function Grow({ topic, close }: PartProps) {
         </div>
       )}
     >
-      <Field label="Total partitions">
+      <Field label="Total partitions" hint="Keys may then go to other partitions. Partitions cannot be removed">
         <Input type="number" min={least} max={10000} value={partitions} change={setPartitions} />
       </Field>
     </PlanDialog>
@@ -76,7 +115,9 @@ function Grow({ topic, close }: PartProps) {
 function Truncate({ topic, close }: PartProps) {
   const [partition, setPartition] = useState('0');
   const [before, setBefore] = useState('');
-  const now = useApiQuery(['topic', topic], (fetch) => api.GET('/api/v1/topics/{topic}', { params: { path: { topic } }, fetch }));
+  const now = useApiQuery(['topic', topic], (fetch) =>
+    api.GET('/api/v1/topics/{topic}', { params: { path: { topic } }, fetch }),
+  );
   return (
     <PlanDialog<Schema['TruncateResult']>
       title={`Delete old records of ${topic}`}
@@ -92,7 +133,8 @@ function Truncate({ topic, close }: PartProps) {
       }
       plan={(plan) => (
         <div className={`notice ${plan.deletedOffsets > 0 ? 'down' : ''}`}>
-          {plural(plan.deletedOffsets, 'offset')} of partition {plan.partition} will be deleted. The partition will start at offset {grouped(plan.logStartOffset)}.
+          {plural(plan.deletedOffsets, 'offset')} of partition {plan.partition} will be deleted. The partition will
+          start at offset {grouped(plan.logStartOffset)}.
         </div>
       )}
     >
@@ -101,7 +143,10 @@ function Truncate({ topic, close }: PartProps) {
           <Select
             label="Partition"
             value={partition}
-            options={Array.from({ length: now.data?.partitions ?? 1 }, (_, at) => [String(at), `Partition ${at}`] as const)}
+            options={Array.from(
+              { length: now.data?.partitions ?? 1 },
+              (_, at) => [String(at), `Partition ${at}`] as const,
+            )}
             change={setPartition}
           />
         </Field>
@@ -110,6 +155,29 @@ function Truncate({ topic, close }: PartProps) {
         </Field>
       </div>
     </PlanDialog>
+  );
+}
+
+function Empty({ topic, close }: PartProps) {
+  return (
+    <PlanDialog<Schema['EmptiedTopic']>
+      title={`Empty ${topic}`}
+      action="Empty topic"
+      confirm={topic}
+      close={close}
+      call={(dryRun) => (fetch) =>
+        api.POST('/api/v1/topics/{topic}/truncate', {
+          params: { path: { topic }, query: { dryRun: dryRun || undefined } },
+          fetch,
+        })
+      }
+      plan={({ deletedOffsets }) => (
+        <div className="notice down">
+          <strong>{plural(deletedOffsets, 'record')} will be deleted</strong>
+          <span>for all groups and queues. The topic and its configuration stay.</span>
+        </div>
+      )}
+    />
   );
 }
 
@@ -123,7 +191,10 @@ function Delete({ topic, close }: PartProps) {
       close={close}
       done={() => void navigate({ to: '/topics' })}
       call={(dryRun) => (fetch) =>
-        api.DELETE('/api/v1/topics/{topic}', { params: { path: { topic }, query: { dryRun: dryRun || undefined } }, fetch })
+        api.DELETE('/api/v1/topics/{topic}', {
+          params: { path: { topic }, query: { dryRun: dryRun || undefined } },
+          fetch,
+        })
       }
       plan={(plan) => (
         <div className="notice down">

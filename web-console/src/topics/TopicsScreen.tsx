@@ -5,6 +5,7 @@ import { AsyncContent, EmptyState } from '../ui/AsyncContent';
 import { ShowRequest } from '../ui/Curl';
 import { Check, Input } from '../ui/Field';
 import { grouped, plural } from '../ui/numbers';
+import { matches } from '../ui/filter';
 import { Table } from '../ui/Table';
 import { CreateTopic } from './CreateTopic';
 import { topicColumns } from './topicColumns';
@@ -26,7 +27,11 @@ export function TopicsScreen() {
     <div className="page fill">
       <div className="head">
         <h1>Topics</h1>
-        {query.data && <span className="quiet">{grouped(query.data.total - (internal ? 0 : query.data.items.filter((topic) => topic.internal).length))}</span>}
+        {query.data && (
+          <span className="quiet">
+            {grouped(query.data.total - (internal ? 0 : query.data.items.filter((topic) => topic.internal).length))}
+          </span>
+        )}
         <div className="push bar">
           <ShowRequest of={[(fetch) => api.GET('/api/v1/topics', { params: { query: { figures: true } }, fetch })]} />
           {creation}
@@ -34,7 +39,14 @@ export function TopicsScreen() {
       </div>
       <div className="bar">
         <div className="filter">
-          <Input data-filter type="search" aria-label="Filter by name" placeholder="Filter by name  /" value={q} change={(text) => change({ q: text })} />
+          <Input
+            data-filter
+            type="search"
+            aria-label="Filter by name"
+            placeholder="Filter by name  /"
+            value={q}
+            change={(text) => change({ q: text })}
+          />
         </div>
         <Check checked={internal === 'yes'} change={(on) => change({ internal: on ? 'yes' : undefined })}>
           Internal topics
@@ -43,8 +55,7 @@ export function TopicsScreen() {
       <section className="panel fill" aria-label="List of topics">
         <AsyncContent of={query}>
           {({ items }) => {
-            const needle = q.toLowerCase();
-            const rows = items.filter((topic) => (internal || !topic.internal) && topic.name.toLowerCase().includes(needle));
+            const rows = items.filter((topic) => (internal || !topic.internal) && matches(topic.name, q));
             return (
               <Table
                 label={`Topics, ${plural(rows.length, 'row')}`}

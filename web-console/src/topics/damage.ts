@@ -14,7 +14,12 @@ export function offsetsOf(ranges: readonly Range[]): string {
       merged.push({ startOffset, endOffset });
     }
   }
-  return merged.map(({ startOffset, endOffset }) => grouped(startOffset) + (endOffset - startOffset > 1 ? ` to ${grouped(endOffset - 1)}` : '')).join(', ');
+  return merged
+    .map(
+      ({ startOffset, endOffset }) =>
+        grouped(startOffset) + (endOffset - startOffset > 1 ? ` to ${grouped(endOffset - 1)}` : ''),
+    )
+    .join(', ');
 }
 
 export const damagedIn = ({ replicas }: Schema['DamageReport']) => replicas.flatMap(({ damaged }) => damaged);

@@ -9,9 +9,18 @@ type Partition = Schema['Partition'];
 
 const lagOf = ({ replicas }: Partition) => Math.max(0, ...replicas.map(({ lagRecords }) => lagRecords ?? 0));
 
-const records = ({ highWatermark = 0, logStartOffset = 0, skippedOffsets = 0 }: Partition) => highWatermark - logStartOffset - skippedOffsets;
+const records = ({ highWatermark = 0, logStartOffset = 0, skippedOffsets = 0 }: Partition) =>
+  highWatermark - logStartOffset - skippedOffsets;
 
-const recordsColumn: Column<Partition> = { id: 'records', title: 'Records', width: '96px', number: true, wideOnly: true, order: records, cell: (row) => grouped(records(row)) };
+const recordsColumn: Column<Partition> = {
+  id: 'records',
+  title: 'Records',
+  width: '96px',
+  number: true,
+  wideOnly: true,
+  order: records,
+  cell: (row) => grouped(records(row)),
+};
 
 const remoteColumns: Column<Partition>[] = [
   {
@@ -23,18 +32,36 @@ const remoteColumns: Column<Partition>[] = [
     order: (row) => row.remoteEndOffset ?? 0,
     cell: ({ logStartOffset = 0, localStartOffset, remoteEndOffset = 0 }) =>
       remoteEndOffset > logStartOffset ? (
-        <span title={localStartOffset === undefined ? undefined : `The leader's disk has the records from offset ${grouped(localStartOffset)} on`}>
+        <span
+          title={
+            localStartOffset === undefined
+              ? undefined
+              : `The leader's disk has the records from offset ${grouped(localStartOffset)} on`
+          }
+        >
           {grouped(logStartOffset)} – {grouped(remoteEndOffset)}
         </span>
       ) : (
         <span className="quiet">none</span>
       ),
   },
-  { id: 'remoteSize', title: 'Remote size', width: '76px', number: true, wideOnly: true, order: (row) => row.remoteBytes ?? 0, cell: (row) => bytes(row.remoteBytes ?? 0) },
+  {
+    id: 'remoteSize',
+    title: 'Remote size',
+    width: '76px',
+    number: true,
+    wideOnly: true,
+    order: (row) => row.remoteBytes ?? 0,
+    cell: (row) => bytes(row.remoteBytes ?? 0),
+  },
 ];
 
 /** @param waiting partitions whose readers wait for an open transaction */
-export function partitionColumns(elect: (partition: Partition) => void, waiting: Set<number>, tiered: boolean): Column<Partition>[] {
+export function partitionColumns(
+  elect: (partition: Partition) => void,
+  waiting: Set<number>,
+  tiered: boolean,
+): Column<Partition>[] {
   return [
     {
       id: 'partition',
@@ -43,7 +70,12 @@ export function partitionColumns(elect: (partition: Partition) => void, waiting:
       number: true,
       order: (row) => row.partition,
       cell: ({ topic, partition }) => (
-        <Link to="/topics/$topic/partitions/$partition" params={{ topic, partition: String(partition) }} aria-label={`Partition ${partition}`} title="Show the damage in its replicas">
+        <Link
+          to="/topics/$topic/partitions/$partition"
+          params={{ topic, partition: String(partition) }}
+          aria-label={`Partition ${partition}`}
+          title="Show the damage in its replicas"
+        >
           {partition}
         </Link>
       ),
@@ -84,7 +116,11 @@ export function partitionColumns(elect: (partition: Partition) => void, waiting:
       wideOnly: true,
       order: (row) => row.highWatermark ?? 0,
       cell: (row) =>
-        row.highWatermark === undefined ? <span className="quiet">unknown</span> : `${grouped(row.logStartOffset ?? 0)} – ${grouped(row.highWatermark)}`,
+        row.highWatermark === undefined ? (
+          <span className="quiet">unknown</span>
+        ) : (
+          `${grouped(row.logStartOffset ?? 0)} – ${grouped(row.highWatermark)}`
+        ),
     },
     // The remote columns need its space.
     ...(tiered ? [] : [recordsColumn]),

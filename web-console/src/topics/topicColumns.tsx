@@ -1,27 +1,43 @@
 import { Link } from '@tanstack/react-router';
 import { api, type Schema } from '../api/client';
 import { useApiQuery } from '../api/query';
-import { bytes, grouped, short } from '../ui/numbers';
+import { useQueues } from '../queues/useQueues';
+import { LongName } from '../ui/LongName';
+import { bytes, grouped, plural, short } from '../ui/numbers';
 import type { Column } from '../ui/columns';
 import { Pill } from '../ui/Pill';
 import { Unknown } from '../ui/Unknown';
 
 type Topic = Schema['Topic'];
 
-/** Lag of the slowest consumer group. */
-function Lag({ figures = {} }: { figures: Topic['figures'] }) {
+/** Lag of the slowest consumer group or, without one, the queues that read the topic. */
+function Lag({ topic: { name, figures = {} } }: { topic: Topic }) {
   const { groups, lagRecords, lagGroup } = figures;
+  const queues = useQueues().data?.items.filter(({ topics }) => topics.includes(name));
   if (groups === 0) {
-    return (
-      <span className="quiet" title="No group has committed offsets for this topic">
-        no groups
-      </span>
+    if (!queues) {
+      return <Unknown />;
+    }
+    return queues.length === 0 ? (
+      <span className="quiet">no readers</span>
+    ) : (
+      <Link
+        to="/topics/$topic/groups"
+        params={{ topic: name }}
+        title={queues.map((queue) => `${queue.name}: ${grouped(queue.ready)} ready`).join(', ')}
+      >
+        {plural(queues.length, 'queue')}
+      </Link>
     );
   }
   return lagRecords === undefined ? (
     <Unknown />
   ) : (
-    <span title={`${grouped(lagRecords)} records, group ${lagGroup}${groups === 1 ? '' : `, the slowest of ${groups}`}`}>{short(lagRecords)}</span>
+    <span
+      title={`${grouped(lagRecords)} records, group ${lagGroup}${groups === 1 ? '' : `, the slowest of ${groups}`}`}
+    >
+      {short(lagRecords)}
+    </span>
   );
 }
 
@@ -29,27 +45,41 @@ export const topicColumns: Column<Topic>[] = [
   {
     id: 'name',
     title: 'Name',
-    width: 'minmax(110px, 3fr)',
+    width: 'minmax(110px, 1fr)',
     order: (topic) => topic.name,
     cell: (topic) => (
-      <Link to="/topics/$topic" params={{ topic: topic.name }} title={topic.name}>
-        {topic.name}
+      <Link to="/topics/$topic" params={{ topic: topic.name }} title={topic.name} aria-label={topic.name}>
+        <LongName name={topic.name} />
       </Link>
     ),
   },
   {
     id: 'health',
     title: 'Health',
-    width: 'minmax(104px, 1.2fr)',
+    width: '100px',
     order: (topic) => -topic.offlinePartitions * 1e6 - topic.underReplicatedPartitions,
     cell: (topic) => <TopicHealth topic={topic} />,
+  },
+  {
+    id: 'records',
+    title: 'Records',
+    width: '60px',
+    number: true,
+    wideOnly: true,
+    order: ({ figures }) => figures?.records ?? -1,
+    cell: ({ figures }) =>
+      figures?.records === undefined ? (
+        <Unknown />
+      ) : (
+        <span title={`${grouped(figures.records)} offsets in use`}>{short(figures.records)}</span>
+      ),
   },
   {
     id: 'rate',
     title: 'Records/s',
     width: '74px',
     number: true,
-    wideOnly: true,
+    largeOnly: true,
     order: ({ figures }) => figures?.recordsPerSecond ?? -1,
     cell: ({ figures }) => (figures?.recordsPerSecond === undefined ? <Unknown /> : short(figures.recordsPerSecond)),
   },
@@ -58,7 +88,7 @@ export const topicColumns: Column<Topic>[] = [
     title: 'Size',
     width: '62px',
     number: true,
-    wideOnly: true,
+    largeOnly: true,
     order: ({ figures }) => figures?.sizeBytes ?? -1,
     cell: ({ figures }) =>
       figures?.sizeBytes === undefined ? (
@@ -70,10 +100,11 @@ export const topicColumns: Column<Topic>[] = [
   {
     id: 'lag',
     title: 'Lag',
-    width: '66px',
+    width: '72px',
     number: true,
+    wideOnly: true,
     order: ({ figures }) => figures?.lagRecords ?? -1,
-    cell: ({ figures }) => <Lag figures={figures} />,
+    cell: (topic) => <Lag topic={topic} />,
   },
   {
     id: 'partitions',
@@ -89,22 +120,9 @@ export const topicColumns: Column<Topic>[] = [
     title: 'Replicas',
     width: '64px',
     number: true,
-    wideOnly: true,
+    largeOnly: true,
     order: (topic) => topic.replicationFactor,
     cell: (topic) => topic.replicationFactor,
-  },
-  {
-    id: 'set',
-    title: 'Custom configuration',
-    width: 'minmax(0, 2fr)',
-    wideOnly: true,
-    cell: (topic) => (
-      <span className="quiet mono">
-        {Object.entries(topic.configs)
-          .map(([name, value]) => `${name}=${value}`)
-          .join('  ')}
-      </span>
-    ),
   },
 ];
 
@@ -112,7 +130,10 @@ export const topicColumns: Column<Topic>[] = [
 function SingleReplica({ topic }: { topic: string }) {
   const nodes = useApiQuery(['nodes'], (fetch) => api.GET('/api/v1/nodes', { fetch }), { everyMs: false });
   return (nodes.data?.items.filter(({ roles }) => roles.includes('broker')).length ?? 0) > 1 ? (
-    <Pill tone="warning" title={`The loss of one disk destroys records. Add replicas with: jofka topic replicate ${topic} 3`}>
+    <Pill
+      tone="warning"
+      title={`The loss of one disk destroys records. Add replicas with: jofka topic replicate ${topic} 3`}
+    >
       One replica
     </Pill>
   ) : (

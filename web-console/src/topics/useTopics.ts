@@ -8,6 +8,9 @@ export function useTopics() {
     queryKey: ['topics'],
     refetchInterval: (query) => ((query.state.data?.total ?? 0) > 1_000 ? 30_000 : 5_000),
     queryFn: () =>
-      allPages((pageToken) => (fetch) => api.GET('/api/v1/topics', { params: { query: { limit: PAGE, pageToken, figures: true } }, fetch })),
+      allPages(
+        (pageToken) => (fetch) =>
+          api.GET('/api/v1/topics', { params: { query: { limit: PAGE, pageToken, figures: true } }, fetch }),
+      ),
   });
 }

@@ -47,12 +47,18 @@ export function TransactionScreen() {
           confirm={transaction}
           close={() => setAborting(false)}
           call={(dryRun) => (fetch) =>
-            api.POST('/api/v1/transactions/{transaction}/abort', { params: { ...params, query: { dryRun: dryRun || undefined } }, fetch })
+            api.POST('/api/v1/transactions/{transaction}/abort', {
+              params: { ...params, query: { dryRun: dryRun || undefined } },
+              fetch,
+            })
           }
           plan={(plan) => (
             <div className="notice down">
               <strong>Its records in {plural(partitionsOf(plan), 'partition')} disappear.</strong>
-              <span>The producer is fenced. Abort only if it is gone: it would end the transaction itself otherwise, or time out.</span>
+              <span>
+                The producer is fenced. Abort only if it is gone: it would end the transaction itself otherwise, or time
+                out.
+              </span>
             </div>
           )}
         />
@@ -61,14 +67,17 @@ export function TransactionScreen() {
   );
 }
 
-const partitionsOf = ({ partitions = [] }: Transaction) => partitions.reduce((all, topic) => all + topic.partitions.length, 0);
+const partitionsOf = ({ partitions = [] }: Transaction) =>
+  partitions.reduce((all, topic) => all + topic.partitions.length, 0);
 
 function times(transaction: Transaction) {
   const open = openFor(transaction);
   const left = leftOf(transaction);
   return [
     open !== undefined && `for ${seconds(open)}`,
-    transaction.state === 'ongoing' && left !== undefined && (left > 0 ? `times out in ${seconds(left)}` : 'timing out'),
+    transaction.state === 'ongoing' &&
+      left !== undefined &&
+      (left > 0 ? `times out in ${seconds(left)}` : 'timing out'),
   ]
     .filter(Boolean)
     .join(', ');

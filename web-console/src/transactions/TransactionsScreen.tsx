@@ -6,6 +6,7 @@ import { AsyncContent, EmptyState } from '../ui/AsyncContent';
 import { ShowRequest } from '../ui/Curl';
 import { Input } from '../ui/Field';
 import { grouped, plural } from '../ui/numbers';
+import { matches } from '../ui/filter';
 import { Table } from '../ui/Table';
 import { transactionColumns } from './transactionColumns';
 
@@ -18,7 +19,11 @@ export function TransactionsScreen() {
   const query = useQuery({
     queryKey: ['transactions'],
     refetchInterval: 2_000,
-    queryFn: () => allPages((pageToken) => (fetch) => api.GET('/api/v1/transactions', { params: { query: { limit: PAGE, pageToken } }, fetch })),
+    queryFn: () =>
+      allPages(
+        (pageToken) => (fetch) =>
+          api.GET('/api/v1/transactions', { params: { query: { limit: PAGE, pageToken } }, fetch }),
+      ),
   });
   return (
     <div className="page fill">
@@ -30,12 +35,19 @@ export function TransactionsScreen() {
         </div>
       </div>
       <div className="filter">
-        <Input data-filter type="search" aria-label="Filter by id" placeholder="Filter by id  /" value={q} change={(text) => change({ q: text })} />
+        <Input
+          data-filter
+          type="search"
+          aria-label="Filter by id"
+          placeholder="Filter by id  /"
+          value={q}
+          change={(text) => change({ q: text })}
+        />
       </div>
       <section className="panel fill" aria-label="List of transactions">
         <AsyncContent of={query}>
           {({ items }) => {
-            const rows = items.filter(({ transaction }) => transaction.toLowerCase().includes(q.toLowerCase()));
+            const rows = items.filter(({ transaction }) => matches(transaction, q));
             return (
               <Table
                 label={`Transactions, ${plural(rows.length, 'row')}`}
@@ -50,7 +62,8 @@ export function TransactionsScreen() {
                     <EmptyState title={`No transactional ids match “${q}”`} />
                   ) : (
                     <EmptyState title="No transactions yet">
-                      Producers with a transactional id write to several topics all or nothing. Readers of committed records wait for open transactions.
+                      Producers with a transactional id write to several topics all or nothing. Readers of committed
+                      records wait for open transactions.
                     </EmptyState>
                   )
                 }

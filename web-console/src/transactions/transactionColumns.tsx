@@ -43,9 +43,30 @@ export const transactionColumns: Column<Transaction>[] = [
       </Link>
     ),
   },
-  { id: 'state', title: 'State', width: 'minmax(106px, 1fr)', order: ({ state }) => state, cell: ({ state }) => <TransactionState state={state} /> },
-  { id: 'open', title: 'Open for', width: '80px', number: true, order: (row) => openFor(row) ?? -1, cell: (row) => seconds(openFor(row)) },
-  { id: 'left', title: 'Time left', width: '96px', number: true, wideOnly: true, order: (row) => leftOf(row) ?? Infinity, cell: (row) => seconds(leftOf(row)) },
+  {
+    id: 'state',
+    title: 'State',
+    width: 'minmax(106px, 1fr)',
+    order: ({ state }) => state,
+    cell: ({ state }) => <TransactionState state={state} />,
+  },
+  {
+    id: 'open',
+    title: 'Open for',
+    width: '80px',
+    number: true,
+    order: (row) => openFor(row) ?? -1,
+    cell: (row) => seconds(openFor(row)),
+  },
+  {
+    id: 'left',
+    title: 'Time left',
+    width: '96px',
+    number: true,
+    wideOnly: true,
+    order: (row) => leftOf(row) ?? Infinity,
+    cell: (row) => seconds(leftOf(row)),
+  },
   {
     id: 'coordinator',
     title: 'Coordinator',

@@ -14,9 +14,13 @@ export function useWaiting(topic: string): Schema['Transaction'][] {
       const query = { olderThanMs: LONG_MS, limit: MOST };
       const { items } = await run((fetch) => api.GET('/api/v1/transactions', { params: { query }, fetch }));
       const described = await Promise.allSettled(
-        items.map(({ transaction }) => run((fetch) => api.GET('/api/v1/transactions/{transaction}', { params: { path: { transaction } }, fetch }))),
+        items.map(({ transaction }) =>
+          run((fetch) => api.GET('/api/v1/transactions/{transaction}', { params: { path: { transaction } }, fetch })),
+        ),
       );
-      return described.flatMap((one) => (one.status === 'fulfilled' ? [one.value] : [])).filter(({ startedAt }) => startedAt !== undefined);
+      return described
+        .flatMap((one) => (one.status === 'fulfilled' ? [one.value] : []))
+        .filter(({ startedAt }) => startedAt !== undefined);
     },
   });
   return data?.filter(({ partitions = [] }) => partitions.some((one) => one.topic === topic)) ?? [];
@@ -24,4 +28,8 @@ export function useWaiting(topic: string): Schema['Transaction'][] {
 
 /** The partitions of the topic whose readers wait. */
 export const waitingPartitions = (topic: string, transactions: Schema['Transaction'][]) =>
-  new Set(transactions.flatMap(({ partitions = [] }) => partitions.filter((one) => one.topic === topic).flatMap((one) => one.partitions)));
+  new Set(
+    transactions.flatMap(({ partitions = [] }) =>
+      partitions.filter((one) => one.topic === topic).flatMap((one) => one.partitions),
+    ),
+  );

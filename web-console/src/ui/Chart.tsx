@@ -36,13 +36,33 @@ function resolved(token: string, element: HTMLElement): string {
   return colour;
 }
 
+/** Intervals between the labels of the time axis. */
+const TICK_SECONDS = [1, 2, 5, 10, 15, 20, 30, 60, 120, 180, 300, 600, 1_800, 3_600];
+
+/** Leaves out the seconds if they are all 0. */
+function timeLabels(ticks: number[]): string[] {
+  const end = ticks.every((tick) => tick % 60 === 0) ? 16 : 19;
+  return ticks.map((tick) => new Date(tick * 1000).toISOString().slice(11, end));
+}
+
+/** The width of an axis that has room for its longest label. */
+function widthOf(labels: string[], font: string): number {
+  const context = new OffscreenCanvas(1, 1).getContext('2d') as OffscreenCanvasRenderingContext2D;
+  context.font = font;
+  return Math.ceil(Math.max(20, ...labels.map((label) => context.measureText(label).width))) + 12;
+}
+
 export function Chart({ title, times, lines, unit, height = 150, knownSeconds = 8 }: ChartProps) {
   const frame = useRef<HTMLDivElement>(null);
   const chart = useRef<uPlot>(null);
   const theme = useTheme();
   const dark = useDark();
   const shape = lines.map(({ name, colour }) => `${name} ${colour}`).join();
-  const data = withGaps(times, lines.map(({ values }) => values), knownSeconds) as uPlot.AlignedData;
+  const data = withGaps(
+    times,
+    lines.map(({ values }) => values),
+    knownSeconds,
+  ) as uPlot.AlignedData;
   const known = useRef({ data, lines, unit });
   known.current = { data, lines, unit };
   // biome-ignore lint/correctness/useExhaustiveDependencies: colors are fixed at creation, so a theme change recreates the chart
@@ -55,18 +75,27 @@ export function Chart({ title, times, lines, unit, height = 150, knownSeconds = 
       {
         width: element.clientWidth,
         height,
-        padding: [8, 6, 0, 0],
+        padding: [8, 26, 0, 0],
         legend: { show: false },
         cursor: { y: false, points: { size: 5 } },
         scales: { y: { range: (_, __, most) => [0, Math.max(LEAST_TOP, most * 1.1)] } },
         tzDate: (seconds) => uPlot.tzDate(new Date(seconds * 1000), 'Etc/UTC'),
         axes: [
-          { ...axis, space: 70, size: 26, values: (_, ticks) => ticks.map((tick) => new Date(tick * 1000).toISOString().slice(11, 19)) },
-          { ...axis, size: 54, values: (_, ticks) => ticks.map((tick) => known.current.unit(tick)) },
+          { ...axis, space: 56, incrs: TICK_SECONDS, size: 26, values: (_, ticks) => timeLabels(ticks) },
+          {
+            ...axis,
+            size: (_, labels) => widthOf(labels ?? [], axis.font),
+            values: (_, ticks) => ticks.map((tick) => known.current.unit(tick)),
+          },
         ],
         series: [
           {},
-          ...known.current.lines.map(({ name, colour }) => ({ label: name, stroke: resolved(colour, element), width: 1.6, points: { show: false } })),
+          ...known.current.lines.map(({ name, colour }) => ({
+            label: name,
+            stroke: resolved(colour, element),
+            width: 1.6,
+            points: { show: false },
+          })),
         ],
       },
       known.current.data,
@@ -84,7 +113,11 @@ export function Chart({ title, times, lines, unit, height = 150, knownSeconds = 
   useEffect(() => {
     chart.current?.setData(data);
   });
-  const now = lines.map(({ name, values }) => `${name} ${unit(values.at(-1) ?? 0)}`).join(', ');
+  const newest = (values: Line['values']) => {
+    const value = values.at(-1);
+    return typeof value === 'number' ? unit(value) : '–';
+  };
+  const now = lines.map(({ name, values }) => `${name} ${newest(values)}`).join(', ');
   return (
     <figure className="chart">
       <figcaption>
@@ -92,7 +125,7 @@ export function Chart({ title, times, lines, unit, height = 150, knownSeconds = 
         {lines.map(({ name, colour, values }) => (
           <span key={name}>
             <i style={{ background: `var(${colour})` }} />
-            {name} <b>{unit(values.at(-1) ?? 0)}</b>
+            {name} <b>{newest(values)}</b>
           </span>
         ))}
       </figcaption>

@@ -1,10 +1,11 @@
 import { IconCheck, IconCopy, IconTerminal2 } from '@tabler/icons-react';
-import { useEffect, useState } from 'react';
+import { type ReactNode, useEffect, useState } from 'react';
 import type { Call } from '../api/client';
 import { curlOf } from '../api/curl';
 import { Dialog } from './Dialog';
 
-export function Code({ text, label }: { text: string; label: string }) {
+/** Text that can be copied. `children` replace how it is shown. */
+export function Code({ text, label, children = text }: { text: string; label: string; children?: ReactNode }) {
   const [copied, setCopied] = useState(false);
   const copy = async () => {
     // The clipboard is unavailable over plain HTTP to another machine. The text can still be selected.
@@ -14,7 +15,7 @@ export function Code({ text, label }: { text: string; label: string }) {
   return (
     <div className="code">
       <pre tabIndex={0} role="region" aria-label={label}>
-        {text}
+        {children}
       </pre>
       <button
         type="button"
@@ -51,7 +52,13 @@ export function ShowRequest({ of }: { of: Call<unknown>[] }) {
   const [open, setOpen] = useState(false);
   return (
     <>
-      <button type="button" className="button plain icon" title="Show API requests" aria-label="Show API requests" onClick={() => setOpen(true)}>
+      <button
+        type="button"
+        className="button plain icon"
+        title="Show API requests"
+        aria-label="Show API requests"
+        onClick={() => setOpen(true)}
+      >
         <IconTerminal2 size={17} />
       </button>
       {open && (

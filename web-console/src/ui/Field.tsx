@@ -1,4 +1,11 @@
-import { createContext, type InputHTMLAttributes, type ReactNode, type TextareaHTMLAttributes, useContext, useId } from 'react';
+import {
+  createContext,
+  type InputHTMLAttributes,
+  type ReactNode,
+  type TextareaHTMLAttributes,
+  useContext,
+  useId,
+} from 'react';
 
 /** Connects an input to its label and hint. */
 const Ids = createContext<{ id?: string; 'aria-describedby'?: string; 'aria-invalid'?: boolean }>({});
@@ -17,7 +24,11 @@ export function Field({ label, hint, error, children }: FieldProps) {
   return (
     <div className="field">
       <label htmlFor={id}>{label}</label>
-      <Ids value={{ id, 'aria-describedby': hint || error ? hintId : undefined, 'aria-invalid': error ? true : undefined }}>{children}</Ids>
+      <Ids
+        value={{ id, 'aria-describedby': hint || error ? hintId : undefined, 'aria-invalid': error ? true : undefined }}
+      >
+        {children}
+      </Ids>
       {error ? (
         <p id={hintId} className="invalid" role="alert">
           {error}

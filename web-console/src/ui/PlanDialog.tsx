@@ -17,26 +17,48 @@ interface PlanDialogProps<T> {
   action: string;
   /** Text that the user must type to confirm a destructive change. */
   confirm?: string;
+  /** Whether this plan needs the confirmation. By default, all do. */
+  isDestructive?: (answer: T) => boolean;
+  /** Whether the form lacks something that the request needs. */
+  isIncomplete?: boolean;
   close: () => void;
   done?: (answer?: T) => void;
   children?: ReactNode;
 }
 
 /** Previews a change with a dry run before applying it. */
-export function PlanDialog<T>({ title, call, plan, action, confirm, close, done, children }: PlanDialogProps<T>) {
+export function PlanDialog<T>({
+  title,
+  call,
+  plan,
+  action,
+  confirm: word,
+  isDestructive,
+  isIncomplete,
+  close,
+  done,
+  children,
+}: PlanDialogProps<T>) {
   const [typed, setTyped] = useState('');
   const dry = call(true);
   const command = useCommand(dry);
-  const planned = useApiQuery(['plan', command], dry, { everyMs: false, enabled: command !== '' });
+  const planned = useApiQuery(['plan', command], dry, { everyMs: false, enabled: command !== '' && !isIncomplete });
   const mutation = useApiMutation<T | undefined>((answer) => {
     close();
     done?.(answer);
   });
+  const confirm = !isDestructive || (planned.data && isDestructive(planned.data)) ? word : undefined;
+  const isPlanned = !isIncomplete && Boolean(planned.data) && !planned.error && !planned.isFetching;
+  const isReady = isPlanned && !mutation.isPending && (confirm === undefined || typed === confirm);
   return (
-    <Dialog title={title} close={close} submit={() => mutation.mutate(call(false))} wide>
+    <Dialog title={title} close={close} submit={() => isReady && mutation.mutate(call(false))} wide>
       {children}
-      <AsyncContent of={planned}>{(answer) => answer && plan(answer)}</AsyncContent>
-      <Curl of={call(false)} />
+      {!isIncomplete && (
+        <>
+          <AsyncContent of={planned}>{(answer) => answer && plan(answer)}</AsyncContent>
+          <Curl of={call(false)} />
+        </>
+      )}
       {confirm && (
         <Field label={`Type ${confirm} to confirm`}>
           <Input value={typed} change={setTyped} />
@@ -47,11 +69,7 @@ export function PlanDialog<T>({ title, call, plan, action, confirm, close, done,
         <button type="button" className="button" onClick={close}>
           Cancel
         </button>
-        <button
-          type="submit"
-          className={`button ${confirm ? 'danger' : 'primary'}`}
-          disabled={mutation.isPending || !planned.data || Boolean(planned.error) || (confirm !== undefined && typed !== confirm)}
-        >
+        <button type="submit" className={`button ${confirm ? 'danger' : 'primary'}`} disabled={!isReady}>
           {action}
         </button>
       </footer>

@@ -1,7 +1,16 @@
 import { useVirtualizer } from '@tanstack/react-virtual';
-import { type CSSProperties, type KeyboardEvent, type MouseEvent, type ReactNode, useMemo, useRef } from 'react';
-import { useNarrow } from './media';
-import { type Column, ordered } from './columns';
+import {
+  type CSSProperties,
+  type KeyboardEvent,
+  type MouseEvent,
+  type ReactNode,
+  useEffect,
+  useMemo,
+  useRef,
+} from 'react';
+import { useLarge, useNarrow } from './media';
+import { ColumnHandle } from './ColumnHandle';
+import { type Column, leastWidth, ordered } from './columns';
 
 interface TableProps<T> {
   label: string;
@@ -14,16 +23,20 @@ interface TableProps<T> {
   open?: (row: T) => void;
   chosen?: (row: T) => boolean;
   empty?: ReactNode;
+  /** Widths in pixels that the user has set, by column id. */
+  widths?: Record<string, number | undefined>;
+  resize?: (column: string, width?: number) => void;
 }
 
 const ROW_PX = 38;
 
 /** Virtualized table. Only visible rows are in the document. Arrow keys or j and k move the focus. */
 export function Table<T>(props: TableProps<T>) {
-  const { label, columns, rowKey, sort, setSort, open, chosen, empty } = props;
+  const { label, columns, rowKey, sort, setSort, open, chosen, empty, widths, resize } = props;
   const frame = useRef<HTMLDivElement>(null);
   const narrow = useNarrow();
-  const shown = columns.filter((column) => !narrow || !column.wideOnly);
+  const large = useLarge();
+  const shown = columns.filter((column) => (!narrow || !column.wideOnly) && (large || !column.largeOnly));
   const rows = useMemo(() => ordered(props.rows, columns, sort), [props.rows, columns, sort]);
   const virtual = useVirtualizer({
     count: rows.length,
@@ -31,19 +44,29 @@ export function Table<T>(props: TableProps<T>) {
     estimateSize: () => ROW_PX,
     overscan: 12,
     scrollMargin: 34,
+    scrollPaddingStart: 34,
   });
+  const chosenIndex = chosen ? rows.findIndex(chosen) : -1;
+  useEffect(() => {
+    if (chosenIndex >= 0) {
+      virtual.scrollToIndex(chosenIndex);
+    }
+  }, [chosenIndex, virtual]);
+  const tracks = shown.map(({ id, width }) => (!narrow && widths?.[id] ? `${widths[id]}px` : width));
   const move = (event: KeyboardEvent) => {
     const step = { ArrowDown: 1, j: 1, ArrowUp: -1, k: -1 }[event.key];
     const from = (event.target as HTMLElement).closest<HTMLElement>('[data-index]');
     if (step && !event.ctrlKey && !event.metaKey) {
       const to = Math.min(rows.length - 1, Math.max(0, from ? Number(from.dataset.index) + step : 0));
       virtual.scrollToIndex(to);
-      requestAnimationFrame(() => frame.current?.querySelector<HTMLElement>(`[data-index="${to}"] :is(a, button)`)?.focus());
+      requestAnimationFrame(() =>
+        frame.current?.querySelector<HTMLElement>(`[data-index="${to}"] :is(a, button)`)?.focus(),
+      );
       event.preventDefault();
     }
   };
   const click = (event: MouseEvent, row: T) => {
-    if (!(event.target as HTMLElement).closest('a, button') && !getSelection()?.toString()) {
+    if (!(event.target as HTMLElement).closest('a, button, label') && !getSelection()?.toString()) {
       open?.(row);
     }
   };
@@ -56,10 +79,10 @@ export function Table<T>(props: TableProps<T>) {
       aria-rowcount={rows.length + 1}
       tabIndex={0}
       onKeyDown={move}
-      style={{ '--columns': shown.map((column) => column.width).join(' ') } as CSSProperties}
+      style={{ '--columns': tracks.join(' '), '--least': resize && `${leastWidth(tracks)}px` } as CSSProperties}
     >
       <div role="rowgroup">
-        <Heads columns={shown} sort={sort} setSort={setSort} />
+        <Heads columns={shown} sort={sort} setSort={setSort} resize={narrow ? undefined : resize} />
       </div>
       {rows.length === 0 && empty}
       <div className="rows" role="rowgroup" style={{ height: virtual.getTotalSize() }}>
@@ -92,22 +115,27 @@ interface HeadsProps<T> {
   columns: Column<T>[];
   sort?: string;
   setSort?: (sort: string) => void;
+  resize?: (column: string, width?: number) => void;
 }
 
-function Heads<T>({ columns, sort, setSort }: HeadsProps<T>) {
+function Heads<T>({ columns, sort, setSort, resize }: HeadsProps<T>) {
   return (
     <div className="row heads" role="row">
-      {columns.map(({ id, title, number, order }) => {
+      {columns.map(({ id, title, head, number, order }) => {
         const direction = sort === id ? 'ascending' : sort === `-${id}` ? 'descending' : undefined;
         return (
           <div key={id} role="columnheader" aria-sort={direction} className={number ? 'number' : undefined}>
             {order && setSort ? (
-              <button type="button" onClick={() => setSort(direction === 'ascending' || (!direction && number) ? `-${id}` : id)}>
+              <button
+                type="button"
+                onClick={() => setSort(direction === 'ascending' || (!direction && number) ? `-${id}` : id)}
+              >
                 {title} {direction === 'ascending' ? '↑' : direction === 'descending' ? '↓' : ''}
               </button>
             ) : (
-              title
+              (head ?? title)
             )}
+            {resize && !head && !number && <ColumnHandle title={title} resize={(width) => resize(id, width)} />}
           </div>
         );
       })}

@@ -3,6 +3,8 @@ import type { ReactNode } from 'react';
 export interface Column<T> {
   id: string;
   title: string;
+  /** Replaces the title. */
+  head?: ReactNode;
   /** CSS grid track size. */
   width: string;
   cell: (row: T) => ReactNode;
@@ -11,7 +13,13 @@ export interface Column<T> {
   number?: boolean;
   /** Hidden on phones. */
   wideOnly?: boolean;
+  /** Also hidden in small windows, where the name needs the room. */
+  largeOnly?: boolean;
 }
+
+/** The pixels that columns need at least, with the gaps and padding of a row. */
+export const leastWidth = (tracks: string[]) =>
+  tracks.reduce((sum, track) => sum + Number(/\d+(?=px)/.exec(track) ?? 0) + 14, 14);
 
 /** Stable sort by a column id. `-id` sorts in descending order. */
 export function ordered<T>(rows: T[], columns: Column<T>[], sort?: string): T[] {

@@ -2,7 +2,16 @@ import { expect, test } from 'vitest';
 import { withGaps } from './gaps';
 
 test('the line breaks where samples are missing', () => {
-  expect(withGaps([1, 2, 9], [[5, 6, 7], [1, null, 3]], 3)).toEqual([
+  expect(
+    withGaps(
+      [1, 2, 9],
+      [
+        [5, 6, 7],
+        [1, null, 3],
+      ],
+      3,
+    ),
+  ).toEqual([
     [1, 2, 3, 9],
     [5, 6, null, 7],
     [1, null, null, 3],

@@ -12,5 +12,6 @@ function useMedia(query: string): boolean {
 }
 
 export const useNarrow = () => useMedia('(max-width: 760px)');
+export const useLarge = () => useMedia('(min-width: 1240px)');
 export const useStill = () => useMedia('(prefers-reduced-motion: reduce)');
 export const useDark = () => useMedia('(prefers-color-scheme: dark)');

@@ -35,5 +35,9 @@ test('a time includes the date only for another day', () => {
 });
 
 test('one is singular', () => {
-  expect([plural(1, 'node'), plural(2, 'node'), plural(0, 'reply', 'replies')]).toEqual(['1 node', '2 nodes', '0 replies']);
+  expect([plural(1, 'node'), plural(2, 'node'), plural(0, 'reply', 'replies')]).toEqual([
+    '1 node',
+    '2 nodes',
+    '0 replies',
+  ]);
 });

@@ -38,7 +38,12 @@ export function duration(ms: number): string {
     return `${(ms / 1000).toFixed(1)}${THIN}s`;
   }
   const seconds = Math.round(ms / 1000);
-  const steps: [number, string][] = [[86_400, 'd'], [3600, 'h'], [60, 'min'], [1, 's']];
+  const steps: [number, string][] = [
+    [86_400, 'd'],
+    [3600, 'h'],
+    [60, 'min'],
+    [1, 's'],
+  ];
   const at = steps.findIndex(([size]) => seconds >= size);
   return steps
     .slice(at, at + 2)
@@ -51,13 +56,18 @@ export function duration(ms: number): string {
     .join(' ');
 }
 
-/** Time of day in UTC with milliseconds, or date and time if it is another day. */
+/** Whether milliseconds since 1970 are within the years 1 to 9999, in every zone. */
+export const isDate = (ms: number) => ms > Date.parse('0001-01-02') && ms < Date.parse('9999-12-31');
+
+/** Time of day in UTC with milliseconds, or date and time if it is another day. What is no date stays as it is. */
 export function clock(at: number | string, now = Date.now()): string {
+  if (!isDate(new Date(at).getTime())) {
+    return String(at);
+  }
   const text = new Date(at).toISOString();
   return text.slice(0, 10) === new Date(now).toISOString().slice(0, 10)
     ? text.slice(11, 23)
     : `${text.slice(0, 10)} ${text.slice(11, 19)}`;
 }
 
-export const plural = (count: number, one: string, many = `${one}s`) =>
-  `${grouped(count)} ${count === 1 ? one : many}`;
+export const plural = (count: number, one: string, many = `${one}s`) => `${grouped(count)} ${count === 1 ? one : many}`;

@@ -28,10 +28,25 @@ export function PasswordDialog({ user, users = [], close }: PasswordDialogProps)
   const call: Call<Schema['User']> = async (fetch) => {
     // A session may not change its own password. Checking the old one first keeps a typo from looking like an ended session.
     if (isOwnSession && !(await logIn(name, old)).data) {
-      return { error: { title: 'Wrong password', detail: 'The current password is not accepted.', type: '/problems', code: 'FORBIDDEN' }, response: new Response(null, { status: 403 }) };
+      return {
+        error: {
+          title: 'Wrong password',
+          detail: 'The current password is not accepted.',
+          type: '/problems',
+          code: 'FORBIDDEN',
+        },
+        response: new Response(null, { status: 403 }),
+      };
     }
-    const headers = isOwnSession ? { Authorization: `Basic ${btoa(String.fromCharCode(...new TextEncoder().encode(`${name}:${old}`)))}` } : {};
-    const answer = await api.PUT('/api/v1/users/{user}', { params: { path: { user: name } }, body: password ? { password } : {}, headers, fetch });
+    const headers = isOwnSession
+      ? { Authorization: `Basic ${btoa(String.fromCharCode(...new TextEncoder().encode(`${name}:${old}`)))}` }
+      : {};
+    const answer = await api.PUT('/api/v1/users/{user}', {
+      params: { path: { user: name } },
+      body: password ? { password } : {},
+      headers,
+      fetch,
+    });
     const current = answer.data?.password ?? password;
     if (answer.data && isOwnSession) {
       // The old session has ended with the old password.
@@ -44,7 +59,11 @@ export function PasswordDialog({ user, users = [], close }: PasswordDialogProps)
     return <Done name={name} password={mutation.data.password} close={close} />;
   }
   return (
-    <Dialog title={user === undefined ? 'Create user' : `New password for ${user}`} close={close} submit={() => taken || mutation.mutate(call)}>
+    <Dialog
+      title={user === undefined ? 'Create user' : `New password for ${user}`}
+      close={close}
+      submit={() => taken || mutation.mutate(call)}
+    >
       {user === undefined ? (
         <Field label="Name" hint={taken ? 'This user exists already' : 'ACLs call this user User:name'}>
           <Input value={name} change={setName} required maxLength={249} aria-invalid={taken} autoCapitalize="off" />
@@ -58,9 +77,18 @@ export function PasswordDialog({ user, users = [], close }: PasswordDialogProps)
         </Field>
       )}
       <Field label="Password" hint="Leave empty to have one generated">
-        <Input type="password" value={password} change={setPassword} minLength={8} maxLength={1024} autoComplete="new-password" />
+        <Input
+          type="password"
+          value={password}
+          change={setPassword}
+          minLength={8}
+          maxLength={1024}
+          autoComplete="new-password"
+        />
       </Field>
-      {!password && name && <Curl of={(fetch) => api.PUT('/api/v1/users/{user}', { params: { path: { user: name } }, body: {}, fetch })} />}
+      {!password && name && (
+        <Curl of={(fetch) => api.PUT('/api/v1/users/{user}', { params: { path: { user: name } }, body: {}, fetch })} />
+      )}
       <ProblemNotice error={mutation.error} />
       <footer>
         <button type="button" className="button" onClick={close}>

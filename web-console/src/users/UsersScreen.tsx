@@ -12,6 +12,7 @@ import { Dialog } from '../ui/Dialog';
 import { Input } from '../ui/Field';
 import { grouped, plural } from '../ui/numbers';
 import { ProblemNotice } from '../ui/Problem';
+import { matches } from '../ui/filter';
 import { Table } from '../ui/Table';
 import { PasswordDialog } from './PasswordDialog';
 
@@ -27,7 +28,10 @@ export function UsersScreen() {
   const close = () => setOpen(undefined);
   const query = useQuery({
     queryKey: ['users'],
-    queryFn: () => allPages((pageToken) => (fetch) => api.GET('/api/v1/users', { params: { query: { limit: PAGE, pageToken } }, fetch })),
+    queryFn: () =>
+      allPages(
+        (pageToken) => (fetch) => api.GET('/api/v1/users', { params: { query: { limit: PAGE, pageToken } }, fetch }),
+      ),
   });
   const columns: Column<User>[] = [
     {
@@ -37,7 +41,13 @@ export function UsersScreen() {
       order: ({ name }) => name,
       cell: ({ name }) => <span title={name}>{name}</span>,
     },
-    { id: 'mechanisms', title: 'SASL mechanisms', width: 'minmax(0, 3fr)', wideOnly: true, cell: ({ mechanisms }) => <span className="quiet">{mechanisms.join(', ')}</span> },
+    {
+      id: 'mechanisms',
+      title: 'SASL mechanisms',
+      width: 'minmax(0, 3fr)',
+      wideOnly: true,
+      cell: ({ mechanisms }) => <span className="quiet">{mechanisms.join(', ')}</span>,
+    },
     {
       id: 'access',
       title: 'Access',
@@ -54,10 +64,19 @@ export function UsersScreen() {
       width: '190px',
       cell: ({ name: user }) => (
         <div className="bar tight">
-          <Action needs={['alter', 'cluster']} aria-label={`New password for ${user}`} onClick={() => setOpen({ what: 'password', user })}>
+          <Action
+            needs={['alter', 'cluster']}
+            aria-label={`New password for ${user}`}
+            onClick={() => setOpen({ what: 'password', user })}
+          >
             New password
           </Action>
-          <Action needs={['alter', 'cluster']} danger aria-label={`Delete ${user}`} onClick={() => setOpen({ what: 'delete', user })}>
+          <Action
+            needs={['alter', 'cluster']}
+            danger
+            aria-label={`Delete ${user}`}
+            onClick={() => setOpen({ what: 'delete', user })}
+          >
             Delete
           </Action>
         </div>
@@ -77,12 +96,19 @@ export function UsersScreen() {
         </div>
       </div>
       <div className="filter">
-        <Input data-filter type="search" aria-label="Filter by name" placeholder="Filter by name  /" value={q} change={(text) => change({ q: text })} />
+        <Input
+          data-filter
+          type="search"
+          aria-label="Filter by name"
+          placeholder="Filter by name  /"
+          value={q}
+          change={(text) => change({ q: text })}
+        />
       </div>
       <section className="panel fill" aria-label="List of users">
         <AsyncContent of={query}>
           {({ items }) => {
-            const rows = items.filter(({ name }) => name.toLowerCase().includes(q.toLowerCase()));
+            const rows = items.filter(({ name }) => matches(name, q));
             return (
               <Table
                 label={`Users, ${plural(rows.length, 'row')}`}
@@ -95,7 +121,9 @@ export function UsersScreen() {
                   q ? (
                     <EmptyState title={`No users match “${q}”`} />
                   ) : (
-                    <EmptyState title="No users yet">Users log in to the console, to the REST API and with Kafka clients.</EmptyState>
+                    <EmptyState title="No users yet">
+                      Users log in to the console, to the REST API and with Kafka clients.
+                    </EmptyState>
                   )
                 }
               />
@@ -112,10 +140,14 @@ export function UsersScreen() {
 
 function DeleteDialog({ user, close }: { user: string; close: () => void }) {
   const mutation = useApiMutation<unknown>(close);
-  const call = (fetch?: (request: Request) => Promise<Response>) => api.DELETE('/api/v1/users/{user}', { params: { path: { user } }, fetch });
+  const call = (fetch?: (request: Request) => Promise<Response>) =>
+    api.DELETE('/api/v1/users/{user}', { params: { path: { user } }, fetch });
   return (
     <Dialog title={`Delete ${user}`} close={close} submit={() => mutation.mutate(call)}>
-      <p>All connections and sessions of this user end immediately. The ACLs stay, and would apply to a new user with this name.</p>
+      <p>
+        All connections and sessions of this user end immediately. The ACLs stay, and would apply to a new user with
+        this name.
+      </p>
       <Curl of={call} />
       <ProblemNotice error={mutation.error} />
       <footer>

@@ -1,0 +1,200 @@
+import { type APIRequestContext, expect, type Page, test } from '@playwright/test';
+import { open, url, violations } from './console';
+import { createShop, deleteShop, int64, shop } from './realistic';
+
+test.use({ viewport: { width: 1440, height: 900 }, timezoneId: 'Asia/Kolkata' });
+test.beforeAll(({ request }) => createShop(request));
+test.afterAll(({ request }) => deleteShop(request));
+
+const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
+const get = async (request: APIRequestContext, path: string) => (await request.get(`${url()}/api/v1/${path}`)).json();
+
+test('the home page leads to every dead job, and to why a group is behind', async ({ page }) => {
+  await open(page, '/');
+  const attention = page.getByRole('region', { name: 'Needs attention' });
+  await expect(attention.getByText('Checking…')).toBeHidden();
+  await attention.getByRole('link', { name: `Queue ${shop.queue} has 120 dead jobs` }).click();
+  await button(page, 'Next page').click();
+  await expect(page.getByRole('link', { name: `${shop.mails}:0:50` })).toBeVisible();
+  await button(page, 'Next page').click();
+  await expect(page.getByRole('link', { name: `${shop.mails}:0:119` })).toBeVisible();
+  await page.goBack();
+  await attention.getByRole('link', { name: new RegExp(`Group ${shop.group} is 1.d 23.h behind`) }).click();
+  await expect(page.getByText('The group has no members')).toBeVisible();
+});
+
+test('rewind one partition by an hour', async ({ page, request }) => {
+  await expect(
+    await request.patch(`${url()}/api/v1/groups/${shop.group}/offsets`, { data: { to: 'latest' } }),
+  ).toBeOK();
+  await open(page, `/groups/${shop.group}?reset=yes`);
+  await page.getByRole('combobox', { name: 'Reset to' }).selectOption('A time ago');
+  await page.getByRole('combobox', { name: 'Partitions' }).selectOption('Partition 1');
+  await expect(page.getByText('1 record will be read again.')).toBeVisible();
+  await button(page, 'Reset').click();
+  await expect(page.getByRole('dialog')).toBeHidden();
+  expect(
+    (await get(request, `groups/${shop.group}/offsets`)).items.map(({ offset }: { offset: number }) => offset),
+  ).toEqual([48, 47]);
+});
+
+test('long names can be told apart, and several words filter them', async ({ page }) => {
+  await page.setViewportSize({ width: 1000, height: 900 });
+  await open(page, '/topics?q=dlq+fraud+audit');
+  const names = page.getByRole('link', { name: /dlq$/ });
+  await expect(names).toHaveCount(3);
+  const hiddenPixels = await names
+    .first()
+    .evaluate(
+      (link) =>
+        (link.querySelector('span > :last-child')?.getBoundingClientRect().right ?? Infinity) -
+        (link.parentElement?.getBoundingClientRect().right ?? 0),
+    );
+  expect(hiddenPixels).toBeLessThanOrEqual(1);
+  await open(page, '/topics?q=outgoing-mails');
+  await expect(page.getByRole('link', { name: '1 queue' })).toBeVisible();
+});
+
+test('binary keys and values are told apart, and their decoder is remembered', async ({ page, request }) => {
+  await open(page, `/topics/${shop.counters}/messages`);
+  await expect(page.getByRole('cell', { name: '0x0000000000000007' })).toBeVisible();
+  await page.getByLabel('Decoder of keys').selectOption('Int64');
+  await page.getByLabel('Decoder of values').selectOption('Int64');
+  await page.reload();
+  await expect(page.getByRole('row', { name: / 12345 12345000 / })).toBeVisible();
+  await expect(page.getByRole('row', { name: / 8 null / })).toBeVisible();
+  await page.getByRole('link', { name: 'Produce' }).click();
+  await page.getByLabel('Key', { exact: true }).fill('9007199254740993');
+  await page.getByLabel('Value', { exact: true }).fill('-5');
+  await page.getByRole('dialog').getByRole('combobox', { name: 'Partition' }).selectOption('Partition 0');
+  await page.getByLabel('Headers').fill('{"source":"web"}');
+  await button(page, 'Produce').click();
+  await expect(page.getByText('Acknowledged')).toBeVisible();
+  const [stored] = (await get(request, `topics/${shop.counters}/partitions/0/records?offset=-1&format=base64`)).records;
+  expect(stored).toMatchObject({
+    keyBase64: int64(9_007_199_254_740_993n),
+    valueBase64: int64(-5n),
+    headers: [{ name: 'source', value: 'web' }],
+  });
+});
+
+test('find orders, show their fields as columns, and step through them', async ({ page }) => {
+  await open(page, `/topics/${shop.orders}/messages?text=k%C3%B6ln`);
+  await expect(page.getByText('24 records, no older records')).toBeVisible();
+  await button(page, 'Columns').click();
+  await page.getByLabel('data.payload.customer.city').check();
+  await page.getByLabel('data.payload.orderId').check();
+  await button(page, 'Done').click();
+  await page
+    .getByRole('row', { name: /o-93 Köln 90071992547410103/ })
+    .getByRole('button')
+    .click();
+  const value = page.getByRole('region', { name: 'value' });
+  await expect(value).toContainText('"id": "e-93"');
+  await page.keyboard.press('j');
+  await expect(value).toContainText('"id": "e-89"');
+  await value.getByRole('button', { name: 'data' }).click();
+  await expect(value).not.toContainText('Köln');
+  expect(await violations(page)).toEqual([]);
+
+  const time = page.getByRole('table').locator('time').first();
+  const inUtc = Date.parse(`${(await time.getAttribute('title'))?.replace(' UTC', 'Z')}`);
+  await button(page, 'Local time').click();
+  await expect(time).toHaveAttribute(
+    'title',
+    `${new Date(inUtc + 5.5 * 3_600_000).toISOString().slice(0, 23).replace('T', ' ')} local`,
+  );
+  const handle = page.getByRole('separator', { name: 'Width of Time (local)' });
+  await handle.press('ArrowRight');
+  await expect(handle).toHaveAttribute('aria-valuenow', '172');
+});
+
+test('repair a dead letter, and replay the others once although a response is lost', async ({ page, request }) => {
+  await open(page, `/topics/${shop.deadLetters}/messages?record=0:0`);
+  await page.getByText('31 lines').click();
+  await expect(page.getByText('Step29.apply')).toBeVisible();
+  await button(page, 'Edit and resend…').click();
+  await expect(page.getByRole('dialog').getByLabel('Topic', { exact: true })).toHaveValue(shop.orders);
+  await page.getByLabel('Value', { exact: true }).fill('{"orderId":9007199254740993,"total":0.10}');
+  await page.getByLabel('Keep header kafka_dlt-exception-stacktrace').uncheck();
+  await button(page, 'Produce').click();
+  await expect(page.getByText('Acknowledged')).toBeVisible();
+  const repaired = await get(request, `topics/${shop.orders}/records/latest?key=failed-0&format=text`);
+  expect(repaired.value).toBe('{"orderId":9007199254740993,"total":0.10}');
+  expect(repaired.headers.at(-1)).toEqual({ name: 'kafka_dlt-original-offset', valueBase64: int64(200n) });
+
+  await open(page, `/topics/${shop.deadLetters}/messages`);
+  await page.getByLabel('Select all listed records').check();
+  await page.getByLabel('Select record 0:0').uncheck();
+  await button(page, 'Send 11 selected to a topic…').click();
+  await page.route('**/records/copy*', (route) => route.fetch().then(() => route.abort()), { times: 1 });
+  await button(page, 'Send').click();
+  await button(page, 'Continue').click();
+  await expect(page.getByText('Sent 11 records')).toBeVisible();
+  expect((await get(request, `topics/${shop.orders}/records?contains=failed-`)).records).toHaveLength(12);
+
+  await open(page, `/topics/${shop.deadLetters}/messages?partition=0&from=3&text=failed-1`);
+  await button(page, 'Send all to a topic…').click();
+  await button(page, 'Count and check').click();
+  await expect(page.getByText('Would send 2 records')).toBeVisible();
+});
+
+test('a shorter retention and emptying say how many records go', async ({ page, request }) => {
+  await open(page, `/topics/${shop.orders}/configuration?q=retention`);
+  await expect(page.getByRole('row', { name: /^retention\.ms.* 7 days/ })).toBeVisible();
+  await button(page, 'Edit retention.ms').click();
+  await page.getByLabel('Value', { exact: true }).fill('1');
+  await expect(page.getByText(/Up to 48 of \d+ records will be deleted/)).toBeVisible();
+  await expect(button(page, 'Save')).toBeDisabled();
+  await page.getByLabel('Value', { exact: true }).fill('3');
+  await expect(page.getByText('From 7 days to 3 days. No stored record expires now.')).toBeVisible();
+  await button(page, 'Save').click();
+  await expect(page.getByRole('dialog')).toBeHidden();
+  expect((await get(request, `topics/${shop.orders}`)).configs).toEqual({ 'retention.ms': '259200000' });
+
+  await open(page, `/topics/${shop.deadLetters}/settings`);
+  await button(page, 'Empty topic…').click();
+  await expect(page.getByText('12 records will be deleted')).toBeVisible();
+  await page.getByLabel(`Type ${shop.deadLetters} to confirm`).fill(shop.deadLetters);
+  await button(page, 'Empty topic').click();
+  await expect(page.getByRole('dialog')).toBeHidden();
+  expect((await get(request, `topics/${shop.deadLetters}/records`)).records).toEqual([]);
+});
+
+test('the form for a topic shows a default that was set for all nodes', async ({ page, request }) => {
+  await open(page, '/nodes/1');
+  await button(page, 'All nodes').click();
+  await button(page, 'Edit log.retention.ms').click();
+  await page.getByLabel('Value', { exact: true }).fill('90');
+  await button(page, 'Save').click();
+  await expect(page.getByRole('dialog')).toBeHidden();
+  await open(page, '/topics?create=yes');
+  await expect(page.getByRole('combobox', { name: 'Retention' }).locator(':checked')).toHaveText('Default: 90 days');
+  await expect(
+    await request.patch(`${url()}/api/v1/nodes/default/configs`, { data: { configs: { 'log.retention.ms': null } } }),
+  ).toBeOK();
+});
+
+test('create a queue, and set and remove a quota', async ({ page, request }) => {
+  await open(page, '/queues?create=yes');
+  await page.getByRole('dialog').getByLabel('Name').fill(shop.queue);
+  await expect(page.getByText('A queue with this name exists.')).toBeVisible();
+  await page.getByRole('dialog').getByLabel('Name').fill('mail-archiver');
+  await page.getByRole('dialog').getByLabel('Topic', { exact: true }).fill(shop.mails);
+  await button(page, 'Create').click();
+  await expect(button(page, '120 ready')).toBeVisible();
+  await expect(await request.delete(`${url()}/api/v1/queues/mail-archiver`)).toBeOK();
+
+  await open(page, '/quotas');
+  await button(page, 'Set a quota').click();
+  await page.getByLabel('Client id').fill('nightly-loader');
+  await page.getByLabel('Produce, per second', { exact: true }).fill('1.5');
+  await button(page, 'Save').click();
+  await button(page, 'Edit client id nightly-loader').click();
+  expect((await get(request, 'quotas')).items).toEqual([
+    { clientId: 'nightly-loader', limits: { producer_byte_rate: 1_500_000 } },
+  ]);
+  await page.getByLabel('Produce, per second', { exact: true }).fill('');
+  await button(page, 'Save').click();
+  await expect(page.getByText('No quotas')).toBeVisible();
+});

@@ -1,0 +1,40 @@
+import { expect, test } from 'vitest';
+import { amountOf, durationUnits, readable, storedValue } from './units';
+
+test('durations and sizes are shown exactly, in their largest unit', () => {
+  const values = {
+    'retention.ms': '2592000000',
+    'segment.ms': '3600000',
+    'flush.ms': '90000',
+    'segment.bytes': '1073741824',
+    'retention.bytes': '-1',
+    'local.retention.ms': '-2',
+    'min.insync.replicas': '60000',
+  };
+  expect(Object.entries(values).map(([name, value]) => readable(name, value))).toEqual([
+    '30 days',
+    '1 hour',
+    '90 seconds',
+    '1 GiB',
+    'no limit',
+    '-2',
+    '60000',
+  ]);
+});
+
+test('an amount gives the value that it was made of', () => {
+  for (const value of ['9223372036854775807', '604800000', '0', '-1']) {
+    expect(storedValue(durationUnits, amountOf(durationUnits, value))).toBe(value);
+  }
+});
+
+test('numbers that countries read differently are rejected', () => {
+  const hours = (number: string) => storedValue(durationUnits, { number, unit: 'hours' });
+  expect(['1.5', '1,5', '1.000', '30d', ''].map(hours)).toEqual([
+    '5400000',
+    undefined,
+    undefined,
+    undefined,
+    undefined,
+  ]);
+});

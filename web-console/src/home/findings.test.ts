@@ -1,0 +1,62 @@
+import { expect, test } from 'vitest';
+import type { Schema } from '../api/client';
+import { type Finding, ofBackups, ofNodes, ofQueues, ofRejections } from './findings';
+
+const NOW = Date.UTC(2026, 0, 2);
+const ago = (minutes: number) => new Date(NOW - minutes * 60_000).toISOString();
+const lines = (findings: Finding[]) =>
+  findings.map(({ level, subject, text }) => `${level}: ${subject} ${text}`.replaceAll('\u202f', ' '));
+
+test('only queues in trouble have lines', () => {
+  const queue = (name: string, more: object) =>
+    ({ name, dead: 0, ready: 80, oldestSeconds: 5, ...more }) as Schema['QueueInfo'];
+  const queues = [
+    queue('busy', { push: { state: 'throttled' } }),
+    queue('mail', { dead: 120 }),
+    queue('hook', { push: { state: 'probing', lastError: 'Status 500.' } }),
+  ];
+  expect(lines(ofQueues(queues))).toEqual([
+    'warning: Queue mail has 120 dead jobs.',
+    'urgent: Queue hook has a failing webhook. Status 500.',
+  ]);
+});
+
+test('a topic has one line for its recent rejections', () => {
+  const event = (topic: string, minutes: number, reason: string) => ({
+    id: 1,
+    node: 1,
+    type: 'records.rejected',
+    at: ago(minutes),
+    sentence: `Topic ${topic} rejected records. ${reason}`,
+    details: { topic },
+  });
+  expect(lines(ofRejections([event('old', 20, 'A.'), event('a', 9, 'B.'), event('a', 2, 'C.')], NOW))).toEqual([
+    'warning: Topic a rejected records 2 min ago. C.',
+  ]);
+});
+
+test('disks are named before they are full', () => {
+  const node = (id: number, diskUsedBytes: number) => ({
+    node: id,
+    answers: true,
+    fenced: false,
+    load: { diskUsedBytes, diskTotalBytes: 1_000 },
+  });
+  const sample = {
+    nodes: [node(1, 800), node(2, 900), node(3, 990)],
+    offline: 0,
+    underReplicated: 0,
+  } as Schema['MetricSample'];
+  expect(ofNodes(sample).map(({ level, subject }) => `${level} ${subject}`)).toEqual([
+    'warning Node 2',
+    'urgent Node 3',
+  ]);
+});
+
+test('a backup is late after three intervals', () => {
+  const status = (minutes: number) => ({ lastBackupAt: ago(minutes), intervalMs: 300_000 }) as Schema['BackupStatus'];
+  expect(lines([...ofBackups(status(4), NOW), ...ofBackups(status(16), NOW)])).toEqual([
+    'fact: Backups: The last backup is 4 min old.',
+    'warning: Backups: The last backup is 16 min old.',
+  ]);
+});

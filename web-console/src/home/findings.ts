@@ -1,0 +1,122 @@
+import type { LinkOptions } from '@tanstack/react-router';
+import type { Schema } from '../api/client';
+import { BEHIND_SECONDS } from '../groups/lagCause';
+import { bytes, duration, grouped, plural } from '../ui/numbers';
+
+/** One line of the home page. `fact` needs no action. */
+export interface Finding {
+  level: 'urgent' | 'warning' | 'fact';
+  /** What it is about, such as the name of a group. */
+  subject: string;
+  text: string;
+  /** The page that resolves it. */
+  link: LinkOptions;
+}
+
+const MINUTE_MS = 60_000;
+const REJECTIONS_MS = 15 * MINUTE_MS;
+
+/** As in the alert JofkaDiskLow. */
+const LOW_DISK = 0.15;
+const FULL_DISK = 0.05;
+
+/** Jobs may wait longer than the records of a group, since queues exist to spread work. */
+const WAITING_SECONDS = 15 * 60;
+
+const age = (ms: number) => (ms < MINUTE_MS ? 'less than a minute' : duration(ms - (ms % MINUTE_MS)));
+
+export function ofGroups(lags: (Schema['GroupLag'] & { members?: number })[]): Finding[] {
+  return lags
+    .filter(({ lagSeconds }) => lagSeconds >= BEHIND_SECONDS)
+    .sort((a, b) => b.lagSeconds - a.lagSeconds)
+    .map(({ group, lagRecords, lagSeconds, members }) => ({
+      level: 'warning',
+      subject: `Group ${group}`,
+      text: `is ${age(lagSeconds * 1000)} behind, with ${plural(lagRecords, 'unread record')}${members === 0 ? ' and no members' : ''}.`,
+      link: { to: '/groups/$group', params: { group } },
+    }));
+}
+
+export function ofQueues(queues: Schema['QueueInfo'][]): Finding[] {
+  return queues.flatMap(({ name, dead, blocked, push, ready, oldestSeconds, paused }) => {
+    const line = (level: Finding['level'], state: string, text: string): Finding[] => [
+      {
+        level,
+        subject: `Queue ${name}`,
+        text,
+        link: { to: '/queues/$queue', params: { queue: name }, search: { state } },
+      },
+    ];
+    const isFailing = push !== undefined && push.state !== 'active' && push.state !== 'throttled';
+    return [
+      ...(blocked ? line('urgent', 'ready', `is blocked. ${blocked}`) : []),
+      ...(isFailing && !blocked ? line('urgent', 'ready', `has a failing webhook. ${push.lastError ?? ''}`) : []),
+      ...(dead > 0 ? line('warning', 'dead', `has ${plural(dead, 'dead job')}.`) : []),
+      ...(ready > 0 && oldestSeconds >= WAITING_SECONDS
+        ? line(
+            'warning',
+            'ready',
+            `${paused ? 'is paused, and ' : ''}has had a job waiting for ${age(oldestSeconds * 1000)}.`,
+          )
+        : []),
+    ];
+  });
+}
+
+export function ofRejections(events: readonly Schema['Event'][], now: number): Finding[] {
+  const recent = events.filter(({ type, at }) => type === 'records.rejected' && now - Date.parse(at) < REJECTIONS_MS);
+  return [...new Map(recent.map((event) => [String(event.details?.topic), event]))].map(
+    ([topic, { at, sentence }]) => ({
+      level: 'warning',
+      subject: `Topic ${topic}`,
+      text: `rejected records ${age(now - Date.parse(at))} ago. ${sentence.replace(/^.*? rejected records\. /, '')}`,
+      link: { to: '/topics/$topic/schemas', params: { topic } },
+    }),
+  );
+}
+
+export function ofNodes({ nodes, offline, underReplicated }: Schema['MetricSample']): Finding[] {
+  const findings = nodes.flatMap(({ node, answers, fenced, load }): Finding[] => {
+    const about = { subject: `Node ${node}`, link: { to: '/nodes/$node', params: { node: String(node) } } } as const;
+    if (!answers || fenced) {
+      return [{ ...about, level: 'urgent', text: 'is offline.' }];
+    }
+    const { diskUsedBytes = 0, diskTotalBytes = 0 } = load ?? {};
+    const free = diskTotalBytes > 0 ? 1 - diskUsedBytes / diskTotalBytes : 1;
+    const text = `has a disk that is ${Math.floor(100 * (1 - free))} % full, with ${bytes(diskTotalBytes - diskUsedBytes)} left.`;
+    return free < LOW_DISK ? [{ ...about, level: free < FULL_DISK ? 'urgent' : 'warning', text }] : [];
+  });
+  const link = { to: '/topics', search: { sort: 'health' } } as const;
+  if (offline > 0) {
+    findings.push({ level: 'urgent', subject: 'Partitions', text: `without a leader: ${grouped(offline)}.`, link });
+  } else if (underReplicated > 0) {
+    findings.push({
+      level: 'warning',
+      subject: 'Partitions',
+      text: `with replicas that are not in sync: ${grouped(underReplicated)}.`,
+      link,
+    });
+  }
+  return findings;
+}
+
+export function ofResilience({ hasQuorum, survivesAnyNode, summary, domains }: Schema['Resilience']): Finding[] {
+  // Whoever runs one node knows it.
+  const level = !hasQuorum ? 'urgent' : survivesAnyNode || domains.length <= 1 ? 'fact' : 'warning';
+  return [{ level, subject: 'Loss of a node:', text: summary, link: { to: '/nodes' } }];
+}
+
+export function ofBackups({ lastBackupAt, intervalMs, problem }: Schema['BackupStatus'], now: number): Finding[] {
+  const ageMs = lastBackupAt === undefined ? undefined : now - Date.parse(lastBackupAt);
+  const isLate = intervalMs > 0 && ageMs !== undefined && ageMs > 3 * intervalMs;
+  const none = intervalMs > 0 ? 'There is no backup yet.' : 'None are scheduled, and those to folders are not tracked.';
+  const text = ageMs === undefined ? none : `The last backup is ${age(ageMs)} old.`;
+  return [
+    {
+      level: problem || isLate ? 'warning' : 'fact',
+      subject: 'Backups:',
+      text: `${text} ${problem ?? ''}`.trim(),
+      link: { to: '/nodes' },
+    },
+  ];
+}
