@@ -400,14 +400,16 @@ paths:
         Copies one page of the committed records that existed at the first request. Repeat the request with `cursor` until
         `atEnd` is true. It needs the right to write to the target, which may be the topic itself.
 
-        A copy has the key, value and headers of its original and a new timestamp. Its key selects the partition. A typed
-        target encodes plain JSON; if it rejects a record, nothing of that page is stored.
+        A copy has the key, value and headers of its original and a new timestamp. A typed target encodes plain JSON. If the
+        target rejects a record, nothing of that page is stored, and the problem has its `partition` and `offset`.
 
         Send a new `Idempotency-Key` with each page, so that a retry stores no record twice.
       parameters:
         - {name: cursor, in: query, description: Cursor from the previous response, schema: {type: string, maxLength: 65536}}
         - {name: from, in: query, description: "Copy only records from this time on (RFC 3339, a date, a time ago such as -5m, or milliseconds since 1970)", schema: {type: string, maxLength: 64}}
         - {name: to, in: query, description: Copy only records up to this time, schema: {type: string, maxLength: 64}}
+        - {name: keyFormat, in: query, description: "With schema, filters see keys decoded with any schema", schema: {type: string, enum: [auto, json, text, base64, schema]}}
+        - {name: valueFormat, in: query, description: The same for values, schema: {type: string, enum: [auto, json, text, base64, schema]}}
         - {$ref: '#/components/parameters/Where'}
         - {$ref: '#/components/parameters/Contains'}
         - {$ref: '#/components/parameters/KeyEquals'}
@@ -3410,6 +3412,7 @@ components:
       properties:
         target: {type: string, description: The topic that gets the copies}
         records: {type: array, maxItems: 10000, items: {$ref: '#/components/schemas/PartitionRecord'}, description: "The records to copy, in this order. Use instead of filters"}
+        keepPartitions: {type: boolean, description: "Whether copies go to the partitions of their originals. By default they do within one topic, and otherwise their keys choose"}
       example: {target: orders}
     PartitionRecord:
       type: object
@@ -3419,13 +3422,14 @@ components:
         offset: {type: integer, format: int64, minimum: 0}
     CopyResult:
       type: object
-      required: [copied, cursor, atEnd, progress, missedOffsets]
+      required: [copied, cursor, atEnd, progress, missedOffsets, heldBackOffsets]
       properties:
         copied: {type: integer, format: int32, description: Number of records that this request has copied}
         cursor: {type: string, description: Continues the copy}
         atEnd: {type: boolean, description: Whether the copy is complete}
         progress: {$ref: '#/components/schemas/SearchProgress'}
         missedOffsets: {type: integer, format: int64, description: Offsets whose records were deleted before the copy reached them}
+        heldBackOffsets: {type: integer, format: int64, description: "In the first page: offsets that the copy leaves out because they wait for open transactions"}
     EmptiedTopic:
       type: object
       required: [deletedOffsets, partitions, dryRun]

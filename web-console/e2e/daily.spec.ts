@@ -1,5 +1,5 @@
 import { type APIRequestContext, expect, type Page, test } from '@playwright/test';
-import { open, url, violations } from './console';
+import { open, openTransaction, produce, url, violations } from './console';
 import { createShop, deleteShop, int64, shop } from './realistic';
 
 test.use({ viewport: { width: 1440, height: 900 }, timezoneId: 'Asia/Kolkata' });
@@ -63,6 +63,12 @@ test('binary keys and values are told apart, and their decoder is remembered', a
   await page.reload();
   await expect(page.getByRole('row', { name: / 12345 12345000 / })).toBeVisible();
   await expect(page.getByRole('row', { name: / 8 null / })).toBeVisible();
+  await page.getByRole('searchbox', { name: 'Contains' }).fill('12345');
+  await page.keyboard.press('Enter');
+  await button(page, 'Find the key 12345').click();
+  await expect(page.getByText('1 record, no older records')).toBeVisible();
+  await open(page, `/topics/${shop.counters}/messages?key=200`);
+  await expect(page.getByRole('row', { name: / 200 200000 / })).toBeVisible();
   await page.getByRole('link', { name: 'Produce' }).click();
   await page.getByLabel('Key', { exact: true }).fill('9007199254740993');
   await page.getByLabel('Value', { exact: true }).fill('-5');
@@ -137,6 +143,68 @@ test('repair a dead letter, and replay the others once although a response is lo
   await button(page, 'Send all to a topic…').click();
   await button(page, 'Count and check').click();
   await expect(page.getByText('Would send 2 records')).toBeVisible();
+});
+
+async function createTopic(request: APIRequestContext, name: string, configs = {}) {
+  await expect(await request.post(`${url()}/api/v1/topics`, { data: { name, partitions: 1, configs } })).toBeOK();
+}
+
+test('typed keys and carriage returns stay, and dead letters are read by their schema id', async ({
+  page,
+  request,
+}) => {
+  await expect(
+    await request.post(`${url()}/subjects/lab-results-key/versions`, { data: { schema: '"string"' } }),
+  ).toBeOK();
+  await createTopic(request, 'lab-results', { 'schema.key': 'full' });
+  await createTopic(request, 'lab-results.dlq');
+  await produce(request, 'lab-results', [{ key: '"q"', value: 'MSH|1\r\nOBX|2\r' }]);
+  await open(page, '/topics/lab-results/messages?record=0:0');
+  await button(page, 'Edit and resend…').click();
+  await page.getByLabel('Value', { exact: true }).press('ControlOrMeta+End');
+  await page.keyboard.type('NTE');
+  await button(page, 'Produce').click();
+  await expect(page.getByText('Acknowledged')).toBeVisible();
+  expect((await get(request, 'topics/lab-results/records')).records[1]).toMatchObject({
+    key: '"q"',
+    value: 'MSH|1\r\nOBX|2\rNTE',
+  });
+  await expect(
+    await request.post(`${url()}/api/v1/topics/lab-results/records/copy`, { data: { target: 'lab-results.dlq' } }),
+  ).toBeOK();
+  await open(page, '/topics/lab-results.dlq/messages');
+  await page.getByLabel('Decoder of keys').selectOption('By schema id');
+  await expect(page.getByRole('cell', { name: '"q"', exact: true })).toHaveCount(2);
+});
+
+test('a shared dead-letter topic is replayed by origin, without a record that does not fit', async ({
+  page,
+  request,
+}) => {
+  await createTopic(request, 'shared.dlq');
+  await createTopic(request, 'refunds', { 'max.message.bytes': 1_900 });
+  const from = (origin: string, value = 'v') => ({ value, headers: [{ name: '__dlq.errors.topic', value: origin }] });
+  await produce(request, 'shared.dlq', [
+    from('payments'),
+    from('refunds', 'x'.repeat(2_000)),
+    ...Array.from({ length: 200 }, () => from('refunds')),
+  ]);
+  await open(page, '/topics/shared.dlq/messages');
+  await button(page, 'Send all to a topic…').click();
+  await button(page, 'Send').click();
+  await button(page, 'Leave this record out').click();
+  await button(page, 'Send').click();
+  await expect(page.getByText('Sent 200 records', { exact: true })).toBeVisible();
+});
+
+test('a search is not complete while records wait for a transaction', async ({ page, request }) => {
+  await createTopic(request, 'ledger');
+  await openTransaction(request, 'ledger-writer', 'ledger');
+  await produce(request, 'ledger', [{ value: 'late' }]);
+  await open(page, '/topics/ledger/messages?text=late');
+  await expect(page.getByText('The last 2 offsets of the topic cannot be read')).toBeVisible();
+  await expect(page.getByText('Search incomplete')).toBeVisible();
+  await expect(await request.post(`${url()}/api/v1/transactions/ledger-writer/abort`)).toBeOK();
 });
 
 test('a shorter retention and emptying say how many records go', async ({ page, request }) => {

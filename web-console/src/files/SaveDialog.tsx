@@ -1,6 +1,7 @@
 import { useMutation } from '@tanstack/react-query';
 import { useState } from 'react';
 import { api, run, type Schema } from '../api/client';
+import { HeldBackNotice } from '../messages/HeldBackNotice';
 import { Dialog } from '../ui/Dialog';
 import { Field, Select } from '../ui/Field';
 import { plural } from '../ui/numbers';
@@ -73,6 +74,7 @@ export default function SaveDialog({ topic, close }: { topic: string; close: () 
           {save.isSuccess ? 'Saved' : 'Read'} {plural(count, 'record')}
         </div>
       )}
+      <HeldBackNotice topic={topic} />
       <footer>
         <button type="button" className="button" onClick={close}>
           Close

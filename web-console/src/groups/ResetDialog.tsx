@@ -55,6 +55,9 @@ export function ResetDialog({ group, lag, close }: ResetDialogProps) {
       title={`Reset offsets of ${group}`}
       action="Reset"
       isIncomplete={!to}
+      confirm={group}
+      // A time ago can lie ahead of a group that is far behind.
+      isDestructive={({ moves }) => (way === 'ago' || way === 'time') && moves.some(({ skipped = 0 }) => skipped > 0)}
       close={close}
       call={(dryRun) => (fetch) =>
         api.PATCH('/api/v1/groups/{group}/offsets', {

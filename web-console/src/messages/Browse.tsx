@@ -6,6 +6,7 @@ import { clock, grouped, plural } from '../ui/numbers';
 import { Pill } from '../ui/Pill';
 import { ProblemNotice } from '../ui/Problem';
 import { FailedNotice } from './FailedNotice';
+import { HeldBack, useHeldBack } from './HeldBackNotice';
 import { filtered } from './place';
 import { type Listing, RecordTable } from './RecordTable';
 import { type Found, pageCall, type Search } from './search';
@@ -20,6 +21,7 @@ interface BrowseProps {
 
 export function Browse({ search, listing, produce }: BrowseProps) {
   const { query, running, error, stop, resume } = useSearch(search);
+  const heldBack = useHeldBack(search.topic, search.partition, query.dataUpdatedAt);
   const newest = search.place.kind === 'newest';
   const bounded = Boolean(search.since || search.until);
   const searched = filtered(search.filters) || bounded;
@@ -43,8 +45,11 @@ export function Browse({ search, listing, produce }: BrowseProps) {
       <AsyncContent of={query}>
         {({ found }) => (
           <>
-            {searched && <Progress found={found} running={running} toggle={running ? stop : resume} />}
+            {searched && (
+              <Progress isHeldBack={heldBack > 0} found={found} running={running} toggle={running ? stop : resume} />
+            )}
             <ProblemNotice error={error} />
+            <HeldBack offsets={heldBack} />
             <FailedNotice of={found.progress} />
             <UnreadableNotices topic={search.topic} of={found.unreadable} />
             {found.records.length === 0 ? (
@@ -77,13 +82,23 @@ export function Browse({ search, listing, produce }: BrowseProps) {
 
 const isComplete = ({ atEnd, unreadable }: Found) => atEnd && unreadable.length === 0;
 
-function Progress({ found, running, toggle }: { found: Found; running: boolean; toggle: () => void }) {
+function Progress({
+  found,
+  isHeldBack,
+  running,
+  toggle,
+}: {
+  found: Found;
+  isHeldBack: boolean;
+  running: boolean;
+  toggle: () => void;
+}) {
   const { scanned, remaining } = found.progress;
   return (
     <header>
       {running ? (
         <Pill tone="candidate">Searching</Pill>
-      ) : isComplete(found) ? (
+      ) : isComplete(found) && !isHeldBack ? (
         <Pill tone="ok">Search complete</Pill>
       ) : (
         <Pill tone="neutral">Search incomplete</Pill>

@@ -4,14 +4,18 @@ import { Failure } from '../api/client';
 import { TopicInput } from '../topics/TopicInput';
 import { Curl } from '../ui/Curl';
 import { Dialog } from '../ui/Dialog';
-import { Field } from '../ui/Field';
+import { Check, Field } from '../ui/Field';
 import { plural } from '../ui/numbers';
 import { ProblemNotice } from '../ui/Problem';
 import { FailedNotice } from './FailedNotice';
-import type { LogRecord } from './incoming';
-import { originOf } from './origin';
+import { HeldBack } from './HeldBackNotice';
+import { type LogRecord, recordKey } from './incoming';
+import { cameFrom, originOf } from './origin';
 import { copyQuery, type Search } from './search';
 import { type Copied, copyCall, useCopy } from './useCopy';
+import { schemaFormatsOf, useView } from './view';
+
+type Place = Pick<LogRecord, 'partition' | 'offset'>;
 
 interface CopyDialogProps {
   search: Search;
@@ -24,26 +28,47 @@ interface CopyDialogProps {
 export function CopyDialog({ search, selected, listed, close }: CopyDialogProps) {
   const { topic } = search;
   const [target, setTarget] = useState(() => originOf(selected.length > 0 ? selected : listed) ?? '');
+  const [view] = useView(topic);
+  const [keepPartitions = target === topic, setKeepPartitions] = useState<boolean>();
+  const [isOnlyOrigin, setOnlyOrigin] = useState(true);
+  const [skipped, setSkipped] = useState<Place[]>([]);
+  const isSelection = selected.length > 0;
   const records = selected
+    .filter((record) => !skipped.some((each) => recordKey(each) === recordKey(record)))
     .toSorted((a, b) => a.partition - b.partition || a.offset - b.offset)
     .map(({ partition, offset }) => ({ partition, offset }));
-  const query = records.length > 0 ? {} : copyQuery(search);
-  const request = { topic, query, body: { target, ...(records.length > 0 && { records }) } };
+  // A dead-letter topic may be shared, and the list shows only its newest records.
+  const origin = isSelection ? undefined : cameFrom(target, listed);
+  const others = skipped.map(({ partition, offset }) => `partition != ${partition} || offset != ${offset}`);
+  const query = isSelection
+    ? {}
+    : { ...copyQuery(search, isOnlyOrigin && origin, ...others), ...schemaFormatsOf(view) };
+  const request = { topic, query, body: { target, keepPartitions, ...(isSelection && { records }) } };
   const { copied, isRunning, error, start, stop, reset } = useCopy(request);
   const isRejected = error instanceof Failure && error.problem?.retriable === false;
   const hasBegun = copied !== undefined && !copied.dryRun && !(copied.copied === 0 && isRejected);
   const isDone = hasBegun && copied.atEnd;
-  const what =
-    records.length > 0
-      ? plural(records.length, 'selected record')
-      : Object.keys(query).length > 0
-        ? 'all records that match the search, also those that are not listed yet,'
-        : 'all records';
+  const problem = isRejected ? error.problem : undefined;
+  const rejected =
+    problem && 'partition' in problem && 'offset' in problem
+      ? { partition: Number(problem.partition), offset: Number(problem.offset) }
+      : undefined;
+  const canSkip = rejected && !skipped.some((each) => recordKey(each) === recordKey(rejected));
+  const { from, to } = copyQuery(search);
+  const times =
+    isSelection || !(from ?? to)
+      ? ''
+      : ` Only records with a time${from ? ` from ${from}` : ''}${to ? ` up to ${to}` : ''} are copied.`;
+  const what = isSelection
+    ? plural(records.length, 'selected record')
+    : Object.keys(copyQuery(search)).length > 0
+      ? 'all records that match the search, also those that are not listed yet,'
+      : 'all records';
   return (
     <Dialog title="Send records to a topic" close={close} submit={() => !isRunning && !isDone && start(false)} wide>
       <p>
         Copies {what} of <strong>{topic}</strong>. The copies keep their keys, values and headers, and get the current
-        time. The originals stay.
+        time. The originals stay.{times}
       </p>
       <Field label="Target topic">
         <TopicInput
@@ -55,12 +80,33 @@ export function CopyDialog({ search, selected, listed, close }: CopyDialogProps)
           }}
         />
       </Field>
+      <fieldset className="stack" disabled={isRunning || hasBegun} onChange={reset}>
+        {origin && (
+          <Check checked={isOnlyOrigin} change={setOnlyOrigin}>
+            Only the dead letters that came from this topic
+          </Check>
+        )}
+        <Check checked={keepPartitions} change={setKeepPartitions}>
+          Keep the partitions; otherwise the keys choose them
+        </Check>
+      </fieldset>
       <Curl of={copyCall(request)} />
       <div className="pinned">
         {copied && (hasBegun || copied.dryRun) && (
           <CopyProgress of={copied} target={target} isRunning={isRunning} close={close} />
         )}
-        <ProblemNotice error={error} />
+        {(canSkip || !rejected) && (
+          <ProblemNotice error={error}>
+            {canSkip && (
+              <button type="button" className="button" onClick={() => setSkipped([...skipped, rejected])}>
+                Leave this record out
+              </button>
+            )}
+          </ProblemNotice>
+        )}
+        {skipped.length > 0 && (
+          <div className="notice">Left out, as partition:offset: {skipped.map(recordKey).join(', ')}</div>
+        )}
         <footer>
           <button type="button" className="button" onClick={isRunning ? stop : close}>
             {isRunning ? 'Stop' : 'Close'}
@@ -92,7 +138,7 @@ function CopyProgress({
   isRunning: boolean;
   close: () => void;
 }) {
-  const { dryRun, copied, atEnd, missedOffsets, progress } = of;
+  const { dryRun, copied, atEnd, missedOffsets, heldBackOffsets, progress } = of;
   return (
     <>
       <div className={`notice ${atEnd ? 'ok' : isRunning ? '' : 'leader'}`} role="status">
@@ -116,6 +162,7 @@ function CopyProgress({
           <span>The records at {plural(missedOffsets, 'offset')} were deleted before they could be copied.</span>
         )}
       </div>
+      <HeldBack offsets={heldBackOffsets} />
       <FailedNotice of={progress} />
     </>
   );

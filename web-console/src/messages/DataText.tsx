@@ -1,4 +1,4 @@
-import { type Data, type Decoder, decode, visible } from './decoders';
+import { type Data, type Decoder, decode, isByNode, visible } from './decoders';
 import { withoutEscapes } from './jsonTree';
 
 /** More would not fit a cell. */
@@ -22,13 +22,15 @@ export function DataText({
     return <i className="quiet">{decoded ? 'empty' : absent}</i>;
   }
   const start = decoded.text.slice(0, CELL_CHARACTERS);
-  const text = visible(decoder === 'auto' && /^[{[]/.test(start) ? withoutEscapes(start) : start, true);
+  const text = visible(isByNode(decoder) && /^[{[]/.test(start) ? withoutEscapes(start) : start, true);
   const isBinary = decoded.decoder === 'hex';
   return (
     <span
       className={`mono data${isBinary ? ' binary' : ''}${isBinary && text.length <= NUMBER_CHARACTERS ? ' keeps-end' : ''}`}
       title={
-        isBinary && decoder !== 'hex' ? 'Bytes in hex. Choose a decoder to read them as a number or UUID.' : undefined
+        isBinary && decoder !== 'hex'
+          ? 'Bytes in hex. Choose a decoder to read them as a number, as a UUID or with their schema.'
+          : undefined
       }
     >
       <bdi dir="ltr">{text.replace(/^ +| +$/g, (spaces) => '·'.repeat(spaces.length))}</bdi>

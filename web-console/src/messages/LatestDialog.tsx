@@ -7,6 +7,8 @@ import { Dialog } from '../ui/Dialog';
 import { Check, Field, Input } from '../ui/Field';
 import { grouped } from '../ui/numbers';
 import { ProblemNotice } from '../ui/Problem';
+import { typedAs } from './decoders';
+import { HeldBackNotice } from './HeldBackNotice';
 import { asText, type LogRecord } from './incoming';
 import { partOf } from './outgoing';
 import { RecordDetails, SHOWN_BYTES } from './RecordDetails';
@@ -54,7 +56,7 @@ export function LatestDialog({
 }) {
   const [view] = useView(topic);
   const [form, setForm] = useState<Lookup & { key: string }>({ key: initialKey });
-  const format = view.key === 'auto' ? 'text' : view.key;
+  const format = typedAs(view.key);
   const { members, error } = partOf('key', format, form.key);
   const lookup = { ...members, partition: form.partition };
   const [asked, setAsked] = useState<{ lookup: Lookup; at: number }>();
@@ -89,6 +91,7 @@ export function LatestDialog({
         Compare all partitions, in case the key was written to more than one
       </Check>
       <Curl of={latest(topic, lookup)} />
+      {asked && <HeldBackNotice key={asked.at} topic={topic} />}
       {searching && <p role="status">Searching…</p>}
       {absence ? (
         <EmptyState title={absence}>{query.error?.message}</EmptyState>

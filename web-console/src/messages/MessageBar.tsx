@@ -109,7 +109,7 @@ export function MessageBar({ search, change, partitions }: MessageBarProps) {
           <IconFilter size={15} aria-hidden /> More filters
         </button>
       </div>
-      {more && (
+      {(more || search.key) && (
         <div className="pair filters">
           <Field label="Key equals">
             <DeferredInput value={search.key} change={(key) => change({ key })} />

@@ -5,12 +5,13 @@ import { api } from '../api/client';
 import { useApiQuery } from '../api/query';
 import { Browse } from './Browse';
 import { CopyDialog } from './CopyDialog';
+import { DecoderNotice } from './DecoderNotice';
 import { type LogRecord, recordKey } from './incoming';
 import { LatestDialog } from './LatestDialog';
 import { LiveTail } from './LiveTail';
 import { MessageBar } from './MessageBar';
 import { ProduceDialog } from './ProduceDialog';
-import { placeOf } from './place';
+import { placeOf, withDecoder } from './place';
 import { RecordPanel } from './RecordPanel';
 import type { Listing } from './RecordTable';
 import { ResendDialog } from './ResendDialog';
@@ -55,11 +56,12 @@ function Messages({ topic }: { topic: string }) {
   const described = useApiQuery(['topic', topic], (fetch) =>
     api.GET('/api/v1/topics/{topic}', { params: { path: { topic } }, fetch }),
   );
-  const preview = previewOf(useView(topic)[0]);
+  const [view] = useView(topic);
+  const preview = previewOf(view);
   const place = placeOf(search.from);
   const partition = search.partition === undefined ? undefined : Number(search.partition);
   const { where, key, text, header, pointer, equals, since, until } = search;
-  const filters = { where, key, text, header, pointer, equals };
+  const { filters, error } = withDecoder({ where, key, text, header, pointer, equals }, view.key);
   const read = { topic, place, partition, filters, since, until };
   const [listed, report] = useState<LogRecord[]>([]);
   const { selected, select } = useSelection(read);
@@ -91,8 +93,13 @@ function Messages({ topic }: { topic: string }) {
         copy={canCopy ? () => setCopied([...selected.values()]) : undefined}
         deselect={() => select([...selected.values()], false)}
       />
+      <DecoderNotice topic={topic} filters={search} change={change} />
       <div className="fill reading">
-        {place.kind === 'live' ? (
+        {error ? (
+          <div className="notice down" role="alert">
+            {error}
+          </div>
+        ) : place.kind === 'live' ? (
           <LiveTail topic={topic} partition={partition} filters={filters} preview={preview} listing={listing} />
         ) : (
           <Browse search={{ ...read, preview }} listing={listing} produce={() => change({ produce: 'yes' })} />

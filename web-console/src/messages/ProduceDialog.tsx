@@ -10,6 +10,7 @@ import { Area, Check, Field, Input, Select } from '../ui/Field';
 import { grouped } from '../ui/numbers';
 import { ProblemNotice } from '../ui/Problem';
 import { DataText } from './DataText';
+import { typedAs } from './decoders';
 import { parseHeaders } from './headers';
 import { pretty } from './json';
 import { fieldErrors, produce } from './outgoing';
@@ -41,7 +42,7 @@ export function ProduceDialog({ topic: source, original, close, open }: ProduceD
     api.GET('/api/v1/topics/{topic}', { params: { path: { topic } }, fetch }),
   );
   const draftOf = (part: 'key' | 'value', example: string): Draft => {
-    const format = view[part] === 'auto' ? 'text' : view[part];
+    const format = typedAs(view[part]);
     const stored = original?.[part];
     // Another typed topic encodes with a schema of its own.
     const usesOwn = topic !== source && (schemas.data?.[part].validation ?? 'off') !== 'off';

@@ -8,7 +8,7 @@ import { Select } from '../ui/Field';
 import { bytes, plural } from '../ui/numbers';
 import { ProblemNotice } from '../ui/Problem';
 import { fullTime, useZone } from '../ui/zone';
-import { bytesOf, type Data, type Decoder, decode, decoders, readings, visible } from './decoders';
+import { bytesOf, type Data, type Decoder, decode, decoders, isByNode, readings, visible } from './decoders';
 import { asText, contentOf, isDecoded, keyOf, type LogRecord, readOne, recordKey, sizeOf } from './incoming';
 import { JsonView } from './JsonView';
 import { treeOf } from './jsonTree';
@@ -65,7 +65,7 @@ export function RecordDetails({ topic, record }: { topic: string; record: LogRec
 function Value({ record, decoder }: { record: LogRecord; decoder: Decoder }) {
   const decoded = useMemo(() => decode(decoder, contentOf(record)), [decoder, record]);
   const tree = useMemo(
-    () => (decoded && decoder === 'auto' && !problemOf(decoded.text) ? treeOf(decoded.text) : undefined),
+    () => (decoded && isByNode(decoder) && !problemOf(decoded.text) ? treeOf(decoded.text) : undefined),
     [decoded, decoder],
   );
   if (!decoded?.text) {
@@ -146,7 +146,7 @@ function Headers({ topic, headers }: { topic: string; headers: Schema['RecordHea
                   <Select
                     label={`Decoder of ${name}`}
                     value={decoder}
-                    options={decoders}
+                    options={decoders.filter(([id]) => id !== 'schema')}
                     change={(next) => changeView({ headers: { ...view.headers, [name]: next } })}
                   />
                 )}
@@ -180,7 +180,7 @@ function SchemaFact({ name, id, message, error }: { name: string; id?: number; m
 
 /** Downloads the JSON of a decoded value, and the exact bytes of any other. */
 async function save(topic: string, record: LogRecord) {
-  const [whole] = (await run(asText(readOne(topic, record, isDecoded(record) ? {} : { valueFormat: 'base64' }))))
+  const [whole] = (await run(asText(readOne(topic, record, { valueFormat: isDecoded(record) ? 'schema' : 'base64' }))))
     .records;
   if (whole?.offset !== record.offset) {
     throw new Error('The record can no longer be read.');

@@ -1,15 +1,16 @@
 import { useQuery } from '@tanstack/react-query';
-import { run } from '../api/client';
+import { run, send } from '../api/client';
+import { plain, rawItems, rawMembers } from '../files/rawJson';
 import { AsyncContent } from '../ui/AsyncContent';
 import { Dialog } from '../ui/Dialog';
 import { bytes } from '../ui/numbers';
-import { type Data, type Decoder, decode } from './decoders';
-import { asText, contentOf, keyOf, type LogRecord, readOne, recordKey, sizeOf } from './incoming';
+import { type Data, type Decoder, decode, editable } from './decoders';
+import { contentOf, keyOf, type LogRecord, readOne, recordKey, sizeOf } from './incoming';
 import { pretty } from './json';
 import { originOf } from './origin';
 import { type Original, ProduceDialog } from './ProduceDialog';
 import type { Draft } from './usePart';
-import { useView, type View } from './view';
+import { schemaFormatsOf, useView, type View } from './view';
 
 /** A browser cannot edit much more in a text area. */
 const MAX_EDITED_BYTES = 1_000_000;
@@ -46,28 +47,53 @@ async function readOriginal(topic: string, listed: LogRecord, view: View): Promi
       `Values above ${bytes(MAX_EDITED_BYTES)} cannot be edited here. Download the value, and send it with jofka produce.`,
     );
   }
-  const read = async (options: Parameters<typeof readOne>[2]) =>
-    (await run(asText(readOne(topic, listed, options)))).records[0];
-  const [stored, decoded] = await Promise.all([read({ keyFormat: 'base64', valueFormat: 'base64' }), read({})]);
-  if (stored?.offset !== listed.offset || decoded?.offset !== listed.offset) {
+  const [[stored], json] = await Promise.all([
+    run(readOne(topic, listed, { keyFormat: 'base64', valueFormat: 'base64' })).then(({ records }) => records),
+    readJson(topic, listed, view),
+  ]);
+  if (stored?.offset !== listed.offset || json.get('offset') !== String(listed.offset)) {
     throw new Error('The record can no longer be read.');
   }
-  const typed = (json: unknown, id?: number, message?: string): Draft | undefined =>
-    id === undefined || json === undefined
-      ? undefined
-      : { text: String(json), format: 'text', schema: { id: String(id), message } };
-  const value = typed(decoded.value, decoded.valueSchemaId, decoded.valueMessage);
+  const typed = (part: 'key' | 'value'): Draft | undefined => {
+    const [text, id] = [json.get(part), json.get(`${part}SchemaId`)];
+    const message = plain(json.get(`${part}Message`)) ?? undefined;
+    return text && id
+      ? { text: part === 'value' ? pretty(text) : text, format: 'text', schema: { id, message } }
+      : undefined;
+  };
   return {
     target: originOf([stored]) ?? topic,
     partition: stored.partition,
-    key: typed(decoded.key, decoded.keySchemaId, decoded.keyMessage) ?? plain(view.key, keyOf(stored)),
-    value: value ? { ...value, text: pretty(value.text) } : plain(view.value, contentOf(stored)),
+    key: typed('key') ?? untyped(view.key, keyOf(stored), false),
+    value: typed('value') ?? untyped(view.value, contentOf(stored), true),
     headers: stored.headers ?? [],
   };
 }
 
+/** The members of a decoded record as JSON text, in which strings keep their quotes and numbers their digits. */
+async function readJson(topic: string, record: LogRecord, view: View): Promise<Map<string, string>> {
+  let page = '';
+  await run((fetch = send) =>
+    readOne(
+      topic,
+      record,
+      schemaFormatsOf(view),
+    )(async (request) => {
+      const response = await fetch(request);
+      page = await response.clone().text();
+      return response;
+    }),
+  );
+  return rawMembers(rawItems(rawMembers(page).get('records') ?? '[]')[0] ?? '');
+}
+
 /** Unless the user changes it, this gives the same bytes again. */
-function plain(decoder: Decoder, data: Data): Draft | undefined {
+function untyped(decoder: Decoder, data: Data, isValue: boolean): Draft | undefined {
   const shown = decode(decoder, data);
-  return shown && { text: shown.text, format: shown.decoder, schema: { id: '' } };
+  return (
+    shown && {
+      ...(shown.decoder === 'text' ? editable(shown.text, isValue) : { text: shown.text, format: shown.decoder }),
+      schema: { id: '' },
+    }
+  );
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { decode, encode, readings, toBase64, visible } from './decoders';
+import { decode, editable, encode, readings, toBase64, visible } from './decoders';
 
 const seven = { text: '\0\0\0\0\0\0\0\x07' };
 
@@ -42,4 +42,11 @@ test.each([
 test('invisible characters can be seen', () => {
   expect(visible('a\u200b\u202e\n', true)).toBe('a\\u200b\\u202e\\n');
   expect(visible('a\n\0')).toBe('a\n\\u0000');
+});
+
+test.each([true, false])('carriage returns survive an edit; line feeds are kept: %s', (keepsLineFeeds) => {
+  const original = 'l1\r\nC:\\new\r';
+  const { text, format } = editable(original, keepsLineFeeds);
+  expect(text).not.toContain('\r');
+  expect(new TextDecoder().decode(encode(format, `X${text}`))).toBe(`X${original}`);
 });

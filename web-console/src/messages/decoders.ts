@@ -1,5 +1,6 @@
 export const decoders = [
   ['auto', 'Automatic'],
+  ['schema', 'By schema id'],
   ['text', 'Text'],
   ['hex', 'Hex'],
   ['base64', 'Base64'],
@@ -21,8 +22,14 @@ export interface Data {
 export interface Decoded {
   text: string;
   /** The decoder that made the text. Hex replaces one that does not fit. */
-  decoder: Exclude<Decoder, 'auto'>;
+  decoder: Exclude<Decoder, 'auto' | 'schema'>;
 }
+
+/** Whether the node decodes: with the schemas of the topic, or with any whose id the bytes name. */
+export const isByNode = (decoder: Decoder) => decoder === 'auto' || decoder === 'schema';
+
+/** The format in which a user types what this decoder shows. */
+export const typedAs = (decoder: Decoder) => (isByNode(decoder) ? 'text' : decoder);
 
 const SIZES: Partial<Record<Decoder, number>> = { int32: 4, int64: 8, double: 8, uuid: 16 };
 
@@ -31,7 +38,7 @@ const BINARY = /(?![\t\n\r])\p{Cc}/u;
 
 const fromBase64 = (base64: string) => Uint8Array.from(atob(base64), (char) => char.charCodeAt(0));
 export const toBase64 = (bytes: Uint8Array) => btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(''));
-const toHex = (bytes: Uint8Array) => Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join('');
+export const toHex = (bytes: Uint8Array) => Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join('');
 
 export function bytesOf({ text, base64 }: Data): Uint8Array<ArrayBuffer> {
   return base64 === undefined ? new TextEncoder().encode(String(text ?? '')) : fromBase64(base64);
@@ -50,7 +57,7 @@ export function decode(decoder: Decoder, data: Data): Decoded | undefined {
   if ((data.text ?? data.base64) === undefined) {
     return undefined;
   }
-  if (decoder === 'auto' || decoder === 'text') {
+  if (isByNode(decoder) || decoder === 'text') {
     const text = data.base64 === undefined ? String(data.text) : utf8(fromBase64(data.base64));
     return text !== undefined && (decoder === 'text' || !BINARY.test(text))
       ? { text, decoder: 'text' }
@@ -61,7 +68,7 @@ export function decode(decoder: Decoder, data: Data): Decoded | undefined {
   return { text: format(fitting, bytes), decoder: fitting };
 }
 
-function format(decoder: Exclude<Decoder, 'auto' | 'text'>, bytes: Uint8Array): string {
+function format(decoder: Exclude<Decoded['decoder'], 'text'>, bytes: Uint8Array): string {
   const view = new DataView(bytes.buffer);
   switch (decoder) {
     case 'int32':
@@ -87,12 +94,31 @@ export function readings(data: Data): Decoded[] {
     .flatMap((each) => decode(each, data) ?? []);
 }
 
+/** `escaped` is text with line breaks that the fields of a browser would change. */
+export type InputFormat = Decoded['decoder'] | 'escaped';
+
+/** A text as a field can hold it without a change. Only a text area keeps line feeds. */
+export function editable(text: string, keepsLineFeeds: boolean): { text: string; format: InputFormat } {
+  const changed = keepsLineFeeds ? /[\r\\]/g : /[\r\n\\]/g;
+  return (keepsLineFeeds ? /\r/ : /[\r\n]/).test(text)
+    ? { text: text.replace(changed, (char) => JSON.stringify(char).slice(1, -1)), format: 'escaped' }
+    : { text, format: 'text' };
+}
+
 /** The bytes that a user means. Throws an error that says what is wrong. */
-export function encode(decoder: Decoded['decoder'], input: string): Uint8Array {
+export function encode(decoder: InputFormat, input: string): Uint8Array {
   const text = input.trim();
   switch (decoder) {
     case 'text':
       return new TextEncoder().encode(input);
+    case 'escaped':
+      return encode(
+        'text',
+        checked(input, /^([^\\]|\\[\\nrt])*$/, 'a backslash as \\\\, and otherwise only \\r, \\n and \\t').replace(
+          /\\./g,
+          (pair) => JSON.parse(`"${pair}"`) as string,
+        ),
+      );
     case 'base64':
       return fromBase64(checked(text, /^([A-Za-z0-9+/]{4})*([A-Za-z0-9+/]{2}(==)?|[A-Za-z0-9+/]{3}=?)?$/, 'base64'));
     case 'hex':

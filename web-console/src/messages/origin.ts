@@ -3,10 +3,16 @@ import type { LogRecord } from './incoming';
 /** Headers in which queues, listeners, stream processing, Spring Kafka and Kafka Connect name the topic of a dead letter. */
 const ORIGIN_HEADERS = ['__dlq.errors.topic', 'jofka-topic', 'kafka_dlt-original-topic', '__connect.errors.topic'];
 
+const originHeader = ({ headers }: LogRecord) => headers?.findLast(({ name }) => ORIGIN_HEADERS.includes(name));
+
 /** The topic that all these dead letters came from, if there is one. */
 export function originOf(records: LogRecord[]): string | undefined {
-  const topics = new Set(
-    records.map(({ headers }) => headers?.findLast(({ name }) => ORIGIN_HEADERS.includes(name))?.value),
-  );
+  const topics = new Set(records.map((record) => originHeader(record)?.value));
   return topics.size === 1 ? [...topics][0] : undefined;
+}
+
+/** The expression for dead letters from a topic, if one of these records is such. */
+export function cameFrom(topic: string, records: LogRecord[]): string | undefined {
+  const name = records.map(originHeader).find((header) => header?.value === topic)?.name;
+  return name && `"${name}" in headers && headers["${name}"] == ${JSON.stringify(topic)}`;
 }

@@ -1,6 +1,6 @@
 import { api, type Call, type Schema } from '../api/client';
 import { problemOf } from '../files/rawJson';
-import { type Decoded, encode, toBase64 } from './decoders';
+import { encode, type InputFormat, toBase64 } from './decoders';
 
 type Input = Schema['RecordInput'];
 
@@ -19,7 +19,7 @@ export const jsonOrString = (text: string) => (problemOf(text) ? text : new Json
 /** The members for a key or value that a user has typed. Text is sent as a string, which the node stores unchanged. */
 export function partOf(
   part: 'key' | 'value',
-  format: Decoded['decoder'],
+  format: InputFormat,
   text: string,
 ): { members: Record<string, string>; error?: string } {
   try {

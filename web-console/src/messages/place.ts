@@ -1,3 +1,5 @@
+import { type Decoder, encode, toHex, typedAs } from './decoders';
+
 /** Start position of a read. In the URL, `from` is absent for the newest records. */
 export type Place =
   | { kind: 'newest' }
@@ -37,3 +39,27 @@ export function filterQuery({ where, key, text, header, pointer, equals }: Filte
 }
 
 export const filtered = (filters: Filters) => Object.keys(filterQuery(filters)).length > 0;
+
+/** The expression that all these conditions hold. */
+export function allOf(...conditions: (string | false | undefined)[]): string | undefined {
+  const given = conditions.filter((each) => typeof each === 'string' && each !== '');
+  return given.length > 1 ? given.map((each) => `(${each})`).join(' && ') : given[0] || undefined;
+}
+
+/** The expression for a key or value with the bytes that a decoder shows as this text. Throws if there are none. */
+export const hasBytes = (part: 'key' | 'value', decoder: Decoder, text: string) =>
+  `${part} != null && bytes(${part}) == b"${toHex(encode(typedAs(decoder), text)).replace(/../g, '\\x$&')}"`;
+
+/** The node compares keys as text, so a key that the browser decodes becomes an expression. */
+export function withDecoder(filters: Filters, decoder: Decoder): { filters: Filters; error?: string } {
+  if (!filters.key || typedAs(decoder) === 'text') {
+    return { filters };
+  }
+  try {
+    return {
+      filters: { ...filters, key: undefined, where: allOf(hasBytes('key', decoder, filters.key), filters.where) },
+    };
+  } catch (invalid) {
+    return { filters, error: `Keys are shown as ${decoder}. ${(invalid as Error).message}` };
+  }
+}

@@ -1,6 +1,6 @@
 import { api, type Call, run, type Schema } from '../api/client';
 import { asText, type LogRecord } from './incoming';
-import { type Filters, filterQuery, type Place } from './place';
+import { allOf, type Filters, filterQuery, type Place } from './place';
 import { damageOf, type Unreadable } from './unreadable';
 import type { Preview } from './view';
 
@@ -66,15 +66,16 @@ export function pageCall(
 }
 
 /** The same search as the parameters of a copy, which always reads all partitions. */
-export function copyQuery({ place, partition, filters, since, until }: Search) {
-  const conditions = [
+export function copyQuery(
+  { place, partition, filters, since, until }: Search,
+  ...conditions: (string | false | undefined)[]
+) {
+  const where = allOf(
     partition !== undefined && `partition == ${partition}`,
     place.kind === 'offset' && `offset >= ${place.offset}`,
-  ].filter(Boolean);
-  const where =
-    conditions.length > 0
-      ? [...conditions, ...(filters.where ? [`(${filters.where})`] : [])].join(' && ')
-      : filters.where;
+    filters.where,
+    ...conditions,
+  );
   const from = place.kind === 'newest' ? since : place.kind === 'time' ? place.at : undefined;
   return { ...filterQuery({ ...filters, where }), ...(from && { from }), ...(until && { to: until }) };
 }

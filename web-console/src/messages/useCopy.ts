@@ -2,13 +2,14 @@ import { useQueryClient } from '@tanstack/react-query';
 import { useEffect, useRef, useState } from 'react';
 import { api, type Call, run, type Schema } from '../api/client';
 import { addProgress, type copyQuery } from './search';
+import type { schemaFormatsOf } from './view';
 
 /** Long enough for the node to give up first. */
 const PAGE_TIMEOUT_MS = 60_000;
 
 export interface CopyRequest {
   topic: string;
-  query: ReturnType<typeof copyQuery>;
+  query: ReturnType<typeof copyQuery> & ReturnType<typeof schemaFormatsOf>;
   body: Schema['CopySpec'];
 }
 
@@ -64,6 +65,7 @@ export function useCopy(request: CopyRequest) {
       cursor: '',
       atEnd: false,
       missedOffsets: 0,
+      heldBackOffsets: 0,
       progress: { scanned: 0, remaining: 0, failed: 0 },
     };
     let error: Error | null = null;
@@ -94,6 +96,7 @@ function add(before: Copied, page: Schema['CopyResult']): Copied {
     key: newKey(),
     copied: before.copied + page.copied,
     missedOffsets: before.missedOffsets + page.missedOffsets,
+    heldBackOffsets: before.heldBackOffsets + page.heldBackOffsets,
     progress: addProgress(before.progress, page.progress),
   };
 }

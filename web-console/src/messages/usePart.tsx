@@ -3,18 +3,21 @@ import type { Schema } from '../api/client';
 import { problemOf, rawItems } from '../files/rawJson';
 import { useEncoding } from '../schemas/encoding';
 import { Select } from '../ui/Field';
-import { type Decoded, decoders } from './decoders';
+import { decoders, type InputFormat, isByNode } from './decoders';
 import { JsonText, partOf } from './outgoing';
 
 /** What a key or value is before the user changes it. */
 export interface Draft {
   text: string;
-  format: Decoded['decoder'];
+  format: InputFormat;
   /** Absent for the newest schema of the topic; an empty id for none. */
   schema?: { id: string; message?: string };
 }
 
-const formats = decoders.filter((each): each is Exclude<typeof each, readonly ['auto', string]> => each[0] !== 'auto');
+const formats = [
+  ...decoders.flatMap(([id, name]) => (isByNode(id) ? [] : [[id, name] as const])),
+  ['escaped', 'Text with \\r and \\n'],
+] as const;
 
 /** The state of the key or the value in a form that produces a record. */
 export function usePart(part: 'key' | 'value', schema: Schema['TopicSchema'] | undefined, draft: Draft) {

@@ -28,10 +28,18 @@ export function useView(topic: string): [View, (part: Partial<View>) => void] {
   return [view, (part) => store(JSON.stringify({ ...view, ...part }))];
 }
 
-/** The parameters of a read that returns the stored bytes wherever a decoder is chosen. */
+/** The parameters of a read that returns the stored bytes wherever the browser decodes. */
 export const formatsOf = ({ key, value }: View) => ({
-  ...(key !== 'auto' && { keyFormat: 'base64' as const }),
-  ...(value !== 'auto' && { valueFormat: 'base64' as const }),
+  ...(key !== 'auto' && { keyFormat: formatOf(key) }),
+  ...(value !== 'auto' && { valueFormat: formatOf(value) }),
+});
+
+const formatOf = (decoder: Decoder) => (decoder === 'schema' ? decoder : ('base64' as const));
+
+/** The same for only the parts that the node decodes with any schema. */
+export const schemaFormatsOf = ({ key, value }: View) => ({
+  ...(key === 'schema' && { keyFormat: key }),
+  ...(value === 'schema' && { valueFormat: value }),
 });
 
 /** The same for lists. The node truncates values, so that no record is too large for the browser. */

@@ -180,6 +180,47 @@ class CopyRecordsIT {
     }
 
     @Test
+    void copiesKeepTheirPartitionsWithinATopicOrOnRequest(@TempDir Path folder) {
+        List.of("placed", "placed-to").forEach(topic -> api.createTopic(topic, 2, Map.of()));
+        api.createTopic("placed-small", 1, Map.of());
+        produce("placed", 2, i -> "{'partition':" + i + ",'key':'k','value':'in " + i + "'}");
+        EmbeddedCli cli = new EmbeddedCli(node.rest(), folder);
+        cli.run("topic copy placed placed").ok();
+        cli.run("topic copy placed placed-to --keep-partitions").ok();
+        for (int partition = 0; partition < 2; partition++) {
+            assertThat(
+                    lines("placed-to", "?where=partition==" + partition).text(),
+                    is(("in " + partition + "\n").repeat(2)));
+        }
+        assertThat(
+                cli.run("topic copy placed placed-small --keep-partitions").failed(1),
+                containsString("fewer partitions"));
+    }
+
+    @Test
+    void aCopySaysWhatWaitsForAnOpenTransaction(@TempDir Path folder) {
+        List.of("held", "held-to").forEach(topic -> api.createTopic(topic, 1, Map.of()));
+        produce("held", 1, _ -> "{'value':'before'}");
+        String cursor = api.put("/transactions/open", json("{'timeoutMs':600000}"))
+                .orFail()
+                .json()
+                .get("cursor")
+                .asText();
+        api.post(
+                        "/topics/held/partitions/0/records",
+                        json("{'records':[{'value':'open'}]}").getBytes(StandardCharsets.UTF_8),
+                        Map.of("Content-Type", "application/json", "Jofka-Transaction", cursor))
+                .orFail();
+        produce("held", 2, _ -> "{'value':'after'}");
+        assertThat(
+                new EmbeddedCli(node.rest(), folder)
+                        .run("topic copy held held-to")
+                        .err(),
+                containsString("leaves out the last 3 offsets"));
+        assertThat(lines("held-to", "").text(), is("before\n"));
+    }
+
+    @Test
     void aCopyNeedsTheRightToWriteToItsTarget() {
         try (TestNode secure = TestNode.start(
                 NodeOptions.fresh("copy-rights").withProperty("jofka.security.super-users", "User:root"))) {

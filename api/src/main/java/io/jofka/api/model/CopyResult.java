@@ -5,5 +5,7 @@ package io.jofka.api.model;
  *
  * @param cursor continues the copy, unless it is {@code atEnd}
  * @param missedOffsets offsets whose records were deleted before the copy reached them
+ * @param heldBackOffsets in the first page: offsets that the copy leaves out because they wait for open transactions
  */
-public record CopyResult(int copied, String cursor, boolean atEnd, SearchProgress progress, long missedOffsets) {}
+public record CopyResult(
+        int copied, String cursor, boolean atEnd, SearchProgress progress, long missedOffsets, long heldBackOffsets) {}

@@ -21,6 +21,12 @@ final class RecordCopy {
     @Option(names = "--record", paramLabel = "PARTITION:OFFSET", description = "Only this record; can be repeated.")
     private List<String> selected = new ArrayList<>();
 
+    @Option(
+            names = "--keep-partitions",
+            description =
+                    "Send copies to the partitions of their originals, as within one topic. Otherwise their keys choose.")
+    private boolean keepsPartitions;
+
     @Option(names = "--cursor", paramLabel = "CURSOR", description = "Continue a copy that has stopped.")
     private Optional<String> cursor = Optional.empty();
 
@@ -31,10 +37,11 @@ final class RecordCopy {
     private long scanned;
     private long failed;
     private long missed;
+    private long heldBack;
     private @Nullable String firstFailure;
 
     /** The result for {@code --output json}. */
-    public record Summary(long copied, long failed, long missedOffsets) {}
+    public record Summary(long copied, long failed, long missedOffsets, long heldBackOffsets) {}
 
     ExitCode run(Main main, String topic, String target, Map<String, String> filters) {
         Usage.reject(!selected.isEmpty() && !filters.isEmpty(), "give either --record or filters");
@@ -42,7 +49,8 @@ final class RecordCopy {
                 target,
                 selected.isEmpty()
                         ? null
-                        : selected.stream().map(RecordCopy::place).toList());
+                        : selected.stream().map(RecordCopy::place).toList(),
+                keepsPartitions ? Boolean.TRUE : null);
         boolean atEnd = false;
         try (Progress progress = main.progress()) {
             while (!atEnd && !main.interruption().requested()) {
@@ -87,6 +95,7 @@ final class RecordCopy {
         scanned += page.progress().scanned();
         failed += page.progress().failed();
         missed += page.missedOffsets();
+        heldBack += page.heldBackOffsets();
         firstFailure = firstFailure == null ? page.progress().firstFailure() : firstFailure;
     }
 
@@ -99,7 +108,7 @@ final class RecordCopy {
 
     private ExitCode report(Main main, String target) {
         if (main.out().json()) {
-            main.out().json(new Summary(copied, failed, missed));
+            main.out().json(new Summary(copied, failed, missed, heldBack));
         }
         main.out()
                 .say((dryRun ? "Would copy " : "Copied ") + NumberFormat.of(copied, "record") + " to " + target + ".");
@@ -108,6 +117,10 @@ final class RecordCopy {
         }
         if (missed > 0) {
             main.warn("The copy is incomplete: it skipped " + NumberFormat.of(missed, "deleted offset") + ".");
+        }
+        if (heldBack > 0) {
+            main.warn("The copy leaves out the last " + NumberFormat.of(heldBack, "offset")
+                    + ", which waited for open transactions.");
         }
         return missed > 0 || (copied == 0 && failed > 0) ? ExitCode.INPUT : ExitCode.DONE;
     }

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 final class CopyPage implements RecordSink, AutoCloseable {
     private final AdmissionLimit memory;
     private final int maxBytes;
+    private final boolean keepsPartitions;
     private final List<CopiedRecord> records = new ArrayList<>();
     /** For each position, the first offset that did not fit. */
     private final Map<Position, Long> deferred = new HashMap<>();
@@ -26,7 +27,8 @@ final class CopyPage implements RecordSink, AutoCloseable {
     private long bytes;
 
     /** @param maxBytes only the first record may exceed this */
-    CopyPage(AdmissionLimit memory, int maxBytes) {
+    CopyPage(AdmissionLimit memory, int maxBytes, boolean keepsPartitions) {
+        this.keepsPartitions = keepsPartitions;
         this.memory = memory;
         this.maxBytes = maxBytes;
     }
@@ -40,7 +42,7 @@ final class CopyPage implements RecordSink, AutoCloseable {
         }
         memory.enter(size);
         bytes += size;
-        records.add(new CopiedRecord(position.partition(), record.copy()));
+        records.add(new CopiedRecord(position.partition(), record.copy(), keepsPartitions));
     }
 
     @Override

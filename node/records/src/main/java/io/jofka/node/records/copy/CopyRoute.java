@@ -34,6 +34,7 @@ import io.jofka.node.rest.data.exchange.MediaTypes;
 import io.jofka.node.rest.data.exchange.RequestBody;
 import io.jofka.node.rest.data.json.JsonOut;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -50,7 +51,8 @@ public record CopyRoute(
     private static final int MAX_PAGE_BYTES = 1 << 20;
     private static final int PAGE_RECORDS = 2_000;
     private static final int FETCH_BYTES = 16 << 10;
-    private static final List<String> FILTERS = Stream.concat(Searches.PARAMETERS.stream(), Stream.of("from"))
+    private static final List<String> FILTERS = Stream.concat(
+                    Searches.PARAMETERS.stream(), Stream.of("from", "keyFormat", "valueFormat"))
             .filter(name -> !name.equals("order"))
             .sorted()
             .toList();
@@ -58,7 +60,8 @@ public record CopyRoute(
             Stream.concat(FILTERS.stream(), Stream.of("cursor", "dryRun")).toList();
 
     /** Where the next page starts. */
-    private record Rest(String cursor, boolean atEnd, Reading.Progress progress, long missedOffsets) {}
+    private record Rest(
+            String cursor, boolean atEnd, Reading.Progress progress, long missedOffsets, long heldBackOffsets) {}
 
     public void serve(ServerRequest request, ServerResponse response, String topic) {
         MediaTypes.ofResponse(request.headers(), List.of(MediaTypes.JSON));
@@ -70,11 +73,18 @@ public record CopyRoute(
         TopicImage source = TopicLookup.find(images, topic);
         CallerAccess.current().require(AclOperation.WRITE, ResourceType.TOPIC, spec.target());
         TopicTarget target = targets.find(spec.target());
+        boolean keepsPartitions = Objects.requireNonNullElse(
+                spec.keepPartitions(), source.id().equals(target.topic().id()));
+        if (keepsPartitions && target.partitions() < source.partitions().size()) {
+            throw BodyFields.invalid(
+                    "/keepPartitions",
+                    "The target has fewer partitions than the topic, so the copies cannot keep theirs.");
+        }
         // all records may go to one partition, in one batch, and grow when they are encoded
         int maxBytes = Math.min(MAX_PAGE_BYTES, target.maxMessageBytes() / 2);
         AdmissionLimit reads = context.admission().reads(0);
         reads.enter(1);
-        try (CopyPage page = new CopyPage(context.admission().expansion(), maxBytes)) {
+        try (CopyPage page = new CopyPage(context.admission().expansion(), maxBytes, keepsPartitions)) {
             Rest rest = spec.records() == null
                     ? search(request, params, source, page, maxBytes)
                     : select(params, source, BodyFields.list("records", spec.records(), MAX_SELECTED), page);
@@ -83,12 +93,9 @@ public record CopyRoute(
                     new JsonOut(512).ascii("{\"copied\":").number(page.records().size());
             out.ascii(",\"cursor\":").string(rest.cursor()).ascii(",\"atEnd\":" + rest.atEnd() + ",");
             rest.progress().write(out);
-            context.answers()
-                    .json(
-                            response,
-                            out.ascii(",\"missedOffsets\":")
-                                    .number(rest.missedOffsets())
-                                    .raw('}'));
+            out.ascii(",\"missedOffsets\":").number(rest.missedOffsets());
+            out.ascii(",\"heldBackOffsets\":").number(rest.heldBackOffsets());
+            context.answers().json(response, out.raw('}'));
         } finally {
             reads.leave(1);
         }
@@ -106,6 +113,12 @@ public record CopyRoute(
             return positions;
         };
         try (Reading reading = searches.existing(search, params.text("cursor").orElse(""), start)) {
+            long heldBack = params.has("cursor")
+                    ? 0
+                    : reading.positions().stream()
+                            .mapToLong(
+                                    position -> Math.max(0, position.offsets().highWatermark() - position.bound()))
+                            .sum();
             MultiPartitionReader.Result result = reading.next(options, page);
             if (result.scanned() == 0
                     && result.lags().isEmpty()
@@ -117,7 +130,7 @@ public record CopyRoute(
                     .mapToLong(lag -> lag.toOffset() - lag.fromOffset())
                     .sum();
             return new Rest(
-                    reading.cursor(), reading.isAtEnd(), reading.progress().orElseThrow(), missed);
+                    reading.cursor(), reading.isAtEnd(), reading.progress().orElseThrow(), missed, heldBack);
         }
     }
 
@@ -132,7 +145,7 @@ public record CopyRoute(
             next++;
         }
         Reading.Progress progress = new Reading.Progress(next - first, wanted.size() - next, 0, "");
-        return new Rest(Integer.toString(next), next == wanted.size(), progress, 0);
+        return new Rest(Integer.toString(next), next == wanted.size(), progress, 0, 0);
     }
 
     /** Returns false if the page has no room for the record. */

@@ -9,18 +9,19 @@ import io.jofka.node.rest.data.json.JsonText;
 import io.jofka.node.rest.data.json.Utf8;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** A stored record that is produced again, with its key, value and headers and a new timestamp. */
-public record CopiedRecord(TopicPartition source, LogRecord record) {
-    private static final int IDENTITY_BYTES = 28;
+public record CopiedRecord(TopicPartition source, LogRecord record, boolean keepsPartition) {
+    private static final int IDENTITY_BYTES = 29;
 
     /** What tells these records from all others. */
     static ByteBuffer identity(List<CopiedRecord> records) {
         ByteBuffer out = ByteBuffer.allocate(IDENTITY_BYTES * records.size());
         for (CopiedRecord one : records) {
             UuidBytes.put(out, one.source.topicId());
-            out.putInt(one.source.partition()).putLong(one.record.offset());
+            out.putInt(one.source.partition()).putLong(one.record.offset()).put((byte) (one.keepsPartition ? 1 : 0));
         }
         return out.flip();
     }
@@ -29,6 +30,7 @@ public record CopiedRecord(TopicPartition source, LogRecord record) {
     void addTo(BatchCollector target, int maxJsonDepth) {
         RecordFields fields = new RecordFields();
         fields.clear();
+        fields.partition = keepsPartition ? source.partition() : -1;
         fields.key = input(record.key(), fields.keyInput, maxJsonDepth);
         fields.value = input(record.value(), fields.valueInput, maxJsonDepth);
         record.headers().forEach(header -> fields.header(header.name(), header.value()));
@@ -36,10 +38,11 @@ public record CopiedRecord(TopicPartition source, LogRecord record) {
         target.add(fields, RecordLocation.DOCUMENT, errors);
         if (!errors.isEmpty()) {
             Problem problem = errors.problem();
-            throw new ProblemException(
-                    problem.fault(),
-                    "The record at offset " + record.offset() + " of partition " + source.partition()
-                            + " cannot be copied. " + problem.detail());
+            throw new ProblemException(Problem.of(
+                            problem.fault(),
+                            "The record at offset " + record.offset() + " of partition " + source.partition()
+                                    + " cannot be copied, so none of its page was. " + problem.detail())
+                    .extra(Map.of("partition", source.partition(), "offset", record.offset())));
         }
     }
 

@@ -157,7 +157,7 @@ public final class MemberRoutes {
     public void seek(ServerRequest request, ServerResponse response, MemberId memberId) {
         Parameters.of(request.query());
         SeekBody body = body(request, SeekBody.class);
-        OffsetSpec to = body.target();
+        OffsetSpec to = body.target(calls.clock().wallMs());
         List<TopicPartitions> partitions = body.checkedPartitions(limits.maxFetchPositions());
         MemberSession session = session(memberId, body.cursor());
         admission.requests().admit(() -> {

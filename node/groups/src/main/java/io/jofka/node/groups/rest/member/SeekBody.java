@@ -18,11 +18,12 @@ record SeekBody(
         @Nullable String to,
         @Nullable List<TopicPartitions> partitions) {
     /** Returns where to seek to, or throws a problem. */
-    OffsetSpec target() {
+    OffsetSpec target(long nowMs) {
         return Optional.ofNullable(to)
-                .flatMap(OffsetSpec::parse)
-                .orElseThrow(() ->
-                        BodyFields.invalid("/to", "'to' must be earliest, latest, an offset, or a time in RFC 3339."));
+                .flatMap(text -> OffsetSpec.parse(text, nowMs))
+                .orElseThrow(() -> BodyFields.invalid(
+                        "/to",
+                        "'to' must be earliest, latest, an offset, or a time such as 2026-01-01T00:00:00Z or -1h."));
     }
 
     /** Returns the partitions, or throws a problem. */
