@@ -373,6 +373,20 @@ class PlainJsonIT {
     }
 
     @Test
+    void deletingTheOffsetsOfATopicRemovesItFromTheLag() {
+        TypedTopic topic = TypedTopic.create(node.api(), "kept", 1, "");
+        TypedTopic.create(node.api(), "committed", 1, "");
+        TypedTopic.create(node.api(), "uncommitted", 1, "");
+        topic.send("PUT", "/groups/moved/members/m", "{'topics':['kept','committed','uncommitted']}")
+                .orFail();
+        node.api().delete("/groups/moved/members/m").orFail();
+        topic.send("PATCH", "/groups/moved/offsets", "{'to':'earliest','topics':['committed']}")
+                .orFail();
+        node.api().delete("/groups/moved/offsets?topics=committed,uncommitted").orFail();
+        assertThat(topic.get("/groups/moved/lag").findValuesAsText("topic"), contains("kept"));
+    }
+
+    @Test
     void lagAndResetsCoverPartitionsWithoutACommit() {
         TypedTopic topic = TypedTopic.create(node.api(), "waiting", 2, "");
         topic.produce("{'partition':0,'value':1}", "{'partition':1,'value':2}", "{'partition':1,'value':3}")

@@ -1,5 +1,6 @@
 package io.jofka.node.groups.message;
 
+import io.jofka.node.common.TopicPartition;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -12,14 +13,15 @@ import java.util.stream.Stream;
 public final class LastTopics {
     private static final String NAME = "+";
 
+    public static final TopicPartition KEY = SubscriptionStart.key(NAME);
+
     /** Keeps the entry far below the size of a batch. */
     private static final int MAX_TOPICS = 1_000;
 
     private LastTopics() {}
 
     public static GroupRequest.FetchOffsets request(String group) {
-        return new GroupRequest.FetchOffsets(
-                group, Optional.empty(), -1, Optional.of(List.of(SubscriptionStart.key(NAME))));
+        return new GroupRequest.FetchOffsets(group, Optional.empty(), -1, Optional.of(List.of(KEY)));
     }
 
     /** The names in the answer to {@link #request}, sorted. */

@@ -14,6 +14,7 @@ import io.jofka.node.groups.message.GroupRequest.DeleteOffsets;
 import io.jofka.node.groups.message.GroupRequest.DescribeGroup;
 import io.jofka.node.groups.message.GroupRequest.FetchOffsets;
 import io.jofka.node.groups.message.GroupRequest.WhilePending;
+import io.jofka.node.groups.message.LastTopics;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.rest.CallerAccess;
 import io.jofka.node.rest.Paging;
@@ -84,7 +85,23 @@ record GroupOffsets(GroupCalls groups, GroupViews views, MetadataImages images) 
                     groups.ask(new DeleteOffsets(group, partitions)).results();
             refuse(partitions, results);
         }
+        if (!dryRun) {
+            forgetUncommitted(group, topics);
+        }
         return views.offsets(deleted);
+    }
+
+    /** A topic without commits has no offsets to delete, but counts for the lag. It stays while members read it. */
+    private void forgetUncommitted(String group, Set<String> topics) {
+        List<TopicPartition> partitions = LastTopics.of(groups.ask(LastTopics.request(group))).stream()
+                .filter(name -> topics.isEmpty() || topics.contains(name))
+                .filter(name -> CallerAccess.current().shows(AclOperation.READ, ResourceType.TOPIC, name))
+                .flatMap(name -> images.current().topic(name).stream())
+                .map(topic -> new TopicPartition(topic.id(), 0))
+                .toList();
+        if (!partitions.isEmpty()) {
+            var _ = groups.ask(new DeleteOffsets(group, partitions));
+        }
     }
 
     private String name(TopicPartition partition) {
