@@ -43,7 +43,7 @@ class InputOptionsTest {
     private RecordInput open(InputStream content, String... options) throws IOException {
         InputOptions input = CommandLine.populateCommand(new InputOptions(), options);
         input.check();
-        return input.open("t", new InputFile("f", content), notes::add);
+        return input.open("t", false, new InputFile("f", content), notes::add);
     }
 
     /** Each record as its value, after its key and its headers if it has some. */
