@@ -208,6 +208,7 @@ test('a search is not complete while records wait for a transaction', async ({ p
 });
 
 test('a shorter retention and emptying say how many records go', async ({ page, request }) => {
+  const { configs } = await get(request, `topics/${shop.orders}`);
   await open(page, `/topics/${shop.orders}/configuration?q=retention`);
   await expect(page.getByRole('row', { name: /^retention\.ms.* 7 days/ })).toBeVisible();
   await button(page, 'Edit retention.ms').click();
@@ -218,7 +219,7 @@ test('a shorter retention and emptying say how many records go', async ({ page, 
   await expect(page.getByText('From 7 days to 3 days. No stored record expires now.')).toBeVisible();
   await button(page, 'Save').click();
   await expect(page.getByRole('dialog')).toBeHidden();
-  expect((await get(request, `topics/${shop.orders}`)).configs).toEqual({ 'retention.ms': '259200000' });
+  expect((await get(request, `topics/${shop.orders}`)).configs).toEqual({ ...configs, 'retention.ms': '259200000' });
 
   await open(page, `/topics/${shop.deadLetters}/settings`);
   await button(page, 'Empty topic…').click();

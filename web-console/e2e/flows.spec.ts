@@ -54,7 +54,7 @@ test('load the CSV of a spreadsheet, and save the topic without formulas', async
   await page.getByLabel('File', { exact: true }).setInputFiles({ name: 'orders.csv', mimeType: 'text/csv', buffer });
   await expect(page.getByRole('alert')).toContainText('not UTF-8');
   await page.getByRole('combobox', { name: 'Encoding' }).selectOption('windows-1252');
-  await page.getByRole('combobox', { name: 'Key' }).selectOption('id');
+  await page.getByRole('combobox', { name: 'Key', exact: true }).selectOption('id');
   await page.getByRole('button', { name: 'Load 2 records' }).click();
   await expect(page.getByText('Stored 2 of 2 records')).toBeVisible();
   await page.screenshot({ path: 'target/load.png' });

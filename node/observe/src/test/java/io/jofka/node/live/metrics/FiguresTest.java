@@ -69,10 +69,10 @@ class FiguresTest {
     @Test
     void sizesAndRatesAreOfAllLeadersTogetherAndElseNotKnown() throws InterruptedException {
         ends(100, 10);
-        assertThat("no rate yet", measured(), is(new TopicFigures(2_048L, null, 0, null, null)));
+        assertThat("no rate yet", measured(), is(new TopicFigures(2_048L, null, 0, null, null, 110L)));
         clock.advanceMs(4_000);
         ends(140, 11);
-        assertThat(measured(), is(new TopicFigures(2_048L, 10.3, 0, null, null)));
+        assertThat(measured(), is(new TopicFigures(2_048L, 10.3, 0, null, null, 151L)));
         TopicFigures nothing = new TopicFigures(null, null, null, null, null);
         QuietNode alone = new QuietNode(List.of(ORDERS, OFFSETS), 1);
         assertThat("node 2 does not belong to it any more", stats.topic(alone.current(), ORDERS), is(nothing));
@@ -91,7 +91,7 @@ class FiguresTest {
         one.committed.put("near", Map.of(FIRST, 99L, SECOND, 50L));
         one.committed.put("elsewhere", Map.of(new TopicPartition(new UUID(9, 9), 0), 1L));
         two.committed.put("far", Map.of(FIRST, 60L, SECOND, 45L));
-        assertThat(measured(), is(new TopicFigures(2_048L, null, 2, 45L, "far")));
+        assertThat(measured(), is(new TopicFigures(2_048L, null, 2, 45L, "far", 150L)));
         two.ends.remove(FIRST);
         TopicFigures unclear = measured();
         assertThat(unclear.groups(), is(2));
