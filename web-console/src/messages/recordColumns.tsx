@@ -58,7 +58,7 @@ export function recordColumns(
     {
       id: 'time',
       title: `Time (${zone})`,
-      width: '148px',
+      width: '156px',
       wideOnly: true,
       cell: ({ timestampMs }) =>
         timestampMs === undefined ? '' : <time title={fullTime(zone, timestampMs)}>{clockIn(zone, timestampMs)}</time>,
