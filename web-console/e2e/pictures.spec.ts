@@ -17,6 +17,7 @@ test('screenshots for the manual', async ({ page, request }) => {
   await expect(
     page.getByRole('region', { name: 'Recovery' }).locator('li.done', { hasText: 'All partitions online' }),
   ).toBeVisible();
+  await expect(page.getByRole('link', { name: /Loss of a node:.*does not survive/ })).toBeVisible();
   await page.screenshot({ path: `${folder}/live.png` });
   await whole(request);
 

@@ -54,7 +54,9 @@ export function useFindings() {
   const sample = metrics.at(-1);
   const lags = useLags();
   const queues = useQueues(EVERY_MS);
-  const resilience = useApiQuery(['resilience'], (fetch) => api.GET('/api/v1/resilience', { fetch }), options);
+  // An answer from before a node failed or came back must not stand beside that news.
+  const health = [sample?.nodes.map(({ answers, fenced }) => [answers, fenced]), Boolean(sample?.underReplicated)];
+  const resilience = useApiQuery(['resilience', health], (fetch) => api.GET('/api/v1/resilience', { fetch }), options);
   const backups = useApiQuery(['backups'], (fetch) => api.GET('/api/v1/backups/status', { fetch }), options);
   const now = Date.now();
   const all = [
