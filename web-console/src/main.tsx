@@ -29,9 +29,16 @@ const queries = new QueryClient({
   },
 });
 
-/** Delay before preloading all other screens. They are small, and stay available if the node stops. */
-const REST_MS = 2_000;
-setTimeout(() => Object.values(router.routesById).forEach((route) => void router.loadRouteChunk(route)), REST_MS);
+/** The other screens are loaded this long after the first one. They are small, and stay available if the node stops. */
+const PRELOAD_DELAY_MS = 2_000;
+
+const unsubscribe = router.subscribe('onResolved', () => {
+  unsubscribe();
+  setTimeout(() => {
+    performance.mark('preload');
+    Object.values(router.routesById).forEach((route) => void router.loadRouteChunk(route));
+  }, PRELOAD_DELAY_MS);
+});
 
 createRoot(document.getElementById('root') as HTMLElement).render(
   <StrictMode>
