@@ -11,24 +11,19 @@ import io.jofka.node.groups.message.GroupKey;
 import io.jofka.node.groups.message.GroupRecord.ClassicGroup;
 import io.jofka.node.groups.message.GroupRecord.ConsumerGroup;
 import io.jofka.node.groups.message.GroupRecord.Head;
-import io.jofka.node.groups.message.GroupRecord.Offset;
 import io.jofka.node.groups.message.GroupRecord.StreamsGroup;
 import io.jofka.node.groups.message.GroupRequest.DeleteGroup;
 import io.jofka.node.groups.message.GroupRequest.DeleteOffsets;
 import io.jofka.node.groups.message.GroupRequest.ListGroups;
-import io.jofka.node.groups.message.GroupRequest.NewOffset;
 import io.jofka.node.groups.message.GroupRequest.Protocol;
 import io.jofka.node.groups.message.GroupType;
-import io.jofka.node.groups.message.LastTopics;
 import io.jofka.node.groups.message.SubscriptionStart;
 import io.jofka.node.groups.streams.TaskAssignor;
 import io.jofka.node.shard.ImmutableBytes;
 import io.jofka.node.shard.PartitionSet;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
 
 /** Handles administrative requests: list, describe and delete groups, and delete offsets. */
@@ -162,31 +157,12 @@ record GroupAdminDecisions(Assignments assignments) {
             }
             results.add(subscribed ? Optional.of(Fault.GROUP_SUBSCRIBED_TO_TOPIC) : Optional.empty());
         }
-        forgetTopics(
+        UncommittedTopics.forget(
                 step,
                 group,
                 request.partitions().stream().filter(inUse.negate()).toList());
         step.keepGroup(group.id());
         step.done(ticket, new GroupAnswer.DeletedOffsets(results));
-    }
-
-    /** Removes the topics of the partitions from the {@link LastTopics}, so that lag and resets leave them out. */
-    private static void forgetTopics(Step step, Group group, List<TopicPartition> partitions) {
-        Offset stored = group.offsets().get(LastTopics.KEY);
-        if (stored == null) {
-            return;
-        }
-        Set<String> topics = new HashSet<>(
-                SubscriptionStart.of(stored.offset()).map(LastTopics::of).orElse(List.of()));
-        int before = topics.size();
-        partitions.forEach(
-                partition -> step.topics.withId(partition.topicId()).ifPresent(topic -> topics.remove(topic.name())));
-        if (topics.isEmpty()) {
-            step.remove(stored.key());
-        } else if (topics.size() < before) {
-            NewOffset rest = LastTopics.entry(topics.stream()).stored();
-            step.write(new Offset(group.id(), rest, stored.committedAtMs(), stored.expiresAtMs()));
-        }
     }
 
     private static void notFound(Step step, long ticket, String group) {

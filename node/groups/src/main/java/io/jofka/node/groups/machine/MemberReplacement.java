@@ -20,6 +20,7 @@ final class MemberReplacement {
         if (waiting != MemberTimers.NOBODY) {
             step.refuse(waiting, why, "Member '" + member.id() + "' is no longer in the group");
         }
+        UncommittedTopics.remember(step, group, member);
         if (!member.current().equals(GroupMember.nothing(group.id(), member.id()))) {
             step.remove(member.current().key());
         }

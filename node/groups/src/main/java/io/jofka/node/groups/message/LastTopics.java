@@ -7,8 +7,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The topics that a group read when a REST member last joined it. Once the members are gone, nothing else tells of those in
- * which they have not committed. Stored like a {@link SubscriptionStart}, under a name that no topic can have.
+ * The topics that a group read when a REST member last joined it, and those that members have left without a commit. Once the
+ * members are gone, nothing else tells of topics without offsets. Stored like a {@link SubscriptionStart}, under a name that no topic can have.
  */
 public final class LastTopics {
     private static final String NAME = "+";

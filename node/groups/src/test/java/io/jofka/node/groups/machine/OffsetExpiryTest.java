@@ -16,6 +16,7 @@ import io.jofka.node.groups.message.GroupRequest.ConsumerHeartbeat;
 import io.jofka.node.groups.message.GroupRequest.FetchOffsets;
 import io.jofka.node.groups.message.GroupRequest.ListGroups;
 import io.jofka.node.groups.message.GroupRequest.NewOffset;
+import io.jofka.node.groups.message.LastTopics;
 import io.jofka.node.groups.message.SubscriptionStart;
 import java.util.List;
 import java.util.Optional;
@@ -131,5 +132,18 @@ final class OffsetExpiryTest {
                         .map(GroupAnswer.CommittedOffset::offset)
                         .toList(),
                 contains(subscribed));
+    }
+
+    @Test
+    void aTopicWithoutACommitIsRememberedUntilTheOffsetsExpire() {
+        Consumer reader = new Consumer(coordinator, "g", "r", Optional.empty(), "orders", "other");
+        reader.join();
+        commit("r", reader.epoch, offset("orders", 0, 1));
+        reader.leave(ConsumerHeartbeat.LEAVE);
+        coordinator.move();
+        assertThat(LastTopics.of(coordinator.ask(LastTopics.request("g"))), contains("other"));
+        assertThat(committed(), contains(offset("orders", 0, 1)));
+        coordinator.pass(25 * HOUR_MS);
+        assertThat(coordinator.ask(new ListGroups(Set.of(), Set.of())).groups(), is(empty()));
     }
 }
