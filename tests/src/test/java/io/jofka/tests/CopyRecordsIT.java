@@ -198,7 +198,7 @@ class CopyRecordsIT {
     }
 
     @Test
-    void aCopySaysWhatWaitsForAnOpenTransaction(@TempDir Path folder) {
+    void aCopyAndPlainLinesSayWhatWaitsForAnOpenTransaction(@TempDir Path folder) {
         List.of("held", "held-to").forEach(topic -> api.createTopic(topic, 1, Map.of()));
         produce("held", 1, _ -> "{'value':'before'}");
         String cursor = api.put("/transactions/open", json("{'timeoutMs':600000}"))
@@ -218,6 +218,8 @@ class CopyRecordsIT {
                         .err(),
                 containsString("leaves out the last 3 offsets"));
         assertThat(lines("held-to", "").text(), is("before\n"));
+        assertThat(lines("held", "").text(), containsString("hides the records of partition 0 from offset 1 on"));
+        assertThat(lines("held", "?isolation=readCommitted").text(), is("before\n"));
     }
 
     @Test

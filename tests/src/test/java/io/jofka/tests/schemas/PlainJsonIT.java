@@ -8,6 +8,7 @@ import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.greaterThan;
+import static org.hamcrest.Matchers.hasSize;
 import static org.hamcrest.Matchers.is;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -20,6 +21,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -231,6 +233,21 @@ class PlainJsonIT {
                 .orFail();
         assertThat(found(topic, "valueContains", "Müller"), contains("0"));
         assertThat(found(topic, "contains", "müller"), contains("0", "1", "2"));
+    }
+
+    @Test
+    void everyEscapeIsResolvedAtEveryPlaceOfAValue() {
+        TypedTopic topic = TypedTopic.create(node.api(), "escapes", 1, "");
+        Map<String, String> escapes = Map.of(
+                "\\\"", "\"", "\\\\", "\\", "\\/", "/", "\\b", "\b", "\\f", "\f", "\\n", "\n", "\\r", "\r", "\\t", "\t",
+                "\\u0041", "A");
+        escapes.keySet()
+                .forEach(escape -> topic.produce(IntStream.range(0, 16)
+                                .mapToObj(padding -> "{'value':['" + " ".repeat(padding) + "x" + escape + "y']}")
+                                .toArray(String[]::new))
+                        .orFail());
+        escapes.forEach(
+                (escape, text) -> assertThat(escape, found(topic, "valueContains", "x" + text + "y"), hasSize(16)));
     }
 
     @Test

@@ -38,7 +38,14 @@ public final class ReadRoutes {
         MultiPartitionReader reader = new MultiPartitionReader(pages);
         TopicPage page = new TopicPage(context, reader);
         this.topics = new TopicRead(
-                context, images, offsets, page, new RecordStream(context), new LiveTail(context), searches);
+                context,
+                images,
+                offsets,
+                page,
+                new RecordStream(context),
+                new LiveTail(context),
+                new OpenTransactions(context.clock(), log, offsets),
+                searches);
         this.many = new FetchMany(
                 context, images, offsets, page, new BinaryFetchResponse(images, log, answers, context.metrics()));
         this.partitions = new PartitionRead(context, log, pages, offsets, searches);

@@ -28,6 +28,7 @@ record TopicRead(
         TopicPage pages,
         RecordStream streams,
         LiveTail tails,
+        OpenTransactions transactions,
         Searches searches) {
     private static final Set<String> PARAMETERS = ReadOptions.parametersAnd("cursor", "from", "progress");
     private static final List<String> ANSWERS =
@@ -62,6 +63,9 @@ record TopicRead(
     private Reading open(Searches.Request read) {
         ServerRequest request = read.http();
         Parameters params = read.params();
+        if (read.type().equals(MediaTypes.TEXT) && !params.has("isolation")) {
+            transactions.awaitEnd(read.topic());
+        }
         boolean tail = read.type().equals(MediaTypes.SSE);
         String resumed = tail && request.headers().contains(LAST_EVENT_ID)
                 ? request.headers().get(LAST_EVENT_ID).get()

@@ -128,7 +128,7 @@ final class Filters implements RecordFilter {
 
     private RecordFilter valueContainsSpelling(String wanted) {
         byte[] text = utf8(wanted);
-        StoredText stored = new StoredText(text);
+        StoredText stored = new StoredText(wanted);
         storedTexts.add(stored);
         boolean hasDigit = wanted.chars().anyMatch(Character::isDigit);
         return (partition, record) -> {

@@ -10,22 +10,39 @@ final class StoredText implements RecordFilter {
     static final byte[] SCHEMA_HEADER = "__value_schema_id".getBytes(StandardCharsets.UTF_8);
     private static final int NOWHERE = Integer.MAX_VALUE;
 
+    /** The characters that JSON can write as a backslash and one letter, and these letters. */
+    private static final String ESCAPED = "\"\\/\b\f\n\r\t";
+
+    private static final String LETTERS = "\"\\/bfnrt";
+
     private final byte[] text;
+    /**
+     * The letters of the escapes that can stand for a character of the text. Looking for backslashes alone would rule out
+     * few batches, because that byte also encodes the offset delta 46.
+     */
+    private final byte[] escapeLetters;
+
     /** Where the text next occurs in the batch. */
     private int next;
 
     private boolean hasEscapes;
 
-    StoredText(byte[] text) {
-        this.text = text;
+    StoredText(String text) {
+        this.text = text.getBytes(StandardCharsets.UTF_8);
+        StringBuilder letters = new StringBuilder("u");
+        text.chars()
+                .distinct()
+                .map(ESCAPED::indexOf)
+                .filter(at -> at >= 0)
+                .forEach(at -> letters.append(LETTERS.charAt(at)));
+        this.escapeLetters = letters.toString().getBytes(StandardCharsets.US_ASCII);
     }
 
     /** Never rules out a batch with a value that may have a schema or escapes, since its JSON could contain the text. */
     @Override
     public boolean beginBatch(BatchReader.Records records) {
         next = find(records, records.position());
-        int base = records.data().arrayOffset();
-        hasEscapes = Swar.hasBackslash(records.data().array(), base + records.position(), base + records.end());
+        hasEscapes = hasEscapes(records, records.position(), records.end());
         return next != NOWHERE
                 || hasEscapes
                 || BatchPrefilter.contains(
@@ -42,8 +59,17 @@ final class StoredText implements RecordFilter {
 
     /** Whether the value may contain the text in another spelling. */
     boolean hasEscapes(BatchReader.Records record) {
-        int from = record.data().arrayOffset() + record.valueStart();
-        return hasEscapes && Swar.hasBackslash(record.data().array(), from, from + record.valueLength());
+        return hasEscapes && hasEscapes(record, record.valueStart(), record.valueStart() + record.valueLength());
+    }
+
+    private boolean hasEscapes(BatchReader.Records records, int from, int to) {
+        int base = records.data().arrayOffset();
+        for (byte letter : escapeLetters) {
+            if (Swar.hasEscape(records.data().array(), base + from, base + to, letter)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private int find(BatchReader.Records records, int from) {

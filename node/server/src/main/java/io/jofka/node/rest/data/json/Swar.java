@@ -70,6 +70,21 @@ public final class Swar {
         return at < to || (marks & HIGHS) != 0;
     }
 
+    /** Whether a range has a backslash before this byte. The main loop has no branch, so the compiler vectorizes it. */
+    public static boolean hasEscape(byte[] bytes, int from, int to, byte letter) {
+        long letters = ONES * (letter & 0xff);
+        long marks = 0;
+        int at = from;
+        for (int end = to - Long.BYTES; at < end; at += Long.BYTES) {
+            long differs = (get(bytes, at) ^ BACKSLASHES) | (get(bytes, at + 1) ^ letters);
+            marks |= (differs - ONES) & ~differs;
+        }
+        while (at < to - 1 && (bytes[at] != '\\' || bytes[at + 1] != letter)) {
+            at++;
+        }
+        return at < to - 1 || (marks & HIGHS) != 0;
+    }
+
     /** Compares the first, middle and last byte. The loop has no branch, so the compiler vectorizes it. */
     private static boolean mayStartInBlock(byte[] bytes, int from, byte[] wanted) {
         int half = wanted.length / 2;
