@@ -18,6 +18,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
+import org.apache.avro.AvroRuntimeException;
 import org.apache.avro.Schema;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +30,7 @@ public final class AvroSchema implements ParsedSchema {
     private final String text;
     private final List<String> importNames;
     private final int defaultBytes;
+    private final boolean hasAliases;
 
     private AvroSchema(SchemaSource source) {
         AvroText.Parsed parsed = AvroText.parse(source);
@@ -37,6 +40,11 @@ public final class AvroSchema implements ParsedSchema {
         named.forEach((name, type) ->
                 defaults.encode(type, !source.imported() && !parsed.referenced().containsKey(name)));
         defaultBytes = defaults.bytes();
+        hasAliases = named.values().stream()
+                .anyMatch(type -> !type.schema.getAliases().isEmpty()
+                        || (type.kind == Schema.Type.RECORD
+                                && type.schema.getFields().stream()
+                                        .anyMatch(field -> !field.aliases().isEmpty())));
         text = parsed.text();
         importNames = source.imports().stream()
                 .map(SchemaSource.Import::name)
@@ -76,8 +84,30 @@ public final class AvroSchema implements ParsedSchema {
     }
 
     @Override
-    public boolean keepsMeaningOf(ParsedSchema older, @Nullable String message, PostedValue value) {
-        return new AvroMeaning().isKept(((AvroSchema) older).root, root, value);
+    public boolean keepsMeaningOf(
+            ParsedSchema older, List<ParsedSchema> between, @Nullable String message, PostedValue value) {
+        AvroSchema before = (AvroSchema) older;
+        try {
+            Schema renamed = before.renamedBy(
+                    Stream.concat(between.stream(), Stream.of(this)).toList());
+            return new AvroMeaning().isKept(new AvroProjection.Side(before.root, renamed), root, value);
+        } catch (AvroRuntimeException twoFieldsWithOneName) {
+            return false;
+        }
+    }
+
+    @Override
+    public boolean hasAliases() {
+        return hasAliases;
+    }
+
+    /** This schema with the names that the aliases of later versions give it. */
+    private Schema renamedBy(List<ParsedSchema> laterVersions) {
+        Schema renamed = root.schema;
+        for (ParsedSchema later : laterVersions) {
+            renamed = later.hasAliases() ? Schema.applyAliases(renamed, ((AvroSchema) later).root.schema) : renamed;
+        }
+        return renamed;
     }
 
     @Override
@@ -146,11 +176,7 @@ public final class AvroSchema implements ParsedSchema {
             JsonOut out) {
         AvroSchema other = (AvroSchema) reader;
         AvroInput in = input(data, from, to);
-        // the older of the two gets the names of the newer, through the aliases of all versions after it
-        Schema renamed = ((AvroSchema) history.getFirst()).root.schema;
-        for (ParsedSchema later : history.subList(1, history.size())) {
-            renamed = Schema.applyAliases(renamed, ((AvroSchema) later).root.schema);
-        }
+        Schema renamed = ((AvroSchema) history.getFirst()).renamedBy(history.subList(1, history.size()));
         boolean isOlder = history.getFirst().equals(reader);
         Schema source = isOlder ? root.schema : renamed;
         Schema target = isOlder ? renamed : other.root.schema;

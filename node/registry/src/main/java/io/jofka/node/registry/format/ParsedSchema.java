@@ -49,9 +49,15 @@ public interface ParsedSchema {
     /**
      * Whether JSON that both schemas accept means the same with this one as with an older one of the same type.
      *
+     * @param between the versions between the two that {@linkplain #hasAliases have aliases}, oldest first
      * @param value that JSON, or {@link PostedValue#ANY}
      */
-    boolean keepsMeaningOf(ParsedSchema older, @Nullable String message, PostedValue value);
+    boolean keepsMeaningOf(ParsedSchema older, List<ParsedSchema> between, @Nullable String message, PostedValue value);
+
+    /** Whether it gives other names to fields or types of earlier versions. */
+    default boolean hasAliases() {
+        return false;
+    }
 
     /** The declared properties by their paths, in a format that also accepts undeclared ones. */
     default List<String> propertyPaths() {

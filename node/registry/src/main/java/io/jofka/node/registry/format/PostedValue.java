@@ -25,6 +25,7 @@ public final class PostedValue {
     private boolean hasString;
 
     private boolean hasBlank;
+    private boolean hasNull;
 
     private PostedValue() {}
 
@@ -61,7 +62,8 @@ public final class PostedValue {
             hasString = true;
             hasBlank |= json.tokenLength() == 0;
         } else {
-            hasBlank |= json.peek() == 'n';
+            hasNull |= json.peek() == 'n';
+            hasBlank |= hasNull;
             json.value();
         }
         return names;
@@ -85,6 +87,12 @@ public final class PostedValue {
     public boolean mayLack(String name) {
         PostedValue member = members.get(name);
         return isUnknown() || (member == null ? objects > 0 : (member.occurrences < objects || member.hasBlank));
+    }
+
+    /** Whether some object may have null as this member. */
+    public boolean mayBeNull(String name) {
+        PostedValue member = members.get(name);
+        return isUnknown() || (member != null && member.hasNull);
     }
 
     /** {@link #ANY} if it has a member that is no field, such as the wrapper of a union. */

@@ -141,7 +141,8 @@ public final class JsonSchema implements ParsedSchema {
 
     /** The JSON is stored as it is, but its version tells readers the defaults. */
     @Override
-    public boolean keepsMeaningOf(ParsedSchema older, @Nullable String message, PostedValue value) {
+    public boolean keepsMeaningOf(
+            ParsedSchema older, List<ParsedSchema> between, @Nullable String message, PostedValue value) {
         Map<String, String> before = older.propertyDefaults();
         return propertyDefaults().entrySet().stream()
                 .noneMatch(now ->

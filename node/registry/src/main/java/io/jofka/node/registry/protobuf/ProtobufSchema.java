@@ -62,7 +62,8 @@ public final class ProtobufSchema implements ParsedSchema {
     }
 
     @Override
-    public boolean keepsMeaningOf(ParsedSchema older, @Nullable String message, PostedValue value) {
+    public boolean keepsMeaningOf(
+            ParsedSchema older, List<ParsedSchema> between, @Nullable String message, PostedValue value) {
         return new ProtobufMeaning()
                 .isKept(((ProtobufSchema) older).messages.named(message), messages.named(message), value);
     }

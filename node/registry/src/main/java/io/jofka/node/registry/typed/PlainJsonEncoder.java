@@ -321,7 +321,10 @@ final class PlainJsonEncoder implements RecordEncoder {
         }
         List<VersionSelection.Candidate> earlier = choices.isRetry() ? earlierCandidates(recordName) : List.of();
         if (!earlier.isEmpty()) {
-            return new Selecting(new VersionSelection(lookup.catalog, rule.part(), earlier), new BitSet());
+            return new Selecting(
+                    new VersionSelection(
+                            lookup.catalog, rule.part(), earlier, lookup.catalog.versions(rule.subject(recordName))),
+                    new BitSet());
         }
         if (!rule.hasOneSubject() && recordName.isEmpty()) {
             throw new InvalidValue("The subjects of the topic are named after records. Give " + member

@@ -1,5 +1,6 @@
 package io.jofka.node.registry.typed;
 
+import com.google.common.base.Suppliers;
 import io.jofka.node.registry.catalog.SchemaCatalog;
 import io.jofka.node.registry.catalog.SchemaCatalog.Version;
 import io.jofka.node.registry.format.ParsedSchema;
@@ -20,6 +21,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +41,8 @@ final class VersionSelection {
         byte[] encode(int rank, Candidate candidate);
     }
 
+    private static final BitSet NONE = new BitSet();
+
     private final SchemaCatalog catalog;
     private final RecordPart part;
 
@@ -48,13 +52,20 @@ final class VersionSelection {
     /** For each candidate, the later ones that read some JSON differently. */
     private final Map<Integer, BitSet> conflicts = new ConcurrentHashMap<>();
 
-    /** For each candidate, the properties that only newer versions of its JSON Schema declare. */
-    private final Map<Integer, Set<String>> laterProperties = new ConcurrentHashMap<>();
+    /** For each candidate with a JSON Schema, the properties that only other ones declare. */
+    private final Map<Integer, Undeclared> undeclared = new ConcurrentHashMap<>();
+    /** The ids of all versions of the subject, also deleted ones; oldest first. */
+    private final List<Integer> history;
+    /** The indexes in the history of the versions with aliases. */
+    private final Supplier<List<Integer>> renames = Suppliers.memoize(this::findRenames);
 
-    VersionSelection(SchemaCatalog catalog, RecordPart part, List<Candidate> candidates) {
+    private record Undeclared(Set<String> inOlder, Set<String> inNewer) {}
+
+    VersionSelection(SchemaCatalog catalog, RecordPart part, List<Candidate> candidates, List<Version> versions) {
         this.catalog = catalog;
         this.part = part;
         this.candidates = candidates;
+        this.history = versions.stream().map(Version::id).toList();
     }
 
     /** The versions that are not deleted, or the one of them that is pinned; oldest first. */
@@ -101,23 +112,24 @@ final class VersionSelection {
         return current.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new VersionSelection(
-                        catalog, part, List.copyOf(part == RecordPart.KEY ? current : current.reversed())));
+                        catalog, part, List.copyOf(part == RecordPart.KEY ? current : current.reversed()), versions));
     }
 
     /** Throws the error of the newest version if none accepts the JSON. */
     Result select(ByteBuffer json, Encoder encoder, boolean coerce) {
         int newest = (part == RecordPart.KEY ? candidates.getLast() : candidates.getFirst()).id();
+        BitSet skipped = coerce ? lackingColumns(json) : NONE;
         InvalidValue reported = null;
         for (int rank = 0; rank < candidates.size(); rank++) {
             Candidate candidate = candidates.get(rank);
-            if (coerce && lacksColumn(rank, json)) {
+            if (skipped.get(rank)) {
                 continue;
             }
             try {
                 byte[] data = encoder.encode(rank, candidate);
                 if (part == RecordPart.KEY
                         || rank == candidates.size() - 1
-                        || !changesMeaning(rank, json, data, encoder, coerce)) {
+                        || !changesMeaning(rank, json, data, encoder, coerce, skipped)) {
                     return new Result(candidate.id(), data);
                 }
             } catch (InvalidValue invalid) {
@@ -128,14 +140,15 @@ final class VersionSelection {
     }
 
     /** A JSON Schema stores JSON, so the data itself shows whether cells were converted differently. */
-    private boolean changesMeaning(int rank, ByteBuffer json, byte[] data, Encoder encoder, boolean coerce) {
+    private boolean changesMeaning(
+            int rank, ByteBuffer json, byte[] data, Encoder encoder, boolean coerce, BitSet skipped) {
         boolean comparesData = coerce && isJson(rank);
         BitSet others = conflicts.computeIfAbsent(rank, this::findConflicts);
         PostedValue value = others.isEmpty() ? PostedValue.ANY : PostedValue.of(json);
         for (int older = candidates.size() - 1; older > rank; older--) {
             boolean isConflict = others.get(older) && isConflict(candidates.get(older), candidates.get(rank), value);
             try {
-                if ((isConflict || (comparesData && isJson(older))) && !(coerce && lacksColumn(older, json))) {
+                if ((isConflict || (comparesData && isJson(older))) && !skipped.get(older)) {
                     byte[] before = encoder.encode(older, candidates.get(older));
                     if (isConflict || !Arrays.equals(before, data)) {
                         return true;
@@ -148,18 +161,34 @@ final class VersionSelection {
         return false;
     }
 
-    /** An open JSON Schema would store the cell of a column that was declared later as unchecked text. */
-    private boolean lacksColumn(int rank, ByteBuffer row) {
-        if (part == RecordPart.KEY || rank == 0 || !isJson(rank)) {
-            return false;
+    /**
+     * An open JSON Schema stores the cell of a column that it does not declare as unchecked text, so a row skips the versions that
+     * lack a column which another one declares. If all do, it skips those that have dropped one.
+     */
+    private BitSet lackingColumns(ByteBuffer json) {
+        if (part == RecordPart.KEY || candidates.size() == 1 || !isJson(0)) {
+            return NONE;
         }
-        Set<String> later = laterProperties.computeIfAbsent(rank, _ -> {
-            Set<String> paths = new HashSet<>();
-            IntStream.range(0, rank).forEach(newer -> paths.addAll(propertyPaths(newer)));
-            propertyPaths(rank).forEach(paths::remove);
-            return Set.copyOf(paths);
-        });
-        return !later.isEmpty() && PostedValue.of(row).hasAnyOf(later);
+        PostedValue row = PostedValue.of(json);
+        BitSet dropping = new BitSet();
+        BitSet lacking = new BitSet();
+        for (int rank = 0; rank < candidates.size(); rank++) {
+            Undeclared columns = undeclared.computeIfAbsent(
+                    rank, own -> new Undeclared(onlyIn(own + 1, candidates.size(), own), onlyIn(0, own, own)));
+            dropping.set(rank, row.hasAnyOf(columns.inOlder()));
+            lacking.set(rank, dropping.get(rank) || row.hasAnyOf(columns.inNewer()));
+        }
+        return lacking.cardinality() < candidates.size() ? lacking : dropping;
+    }
+
+    /** The properties that a range of candidates declares, and one other does not. */
+    private Set<String> onlyIn(int from, int to, int other) {
+        Set<String> paths = new HashSet<>();
+        if (isJson(other)) {
+            IntStream.range(from, to).forEach(rank -> paths.addAll(propertyPaths(rank)));
+            propertyPaths(other).forEach(paths::remove);
+        }
+        return Set.copyOf(paths);
     }
 
     private List<String> propertyPaths(int rank) {
@@ -187,10 +216,29 @@ final class VersionSelection {
                     && !(Objects.equals(older.message(), newer.message())
                             && catalog.parsed(older.id())
                                     .flatMap(before -> catalog.parsed(newer.id())
-                                            .map(after -> after.keepsMeaningOf(before, newer.message(), value)))
+                                            .map(after -> after.keepsMeaningOf(
+                                                    before, renamesBetween(older, newer), newer.message(), value)))
                                     .orElse(true));
         } catch (InvalidValue olderLacksTheMessage) {
             return false;
         }
+    }
+
+    private List<ParsedSchema> renamesBetween(Candidate older, Candidate newer) {
+        int from = history.lastIndexOf(older.id());
+        int to = history.lastIndexOf(newer.id());
+        return renames.get().stream()
+                .filter(at -> at > from && at < to)
+                .flatMap(at -> catalog.parsed(history.get(at)).stream())
+                .toList();
+    }
+
+    private List<Integer> findRenames() {
+        return IntStream.range(0, history.size())
+                .filter(at -> catalog.parsed(history.get(at))
+                        .filter(ParsedSchema::hasAliases)
+                        .isPresent())
+                .boxed()
+                .toList();
     }
 }
