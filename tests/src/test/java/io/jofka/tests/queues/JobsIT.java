@@ -123,7 +123,8 @@ class JobsIT {
         queue.acknowledge(running, ",'action':'release','reason':'outage'").orFail();
         cli("queue redrive single single:0:0 single:0:3001");
         List<JsonNode> hurried = queue.receive(10);
-        assertThat(TestQueue.valuesOf(hurried), contains("0", "1", "3001"));
+        assertThat(TestQueue.valuesOf(hurried), contains("0", "3001"));
+        queue.acknowledge(queue.receive(10), "").orFail();
         queue.acknowledge(hurried, "").orFail();
         assertThat(List.of(queue.job(0), queue.job(1), queue.job(2_500)), contains("done 2", "done 1", "cancelled 0"));
         assertThat(cli("queue job single single:0:0"), containsString("outage"));
@@ -385,5 +386,38 @@ class JobsIT {
                         containsString("close of queue billing was set after the backup"),
                         containsString("are open again")));
         assertThat(node.api().get("/queues/billing/schedules").text(), not(containsString("since")));
+    }
+
+    @Test
+    void aJobThatIsRunNowOvertakesTheBacklogOfAllPartitions() {
+        TestQueue queue = TestQueue.create(node.api(), "urgent", 2, "");
+        queue.produce(
+                200,
+                i -> "{'partition':" + i / 100 + ",'value':'" + i + "'" + (i == 150 ? ",'delayMs':3600000}" : "}"));
+        cli("queue discard urgent urgent:0:99");
+        cli("queue redrive urgent urgent:1:50 urgent:1:99");
+        assertThat(TestQueue.valuesOf(queue.receive(2)), contains("150", "199"));
+        assertThat(TestQueue.valuesOf(queue.receive(1)), contains("0"));
+    }
+
+    @Test
+    void aReplaySkipsNoJobOfAPartitionThatIsBehind() {
+        TestQueue queue = TestQueue.create(node.api(), "behind", 2, "");
+        cli("config set --topic behind retention.ms=-1");
+        queue.produce(1, _ -> "{'partition':1,'value':'done'}");
+        queue.acknowledge(queue.receive(1), "").orFail();
+        queue.produce(3, i -> "{'partition':0,'timestampMs':1000" + (i == 0 ? ",'delayMs':3600000}" : "}"));
+        cli("queue reset behind --to 2020-01-01");
+        queue.awaitCount("ready", 3);
+        assertThat(queue.post("/reset", "{'to':'2020-01-01'}").text(), containsString("nothing to replay"));
+        assertThat(List.of(queue.job(0), queue.job(1)), contains("delayed 0", "ready 0"));
+    }
+
+    @Test
+    void aJsonKeyCancelsItsJobsWhateverItsSpacingAndOrder() {
+        TestQueue queue = TestQueue.create(node.api(), "spaced", 1, "");
+        queue.produce(2, i -> "{'key':{'id': " + i + ", 'shop': 'a'},'delayMs':3600000}");
+        queue.post("/discard", "{'key':'{\\'shop\\':\\'a\\',\\'id\\':1}'}").orFail();
+        assertThat(List.of(queue.job(0), queue.job(1)), contains("delayed 0", "cancelled 0"));
     }
 }

@@ -84,6 +84,9 @@ public final class CronTimes implements LongUnaryOperator {
         fields.set(5, fields.get(5).replaceAll("(?i)SUN-", "0-"));
         // the library ignores L in a list
         String days = fields.get(3).toUpperCase(Locale.ROOT);
+        if (days.matches(".*[^,]L.*")) {
+            throw new IllegalArgumentException("L is the last day of the month, and takes no number before it.");
+        }
         this.localTimes = (days.contains("L") ? Stream.of(days.split(",", -1)) : Stream.of(days))
                 .distinct()
                 .map(day -> {

@@ -37,11 +37,15 @@ final class Acquisition {
     /** Returns what it has locked, which may be nothing. */
     static List<Run> of(QueueState queue, Exchange request, long nowMs) {
         Acquisition acquisition = new Acquisition(queue, request, nowMs);
-        if (!queue.settings().paused()) {
+        if (!queue.settings().paused() && queue.open.hasExpedited()) {
+            acquisition.inTurns(partition -> acquisition.lockOpen(partition, true));
+        }
+        // expedited records go alone, so that the records of a response stay in the order of their offsets
+        if (!queue.settings().paused() && acquisition.locked.isEmpty()) {
             if (request.getPrefersNew()) {
                 acquisition.inTurns(acquisition::lockNew);
             }
-            acquisition.inTurns(acquisition::lockOpen);
+            acquisition.inTurns(partition -> acquisition.lockOpen(partition, false));
             acquisition.inTurns(acquisition::lockNew);
         }
         if (!acquisition.locked.isEmpty()) {
@@ -115,13 +119,13 @@ final class Acquisition {
                 queue.settings().maxLocks() - partition.locked);
     }
 
-    private void lockOpen(PartitionState partition) {
+    private void lockOpen(PartitionState partition, boolean onlyExpedited) {
         while (!isFull() && locksLeft(partition) > 0 && !partition.available.isEmpty()) {
             Run next = partition.available.first();
             // alone, so that a record that crashes its worker takes no others with it
             boolean isLastAttempt = next.deliveries > 0
                     && next.deliveries + 1 >= queue.settings().maxDeliveries();
-            if (isLastAttempt && !locked.isEmpty()) {
+            if ((isLastAttempt && !locked.isEmpty()) || (onlyExpedited && !next.isExpedited)) {
                 return;
             }
             int count = isLastAttempt ? 1 : Math.min(recordsLeft, locksLeft(partition));
@@ -157,6 +161,7 @@ final class Acquisition {
                 && before.end() == run.first
                 && before.deliveries == run.deliveries
                 && before.reason.isEmpty()
+                && !before.isExpedited
                 && before.keyHash == 0
                 && run.keyHash == 0;
     }
@@ -164,6 +169,7 @@ final class Acquisition {
     private void lock(Run run) {
         run.state = State.LOCKED;
         run.lock = lock;
+        run.isExpedited = false;
         run.deliveries++;
         run.timeMs = nowMs
                 + (request.getLockMs() > 0

@@ -15,6 +15,7 @@ import io.jofka.node.queues.proto.State;
 import java.util.Collection;
 import java.util.EnumSet;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -177,16 +178,25 @@ record Administration(QueueState queue, long nowMs) {
                                 + ". Resend single records instead, or allow it with includeCancelled (jofka queue reset --include-cancelled).");
             }
         }
+        // a replay never skips a record: a partition that has not reached the time yet stays where it is
+        List<Seek.To> moves = request.getOffsetsList().stream()
+                .filter(to -> !request.getReplays() || to.getStart().getOffset() <= partition(to).position)
+                .toList();
+        if (moves.size() < request.getOffsetsCount()
+                && moves.stream().allMatch(to -> to.getStart().getOffset() == partition(to).position)) {
+            return Outcome.refused(
+                    Fault.POLICY_VIOLATION,
+                    "There is nothing to replay: the queue has not reached that time yet. To skip its earlier records, reset it to offsets or to latest.");
+        }
         long removed = 0;
-        for (Seek.To to : request.getOffsetsList()) {
+        for (Seek.To to : moves) {
             long offset = to.getStart().getOffset();
-            boolean keepsEarlier = request.getReplays() && offset <= partition(to).position;
-            if (!keepsEarlier) {
+            if (!request.getReplays()) {
                 removed += OpenRecords.between(partition(to), 0, offset - 1).stream()
                         .mapToLong(run -> Math.min(offset, run.end()) - run.first)
                         .sum();
             }
-            queue.seek(partition(to), to.getStart(), keepsEarlier ? offset : 0);
+            queue.seek(partition(to), to.getStart(), request.getReplays() ? offset : 0);
         }
         queue.open.dropFreeSlots();
         return new Outcome.Ok<>(removed);

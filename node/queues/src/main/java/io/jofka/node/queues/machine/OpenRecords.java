@@ -33,6 +33,7 @@ final class OpenRecords {
     private int lowestFreeSlot;
     private int peakSlots;
     private long readyRuns;
+    private long expeditedRuns;
     private long heapBytes;
 
     long count(State state) {
@@ -50,6 +51,10 @@ final class OpenRecords {
 
     long heapBytes() {
         return heapBytes;
+    }
+
+    boolean hasExpedited() {
+        return expeditedRuns > 0;
     }
 
     boolean hasLock(long lockId) {
@@ -202,6 +207,7 @@ final class OpenRecords {
     private void count(Run run, int sign) {
         int records = sign * run.count;
         counts[run.state.getNumber()] += records;
+        expeditedRuns += run.isExpedited ? sign : 0;
         heapBytes += (long) sign * run.heapBytes();
         readyRuns += run.state == State.READY ? sign : 0;
         run.partition.readyRuns += run.state == State.READY ? sign : 0;

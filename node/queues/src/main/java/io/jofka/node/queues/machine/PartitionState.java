@@ -24,7 +24,7 @@ final class PartitionState {
     /** Kept by {@link OpenRecords}: all open records, and those that can be locked now. */
     final TreeSet<Run> open = new TreeSet<>(Run.BY_OFFSET);
 
-    final TreeSet<Run> available = new TreeSet<>(Run.BY_OFFSET);
+    final TreeSet<Run> available = new TreeSet<>(Run.DELIVERY_ORDER);
 
     /** The unfinished records that have a key, and the keys with a locked record. */
     final TreeSet<Run> byKey = new TreeSet<>(Run.BY_KEY);

@@ -143,15 +143,17 @@ record Redrives(QueueState queue, Redrive request, long nowMs) {
         return reply;
     }
 
-    /** A record that waits keeps its attempts. */
+    /** A record that waits keeps its attempts, and goes before all others if the request lists it. */
     private void redrive(Run run) {
         if (request.getDiscards() && run.deliveries == 0 && run.reason.equals(RESENT)) {
             // its earlier ending holds again
             queue.open.remove(run);
         } else if (request.getDiscards()) {
             queue.finish(run, run.isUnfinished() ? Ending.Cause.CANCELLED : Ending.Cause.DISCARDED, nowMs);
-        } else if (run.state != State.READY) {
+        } else if (run.state != State.READY || request.getRecordsCount() > 0) {
             queue.open.change(run, () -> {
+                run.isExpedited = request.getRecordsCount() > 0 && run.isUnfinished();
+                run.timeMs = run.state == State.READY ? run.timeMs : nowMs;
                 if (!run.isUnfinished()) {
                     run.deliveries = 0;
                     run.lock = Run.Lock.NONE;
@@ -159,7 +161,6 @@ record Redrives(QueueState queue, Redrive request, long nowMs) {
                     run.isCopied = false;
                 }
                 run.state = State.READY;
-                run.timeMs = nowMs;
             });
         }
     }

@@ -17,6 +17,9 @@ final class Run {
     }
 
     static final Comparator<Run> BY_OFFSET = (a, b) -> Long.compare(a.first, b.first);
+    static final Comparator<Run> DELIVERY_ORDER = (a, b) -> a.isExpedited == b.isExpedited
+            ? Long.compare(a.first, b.first)
+            : Boolean.compare(b.isExpedited, a.isExpedited);
     static final Comparator<Run> BY_KEY =
             (a, b) -> a.keyHash == b.keyHash ? Long.compare(a.first, b.first) : Long.compare(a.keyHash, b.keyHash);
     static final Comparator<Run> BY_TIME =
@@ -41,6 +44,8 @@ final class Run {
     String reason = "";
     /** Whether it is dead, and the dead-letter topic has its value. */
     boolean isCopied;
+    /** Whether a user has asked for it to be delivered next. Its next lock ends that. */
+    boolean isExpedited;
     /** Its key in the log. */
     int slot;
 
@@ -58,6 +63,7 @@ final class Run {
         run.deliveries = range.getDeliveries();
         run.state = range.getState();
         run.isCopied = range.getCopied();
+        run.isExpedited = stored.getExpedited();
         run.timeMs = range.getTimeMs();
         run.reason = range.getReason().isEmpty() ? "" : range.getReason();
         if (stored.getLockId() != 0) {
@@ -87,6 +93,7 @@ final class Run {
         rest.deliveries = deliveries;
         rest.state = state;
         rest.isCopied = isCopied;
+        rest.isExpedited = isExpedited;
         rest.timeMs = timeMs;
         rest.lock = lock;
         rest.reason = reason;
@@ -119,6 +126,7 @@ final class Run {
                 .setHolder(lock.holder())
                 .setNode(lock.node())
                 .setKeyHash(keyHash)
+                .setExpedited(isExpedited)
                 .build();
     }
 }

@@ -14,6 +14,7 @@ import io.jofka.node.queues.machine.Ids;
 import io.jofka.node.queues.proto.Ack;
 import io.jofka.node.queues.proto.Attempt;
 import io.jofka.node.queues.proto.Exchange;
+import io.jofka.node.queues.proto.Offset;
 import io.jofka.node.queues.proto.PushTarget;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.data.schema.RecordDecoder;
@@ -56,6 +57,7 @@ final class PushWorker {
     private final String user;
     private final Owner owner;
     private final Semaphore slots;
+    private final ThrottleLimit throttles = new ThrottleLimit();
     private final Phaser acknowledging = new Phaser(1);
     private final CountDownLatch stopped = new CountDownLatch(1);
     private @Nullable PushFilter filter;
@@ -331,10 +333,10 @@ final class PushWorker {
 
     private void judge(WebhookCall call, Deliveries.Delivery delivery, Ack.Builder ack) {
         String error = call.attempt().getError();
+        Offset record = Ids.offset(delivery.partition(), delivery.record().offset());
         health.record(
                 call.attempt().toBuilder()
-                        .setRecord(Ids.offset(
-                                delivery.partition(), delivery.record().offset()))
+                        .setRecord(record)
                         .setDeliveries(delivery.range().getDeliveries())
                         .build(),
                 node.maxAttempts().getAsInt());
@@ -342,12 +344,16 @@ final class PushWorker {
         ack.setReason(error);
         if (error.isEmpty()) {
             ack.setAction(Ack.Action.ACCEPT);
+            throttles.accepted(record);
         } else if (call.isGone()) {
             pause();
             ack.setDurationMs(WAIT_MS);
         } else if (call.asksToSlowDown()) {
             // others go first, in case this record is the cause
             ack.setDurationMs(health.throttle(call.retryAfterMs()) + WAIT_MS);
+            if (throttles.countsAsAttempt(record, platform.clock().nanos())) {
+                ack.setAction(Ack.Action.RELEASE).setKeepsBackoff(true);
+            }
         } else {
             health.failed(!call.isBadRecord());
             ack.setAction(Ack.Action.RELEASE).setDurationMs(call.retryAfterMs()).setKeepsBackoff(true);

@@ -11,6 +11,7 @@ import io.jofka.node.queues.coordinator.QueueReader;
 import io.jofka.node.queues.coordinator.Undelivered;
 import io.jofka.node.queues.machine.Ids;
 import io.jofka.node.queues.proto.Range;
+import io.jofka.node.records.search.JsonKey;
 import io.jofka.node.rest.CallerAccess;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.data.json.JsonOut;
@@ -22,10 +23,11 @@ import io.jofka.node.rest.data.schema.RecordPart;
 import io.jofka.node.server.Platform;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.LongStream;
 
-/** Selects the records with one key: its stored text, or the value that its schema decodes. For one request; blocks, and throws problems. */
+/** Selects the records with one key: its stored text, or the same JSON as it is stored or as its schema decodes it. For one request; blocks, and throws problems. */
 final class KeyMatcher {
     static final int MAX_KEY = 4_096;
 
@@ -34,6 +36,7 @@ final class KeyMatcher {
     private final RecordDecoder decoder;
     private final byte[] key;
     private final JsonPath whole;
+    private final JsonKey sameJson;
 
     KeyMatcher(Platform platform, QueueCoordination queues, String key) {
         CallerAccess caller = CallerAccess.current();
@@ -43,6 +46,7 @@ final class KeyMatcher {
                 .schemas()
                 .decoder(topic -> caller.shows(AclOperation.DESCRIBE, ResourceType.TOPIC, topic));
         this.key = key.getBytes(StandardCharsets.UTF_8);
+        this.sameJson = new JsonKey(this.key);
         this.whole = JsonPath.parse("", platform.data().limits().maxJsonDepth()).orElseThrow();
     }
 
@@ -69,12 +73,16 @@ final class KeyMatcher {
                 .topic(partition.topicId())
                 .map(TopicImage::name)
                 .orElse("");
+        byte[] stored = new byte[record.key().remaining()];
+        record.key().duplicate().get(stored);
         JsonOut json = new JsonOut(0);
         try {
-            return ByteBuffer.wrap(key).equals(record.key())
+            return Arrays.equals(key, stored)
+                    || sameJson.matches(stored, 0, stored.length)
                     || (decoder.decode(topic, RecordPart.KEY, record, false, JsonView.PLAIN, json)
                                     != RecordDecoder.NO_SCHEMA
-                            && whole.matches(ByteBuffer.wrap(json.array(), 0, json.length()), key));
+                            && (whole.matches(ByteBuffer.wrap(json.array(), 0, json.length()), key)
+                                    || sameJson.matches(json.array(), 0, json.length())));
         } catch (InvalidValue undecodable) {
             return false;
         }

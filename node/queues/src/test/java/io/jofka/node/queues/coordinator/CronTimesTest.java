@@ -45,7 +45,17 @@ class CronTimesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"* * * *", "60 * * * *", "*/0 * * * *", "0 22-2 * * *", "0 0 * * 8", "0 2 * * ? *", "soon"})
+    @ValueSource(
+            strings = {
+                "* * * *",
+                "60 * * * *",
+                "*/0 * * * *",
+                "0 22-2 * * *",
+                "0 0 * * 8",
+                "0 2 * * ? *",
+                "0 0 5L * *",
+                "soon"
+            })
     void otherTextIsRejected(String cron) {
         assertThrows(IllegalArgumentException.class, () -> new CronTimes(cron, ZoneOffset.UTC));
     }

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Recognizes a JSON object whatever its spacing, escapes and order of members. */
-final class JsonKey {
+/** Recognizes a JSON object or array whatever its spacing, escapes and order of members. */
+public final class JsonKey {
     private static final int MAX_DEPTH = 64;
     private static final int MAX_BYTES = 64 << 10;
     private static final long ESCAPED = -1;
@@ -19,13 +19,13 @@ final class JsonKey {
     private final @Nullable Object wanted;
     private final long checksum;
 
-    JsonKey(byte[] text) {
+    public JsonKey(byte[] text) {
         wanted = parse(text, 0, text.length);
         checksum = checksum(text, 0, text.length);
     }
 
-    boolean matches(byte[] bytes, int from, int to) {
-        if (wanted == null || from >= to || bytes[from] != '{') {
+    public boolean matches(byte[] bytes, int from, int to) {
+        if (wanted == null || from >= to || (bytes[from] != '{' && bytes[from] != '[')) {
             return false;
         }
         long other = checksum(bytes, from, to);
