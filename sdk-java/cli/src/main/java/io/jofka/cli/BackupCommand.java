@@ -59,6 +59,9 @@ final class BackupCommand implements Callable<Integer> {
             rejectFolderOptions();
             return print("Saved", main.admin().backups().create());
         }
+        Usage.reject(
+                target.toString().matches("(?s)[A-Za-z][A-Za-z0-9+]+:/.*"),
+                "the FOLDER is a URL. Name a local folder, or leave it out to back up to the jofka.tier.url of the nodes");
         BackupResult saved;
         try (Nodes nodes = main.nodes();
                 Progress progress = main.progress()) {

@@ -128,7 +128,7 @@ final class RestoreCommand implements Callable<Integer> {
                 Progress progress = main.progress()) {
             progress.show("Checking the backup and the cluster");
             ClusterRestore restore = new ClusterRestore(main.admin(), nodes, main.timeout());
-            restored = restore(BackupFolder.open(Path.of(source)), restore, progress);
+            restored = restore(BackupFolder.open(Path.of(source), new TopicSelection(topics)), restore, progress);
             gap = restore.gap();
         }
         if (gap > 0) {

@@ -78,10 +78,11 @@ final class TierCommands {
                 number("PARTITION", RestoredPartition::partition),
                 number("START", RestoredPartition::startOffset),
                 number("END", RestoredPartition::endOffset));
-        if (all.stream().anyMatch(RestoredPartition::tiered)) {
-            out.say(
-                    "Records and changes after that time are not restored. For those that tiering has uploaded, add --topic NAME --as OTHER --later-records.");
-        }
+        out.say("Records and changes after that time are not restored."
+                + (all.stream().anyMatch(RestoredPartition::tiered)
+                        ? " For those that tiering has uploaded, add --topic NAME --as OTHER --later-records --generation "
+                                + report.generation() + " --at " + report.metadataSavedAt() + "."
+                        : ""));
         report.damage().forEach(sentence -> out.say("Damage: " + sentence));
         report.notes().forEach(out::say);
     }

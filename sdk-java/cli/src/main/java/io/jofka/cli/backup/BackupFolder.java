@@ -20,6 +20,7 @@ import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -63,6 +64,11 @@ public final class BackupFolder {
 
     /** Opens a finished backup and checks all files. Reads each of them once. */
     public static BackupFolder open(Path root) throws IOException {
+        return open(root, topic -> true);
+    }
+
+    /** Checks the shared files and those of some topics, so that damage elsewhere does not stop their restore. */
+    public static BackupFolder open(Path root, Predicate<String> topics) throws IOException {
         Path list = root.resolve(SUMS);
         if (!Files.exists(list)) {
             throw new IOException(
@@ -79,15 +85,26 @@ public final class BackupFolder {
             folder.sums.put(parts[1], parts[0]);
         }
         for (Map.Entry<String, String> file : folder.sums.entrySet()) {
-            folder.check(file.getKey(), file.getValue());
+            if (topicOf(file.getKey()).map(topics::test).orElse(true)) {
+                folder.check(file.getKey(), file.getValue());
+            }
         }
         return folder;
     }
 
+    /** Empty for shared files. Those include the idempotency keys, which every restore reads. */
+    private static Optional<String> topicOf(String file) {
+        String[] parts = file.split("/", -1);
+        return parts.length == 3 && !parts[1].startsWith("__") ? Optional.of(parts[1]) : Optional.empty();
+    }
+
     private void check(String name, String sum) throws IOException {
+        String advice = topicOf(name).isPresent()
+                ? " Other topics can be restored with --topic."
+                : " The backup cannot be restored.";
         Path file = root.resolve(name);
         if (!Files.exists(file)) {
-            throw new IOException(file + " is missing. The backup cannot be restored.");
+            throw new IOException(file + " is missing." + advice);
         }
         MessageDigest digest = sha256();
         try (InputStream in = new DigestInputStream(Files.newInputStream(file), digest)) {
@@ -97,7 +114,7 @@ public final class BackupFolder {
             }
         }
         if (!HexFormat.of().formatHex(digest.digest()).equals(sum)) {
-            throw new IOException(file + " is damaged: its checksum is wrong. The backup cannot be restored.");
+            throw new IOException(file + " is damaged: its checksum is wrong." + advice);
         }
     }
 

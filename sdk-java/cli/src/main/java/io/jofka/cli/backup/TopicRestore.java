@@ -147,6 +147,9 @@ final class TopicRestore {
         }
         checkRights(obstacles);
         Map<String, String> limits = isOurs() ? INTERIM : TopicBackup.effectiveConfigs(topics, name);
+        if (!isOurs() && lacksRecords) {
+            checkCleanup(limits, obstacles);
+        }
         Integer known = saved.largestBatch();
         largestBatch = known == null ? 0 : known;
         for (PartitionRestore partition : known == null || !isOurs() ? partitions : List.<PartitionRestore>of()) {
@@ -158,6 +161,29 @@ final class TopicRestore {
                     .ifPresent(reason -> obstacles.add(
                             "Topic " + name + " exists, and its " + reason + ". Change that, or delete the topic."));
         }
+    }
+
+    /** A topic that exists must not delete restored records only because nobody has set what the saved topic had. */
+    private void checkCleanup(Map<String, String> effective, Obstacles obstacles) {
+        Map<String, String> before = new HashMap<>(Objects.requireNonNullElse(saved.inherited(), Map.of()));
+        before.putAll(saved.configs());
+        before.keySet().removeAll(Objects.requireNonNull(existing).configs().keySet());
+        String policy = effective.getOrDefault("cleanup.policy", "");
+        before.forEach((key, value) -> {
+            boolean deletesMore = switch (key) {
+                case "cleanup.policy" ->
+                    Stream.of("delete", "compact").anyMatch(way -> policy.contains(way) && !value.contains(way));
+                // without a sign, -1 is the largest value
+                case "retention.ms", "retention.bytes" ->
+                    policy.contains("delete") && Long.compareUnsigned(limit(effective, key), limit(before, key)) < 0;
+                default -> false;
+            };
+            if (deletesMore) {
+                obstacles.add("Topic " + name + " exists, and its default " + key + "=" + effective.get(key)
+                        + " would delete records that the saved " + key + "=" + value
+                        + " kept. Set that configuration, or delete the topic.");
+            }
+        });
     }
 
     private boolean isContinuable() throws IOException, InterruptedException {

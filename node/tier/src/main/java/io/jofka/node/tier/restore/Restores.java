@@ -13,7 +13,6 @@ import io.jofka.node.common.TopicPartition;
 import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.MetadataImage;
 import io.jofka.node.metadata.TierTables;
-import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.metadata.config.NodeConfigKeys;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.body.BodyFields;
@@ -267,10 +266,9 @@ public final class Restores {
                         .anyMatch(log -> OwnCluster.matches(List.of(pattern), log.getTopic())));
         if (begun.isEmpty()) {
             SourceBackup chosen = sources.choose(choice, ownGeneration(), !patterns.isEmpty(), hasTopics);
-            if (!patterns.isEmpty() && choice.at() == null) {
-                requireSameTopics(chosen, patterns);
-            }
-            return chosen;
+            return !patterns.isEmpty() && choice.at() == null
+                    ? new TopicBackupChoice(chosen, patterns).checked()
+                    : chosen;
         }
         String key = begun.get();
         String url = sources.url(choice.url());
@@ -291,33 +289,6 @@ public final class Restores {
                                 + (patterns.isEmpty()
                                         ? "Another backup needs a new cluster."
                                         : "To use another, delete the unfinished topics.")));
-    }
-
-    /** A client may have created a deleted topic again, and the newest backup then has the empty one. */
-    private static void requireSameTopics(SourceBackup chosen, List<String> patterns) {
-        List<TopicImage> topics =
-                OwnCluster.topics(
-                                SavedImages.unpack(chosen.backup().getMetadata().getRecords()))
-                        .stream()
-                        .filter(topic -> OwnCluster.matches(patterns, topic.name()))
-                        .toList();
-        Sources.newest(
-                        chosen.url(),
-                        chosen.folder(),
-                        listed -> listed.timeMs() < chosen.listed().timeMs(),
-                        backup -> {
-                            MetadataImage earlier =
-                                    SavedImages.unpack(backup.getMetadata().getRecords());
-                            return topics.stream()
-                                    .anyMatch(
-                                            topic -> earlier.topic(topic.name()).isPresent()
-                                                    && earlier.topic(topic.id()).isEmpty());
-                        })
-                .ifPresent(earlier -> {
-                    throw OwnCluster.refusal("A topic was deleted and created again. For the earlier one, add --at "
-                            + Instant.ofEpochMilli(earlier.listed().timeMs()) + "; for the later one, --at "
-                            + Instant.ofEpochMilli(chosen.listed().timeMs()) + ".");
-                });
     }
 
     /** Waits a while for the tiered objects to be copied. */

@@ -1,0 +1,99 @@
+package io.jofka.tests.tier;
+
+import static org.hamcrest.MatcherAssert.assertThat;
+import static org.hamcrest.Matchers.containsString;
+import static org.hamcrest.Matchers.is;
+
+import io.jofka.cli.EmbeddedCli;
+import io.jofka.tests.harness.NodeOptions;
+import io.jofka.tests.harness.TestNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Bringing back topics that were deleted from a running cluster. */
+class DeletedTopicsIT {
+    @SuppressWarnings("NullAway.Init")
+    private static TestNode node;
+
+    @SuppressWarnings("NullAway.Init")
+    @TempDir
+    private static Path folder;
+
+    @BeforeAll
+    static void start() throws IOException {
+        node = TestNode.start(NodeOptions.fresh("deleted-topics")
+                .withProperty("jofka.groups.partitions", "1")
+                .withProperty("jofka.tier.url", "file:" + Files.createDirectory(folder.resolve("store")))
+                .withProperty("jofka.backup.interval", "0s"));
+    }
+
+    @AfterAll
+    static void stop() {
+        node.close();
+    }
+
+    private static EmbeddedCli.Outcome cli(String line) {
+        return new EmbeddedCli(node.rest(), folder).run(line);
+    }
+
+    private static void run(String... lines) {
+        List.of(lines).forEach(line -> cli(line).ok());
+    }
+
+    private static void produce(String topic) {
+        node.api()
+                .post("/topics/" + topic + "/records", "{\"records\":[{\"key\":\"k\",\"value\":\"v\"}]}")
+                .orFail();
+    }
+
+    @Test
+    void topicsThatWereDeletedAtDifferentTimesAreNotRestoredInPartWithoutAWord() {
+        run("topic create pay-eu", "topic create pay-us", "backup", "topic delete pay-eu");
+        produce("pay-us");
+        run("backup", "topic delete pay-us");
+        assertThat(
+                cli("restore file:DIR/store --topic pay-eu --topic pay-us").failed(1),
+                containsString("Restore them one by one"));
+        assertThat(cli("restore file:DIR/store --topic pay-*").ok(), containsString("Topic pay-eu is not included"));
+        assertThat(cli("consume pay-us --end --format value").ok(), is("v\n"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"prices, cleanup.policy=compact", "ledger, retention.ms=-1"})
+    void aTopicThatWasCreatedAgainMustKeepTheRestoredRecords(String topic, String config) {
+        run("topic create " + topic + " -c " + config);
+        produce(topic);
+        run(
+                "backup DIR/" + topic + " --topic " + topic,
+                "topic delete " + topic,
+                "topic create " + topic + " -c min.insync.replicas=1");
+        assertThat(cli("restore DIR/" + topic).err(), containsString("would delete records that the saved " + config));
+        assertThat(cli("consume " + topic + " --end").ok(), is(""));
+        run("config set --topic " + topic + " " + config, "restore DIR/" + topic);
+        assertThat(cli("consume " + topic + " --end --format value").ok(), is("v\n"));
+    }
+
+    @Test
+    void aDamagedFileStopsOnlyTheRestoreOfItsTopic() throws IOException {
+        run("topic create mails", "topic create stock");
+        List.of("mails", "stock").forEach(DeletedTopicsIT::produce);
+        run("backup DIR/cut --topic mails --topic stock", "topic delete mails", "topic delete stock");
+        Files.writeString(folder.resolve("cut/topics/mails/0.batches"), "cut");
+        assertThat(cli("restore DIR/cut --topic mails").failed(5), containsString("its checksum is wrong"));
+        run("restore DIR/cut --topic stock");
+        assertThat(cli("consume stock --end --format value").ok(), is("v\n"));
+    }
+
+    @Test
+    void aUrlIsNotTakenForTheFolderOfABackup() {
+        assertThat(cli("backup file:DIR/store").failed(2), containsString("is a URL"));
+    }
+}
