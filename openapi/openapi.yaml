@@ -1065,7 +1065,7 @@ paths:
       tags: [Queues]
       summary: Continue at other offsets
       description: |
-        Forgets the delayed, released and dead records of the partitions; going back to a time keeps those before it. The queue must have no share consumers and no locked records.
+        Forgets the delayed, released and dead records of the partitions; a reset to a time only goes back, and keeps those before it. The queue must have no share consumers and no locked records.
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/QueueReset'}}}}
       responses:
         '200': {description: "The queue", content: {application/json: {schema: {$ref: '#/components/schemas/QueueInfo'}}}}
@@ -3516,6 +3516,7 @@ components:
         lagRecords: {type: integer, format: int64}
         lagSeconds: {type: integer, format: int64, description: Age of the oldest unprocessed record}
         member: {type: string, description: The member to which the partition is assigned}
+        deletedRecords: {type: integer, format: int64, description: The part of the lag that was deleted before the group read it. Absent if there is none}
     GroupLag:
       type: object
       required: [group, lagRecords, lagSeconds, partitions]
@@ -3541,7 +3542,7 @@ components:
       type: object
       properties:
         to: {type: string, maxLength: 64, description: "earliest, latest, an offset, or a time (RFC 3339, a date, a time ago such as -5m, or milliseconds since 1970)"}
-        shiftBy: {type: integer, format: int64, description: Number of records to skip. Negative values go back}
+        shiftBy: {type: integer, format: int64, description: Number of offsets to skip. Negative values go back}
         topics: {type: array, maxItems: 1000, items: {type: string}, description: Reset all partitions of these topics}
         offsets: {type: array, maxItems: 10000, items: {$ref: '#/components/schemas/FetchPosition'}, description: New offset of each partition}
         partitions: {type: array, minItems: 1, items: {type: integer, format: int32, minimum: 0}, description: Reset only these partitions of the one topic in topics}
@@ -3554,8 +3555,8 @@ components:
         partition: {type: integer, format: int32}
         from: {type: integer, format: int64, description: Absent if nothing is committed}
         to: {type: integer, format: int64}
-        skipped: {type: integer, format: int64, description: Number of records that will be skipped}
-        repeated: {type: integer, format: int64, description: Number of records that will be read again}
+        skipped: {type: integer, format: int64, description: "Number of offsets that will be skipped. Like the lag, it includes transaction markers and compacted records"}
+        repeated: {type: integer, format: int64, description: Number of offsets that will be read again}
     OffsetResetResult:
       type: object
       required: [moves, dryRun]

@@ -185,7 +185,8 @@ test('a shared dead-letter topic is replayed by origin, without a record that do
   await createTopic(request, 'refunds', { 'max.message.bytes': 1_900 });
   const from = (origin: string, value = 'v') => ({ value, headers: [{ name: '__dlq.errors.topic', value: origin }] });
   await produce(request, 'shared.dlq', [
-    from('payments'),
+    from('payouts'),
+    { value: 'v', headers: [{ name: 'kafka_dlt-original-topic', value: 'payouts' }] },
     from('refunds', 'x'.repeat(2_000)),
     ...Array.from({ length: 200 }, () => from('refunds')),
   ]);
@@ -195,6 +196,47 @@ test('a shared dead-letter topic is replayed by origin, without a record that do
   await button(page, 'Leave this record out').click();
   await button(page, 'Send').click();
   await expect(page.getByText('Sent 200 records', { exact: true })).toBeVisible();
+
+  // no listed record is from this topic, and its dead letters name it in two ways
+  await createTopic(request, 'payouts');
+  await page.reload();
+  await button(page, 'Send all to a topic…').click();
+  await page.getByLabel('Target topic').fill('payouts');
+  await page.route('**/records/copy*', (route) => route.fetch().then(() => route.abort()), { times: 1 });
+  await button(page, 'Send').click();
+  await button(page, 'Continue').focus();
+  const question = page.waitForEvent('dialog').then(async (dialog) => {
+    await dialog.dismiss();
+    return dialog.message();
+  });
+  await page.keyboard.press('Escape');
+  expect(await question).toContain('Not all records are sent');
+  await button(page, 'Continue').click();
+  await expect(page.getByText('Sent 2 records', { exact: true })).toBeVisible();
+  await expect(page.getByText('Left out by the filters: 201 records.')).toBeVisible();
+});
+
+test('a reset applies the time of its preview, and deleted records are named', async ({ page, request }) => {
+  await createTopic(request, 'audits');
+  await produce(request, 'audits', [{ value: 'lost' }, { value: 'kept' }]);
+  const api = `${url()}/api/v1`;
+  await expect(
+    await request.patch(`${api}/groups/auditors/offsets`, { data: { to: 'earliest', topics: ['audits'] } }),
+  ).toBeOK();
+  await expect(
+    await request.post(`${api}/topics/audits/partitions/0/truncate`, { data: { beforeOffset: 1 } }),
+  ).toBeOK();
+  await open(page, '/groups/auditors');
+  await expect(page.getByText('The group has missed 1 record')).toBeVisible();
+  await button(page, 'Reset offsets…').click();
+  const preview = page.waitForRequest((sent) => /"to":"\d{4}-/.test(sent.postData() ?? ''));
+  await page.getByRole('combobox', { name: 'Reset to' }).selectOption('A time ago');
+  const planned = (await preview).postData();
+  await page.getByLabel('Type auditors to confirm').fill('auditors');
+  const reset = page.waitForResponse('**/groups/auditors/offsets');
+  await button(page, 'Reset').click();
+  expect((await reset).request().postData()).toBe(planned);
+  await expect(await request.delete(`${api}/groups/auditors`)).toBeOK();
 });
 
 test('a search is not complete while records wait for a transaction', async ({ page, request }) => {

@@ -10,7 +10,7 @@ import { PlanDialog } from '../ui/PlanDialog';
 import { AssignmentStrip } from './AssignmentStrip';
 import { GroupState } from './groupColumns';
 import { LagPanel } from './LagPanel';
-import { lagCause } from './lagCause';
+import { deletedUnread, lagCause } from './lagCause';
 import { ResetDialog } from './ResetDialog';
 
 const route = getRouteApi('/groups/$group');
@@ -31,6 +31,7 @@ export function GroupScreen() {
   const behind = useApiQuery(['group', group, 'lag'], lag, { everyMs: 2_000 });
   const past = useApiQuery(['group', group, 'lag', 'history'], history);
   const cause = behind.data && described.data && lagCause(behind.data, described.data.members ?? 0);
+  const deleted = behind.data ? deletedUnread(behind.data) : 0;
   const setReset = (open: boolean) =>
     void navigate({
       to: '/groups/$group',
@@ -64,6 +65,11 @@ export function GroupScreen() {
       <AsyncContent of={described}>
         {() => (
           <>
+            {deleted > 0 && (
+              <div className="notice down">
+                The group has missed {plural(deleted, 'record')} that its topics have deleted.
+              </div>
+            )}
             {cause && <div className="notice leader">{cause}</div>}
             <section className="panel" aria-label="Partition assignment">
               <header>

@@ -31,12 +31,14 @@ export function ResetDialog({ group, lag, close }: ResetDialogProps) {
   const [zone] = useZone();
   const [time, setTime] = useState(() => toInput(zone, new Date(Date.now() - 3_600_000).toISOString()));
   const [ago, setAgo] = useState({ number: '1', unit: 'hours' });
+  // A fixed time, so that the reset does what its preview has shown.
+  const [openedMs] = useState(Date.now);
   const agoMs = storedValue(durationUnits, ago);
   const [count, setCount] = useState('0');
   const to = {
     earliest: way,
     latest: way,
-    ago: agoMs && `-${ago.number.trim()}${ago.unit.replace('milliseconds', 'ms')}`,
+    ago: agoMs && new Date(Math.max(0, openedMs - Number(agoMs))).toISOString(),
     time: fromInput(zone, time),
     offset: count,
     shift: count,
@@ -56,8 +58,8 @@ export function ResetDialog({ group, lag, close }: ResetDialogProps) {
       action="Reset"
       isIncomplete={!to}
       confirm={group}
-      // A time ago can lie ahead of a group that is far behind.
-      isDestructive={({ moves }) => (way === 'ago' || way === 'time') && moves.some(({ skipped = 0 }) => skipped > 0)}
+      // A time can lie ahead of a group that is far behind, and a shift can lack its minus sign.
+      isDestructive={({ moves }) => way !== 'latest' && moves.some(({ skipped = 0 }) => skipped > 0)}
       close={close}
       call={(dryRun) => (fetch) =>
         api.PATCH('/api/v1/groups/{group}/offsets', {

@@ -26,3 +26,7 @@ export function lagCause({ partitions, lagSeconds }: Schema['GroupLag'], members
   }
   return `${age} ${plural(behind.length, 'partition')} of ${partitions.length} ${behind.length === 1 ? 'is' : 'are'} behind, with ${plural(members, 'member')} in the group.`;
 }
+
+/** How many records were deleted before the group read them. */
+export const deletedUnread = ({ partitions }: Schema['GroupLag']) =>
+  partitions.reduce((sum, { deletedRecords = 0 }) => sum + deletedRecords, 0);

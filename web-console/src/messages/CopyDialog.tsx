@@ -1,4 +1,4 @@
-import { Link } from '@tanstack/react-router';
+import { Link, useBlocker } from '@tanstack/react-router';
 import { useState } from 'react';
 import { Failure } from '../api/client';
 import { TopicInput } from '../topics/TopicInput';
@@ -10,12 +10,14 @@ import { ProblemNotice } from '../ui/Problem';
 import { FailedNotice } from './FailedNotice';
 import { HeldBack } from './HeldBackNotice';
 import { type LogRecord, recordKey } from './incoming';
-import { cameFrom, originOf } from './origin';
+import { cameFrom, hasOrigins, originOf } from './origin';
 import { copyQuery, type Search } from './search';
 import { type Copied, copyCall, useCopy } from './useCopy';
 import { schemaFormatsOf, useView } from './view';
 
 type Place = Pick<LogRecord, 'partition' | 'offset'>;
+
+const UNFINISHED = 'Not all records are sent. If you leave now, a new copy repeats those that are. Leave anyway?';
 
 interface CopyDialogProps {
   search: Search;
@@ -38,7 +40,7 @@ export function CopyDialog({ search, selected, listed, close }: CopyDialogProps)
     .toSorted((a, b) => a.partition - b.partition || a.offset - b.offset)
     .map(({ partition, offset }) => ({ partition, offset }));
   // A dead-letter topic may be shared, and the list shows only its newest records.
-  const origin = isSelection ? undefined : cameFrom(target, listed);
+  const origin = !isSelection && hasOrigins(listed) ? cameFrom(target) : undefined;
   const others = skipped.map(({ partition, offset }) => `partition != ${partition} || offset != ${offset}`);
   const query = isSelection
     ? {}
@@ -64,11 +66,15 @@ export function CopyDialog({ search, selected, listed, close }: CopyDialogProps)
     : Object.keys(copyQuery(search)).length > 0
       ? 'all records that match the search, also those that are not listed yet,'
       : 'all records';
+  const isUnfinished = hasBegun && !isDone;
+  useBlocker({ disabled: !isUnfinished, shouldBlockFn: () => !confirm(UNFINISHED) });
+  const leave = () => (!isUnfinished || confirm(UNFINISHED)) && close();
   return (
-    <Dialog title="Send records to a topic" close={close} submit={() => !isRunning && !isDone && start(false)} wide>
+    <Dialog title="Send records to a topic" close={leave} submit={() => !isRunning && !isDone && start(false)} wide>
       <p>
-        Copies {what} of <strong>{topic}</strong>. The copies keep their keys, values and headers, and get the current
-        time. The originals stay.{times}
+        Copies {what} of <strong>{topic}</strong>
+        {isOnlyOrigin && origin && ' that came from the target'}. The copies keep their keys, values and headers, and
+        get the current time. The originals stay.{times}
       </p>
       <Field label="Target topic">
         <TopicInput
@@ -93,7 +99,7 @@ export function CopyDialog({ search, selected, listed, close }: CopyDialogProps)
       <Curl of={copyCall(request)} />
       <div className="pinned">
         {copied && (hasBegun || copied.dryRun) && (
-          <CopyProgress of={copied} target={target} isRunning={isRunning} close={close} />
+          <CopyProgress of={copied} target={target} isRunning={isRunning} isFiltered={!isSelection} close={close} />
         )}
         {(canSkip || !rejected) && (
           <ProblemNotice error={error}>
@@ -108,7 +114,7 @@ export function CopyDialog({ search, selected, listed, close }: CopyDialogProps)
           <div className="notice">Left out, as partition:offset: {skipped.map(recordKey).join(', ')}</div>
         )}
         <footer>
-          <button type="button" className="button" onClick={isRunning ? stop : close}>
+          <button type="button" className="button" onClick={isRunning ? stop : leave}>
             {isRunning ? 'Stop' : 'Close'}
           </button>
           {!hasBegun && (
@@ -131,11 +137,13 @@ function CopyProgress({
   of,
   target,
   isRunning,
+  isFiltered,
   close,
 }: {
   of: Copied;
   target: string;
   isRunning: boolean;
+  isFiltered: boolean;
   close: () => void;
 }) {
   const { dryRun, copied, atEnd, missedOffsets, heldBackOffsets, progress } = of;
@@ -146,6 +154,9 @@ function CopyProgress({
           {dryRun ? 'Would send' : 'Sent'} {plural(copied, 'record')}
           {!atEnd && ' so far'}
         </strong>
+        {atEnd && isFiltered && progress.scanned > copied && (
+          <span>Left out by the filters: {plural(progress.scanned - copied, 'record')}.</span>
+        )}
         {!atEnd && (
           <progress
             aria-label="Progress of the copy"

@@ -11,8 +11,9 @@ export function originOf(records: LogRecord[]): string | undefined {
   return topics.size === 1 ? [...topics][0] : undefined;
 }
 
-/** The expression for dead letters from a topic, if one of these records is such. */
-export function cameFrom(topic: string, records: LogRecord[]): string | undefined {
-  const name = records.map(originHeader).find((header) => header?.value === topic)?.name;
-  return name && `"${name}" in headers && headers["${name}"] == ${JSON.stringify(topic)}`;
-}
+/** Whether one of these records is a dead letter that names its topic. */
+export const hasOrigins = (records: LogRecord[]) => records.some(originHeader);
+
+/** The expression for the dead letters from a topic. */
+export const cameFrom = (topic: string) =>
+  `${JSON.stringify(ORIGIN_HEADERS)}.exists(name, name in headers && headers[name] == ${JSON.stringify(topic)})`;

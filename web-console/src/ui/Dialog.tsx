@@ -1,5 +1,6 @@
 import { IconX } from '@tabler/icons-react';
 import { type FormEvent, type ReactNode, useEffect, useId, useRef } from 'react';
+import { hasUnsavedInput } from '../app/unsavedInput';
 
 interface DialogProps {
   title: string;
@@ -40,7 +41,7 @@ export function Dialog({ title, close, submit, wide, covering, children }: Dialo
           close();
         }
       }}
-      onMouseDown={(event) => !covering && event.target === dialog.current && close()}
+      onMouseDown={(event) => !covering && event.target === dialog.current && !hasUnsavedInput() && close()}
     >
       <header>
         <h2 id={name}>{title}</h2>

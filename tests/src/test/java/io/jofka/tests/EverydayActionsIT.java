@@ -3,21 +3,27 @@ package io.jofka.tests;
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.containsString;
+import static org.hamcrest.Matchers.greaterThan;
 import static org.hamcrest.Matchers.is;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.jofka.cli.EmbeddedCli;
+import io.jofka.tests.harness.Await;
 import io.jofka.tests.harness.NodeOptions;
 import io.jofka.tests.harness.Rest;
 import io.jofka.tests.harness.TestNode;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.common.serialization.StringDeserializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -187,6 +193,54 @@ class EverydayActionsIT {
         } finally {
             api.patch("/nodes/1/configs", json("{'configs':{'log.retention.ms':null}}"))
                     .orFail();
+        }
+    }
+
+    private static String reset(String body) {
+        return api.patch("/groups/ledger/offsets", json(body))
+                .orFail()
+                .json()
+                .at("/moves/0/to")
+                .asText();
+    }
+
+    @Test
+    void anOpenTransactionNeitherHidesTheLagNorTurnsAResetAround() {
+        hourly("held", 1, 2);
+        String cursor = api.put("/transactions/open", json("{'timeoutMs':600000}"))
+                .orFail()
+                .json()
+                .get("cursor")
+                .asText();
+        api.post(
+                        "/topics/held/partitions/0/records",
+                        json("{'records':[{'timestampMs':" + (System.currentTimeMillis() - HOUR_MS) + "}]}")
+                                .getBytes(StandardCharsets.UTF_8),
+                        Map.of("Content-Type", "application/json", "Jofka-Transaction", cursor))
+                .orFail();
+        produce("held", 5, _ -> "{'value':'later'}");
+        assertThat(reset("{'to':'latest','topics':['held']}"), is("2"));
+        assertThat(api.get("/groups/ledger/lag").json().get("lagSeconds").asInt(), greaterThan(3_599));
+        assertThat(
+                List.of(reset("{'to':'6'}"), reset("{'shiftBy':1}"), reset("{'to':'latest'}")),
+                contains("6", "7", "7"));
+        api.delete("/topics/held").orFail();
+    }
+
+    @Test
+    void theLagNamesTheMembersOfAClassicGroup() {
+        api.createTopic("classic", 2, Map.of());
+        Map<String, Object> settings =
+                Map.of("bootstrap.servers", node.kafka(), "group.id", "classic", "group.protocol", "classic");
+        try (var consumer = new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
+            consumer.subscribe(List.of("classic"));
+            Await.until(
+                    Duration.ofMinutes(2),
+                    "it has partitions",
+                    () -> consumer.poll(Duration.ofMillis(100)).isEmpty()
+                            && !consumer.assignment().isEmpty());
+            String member = consumer.groupMetadata().memberId();
+            assertThat(api.get("/groups/classic/lag").json().findValuesAsText("member"), contains(member, member));
         }
     }
 }

@@ -10,4 +10,17 @@ public record PartitionLag(
         @Nullable Long endOffset,
         @Nullable Long lagRecords,
         @Nullable Long lagSeconds,
-        @Nullable String member) {}
+        @Nullable String member,
+        @Nullable Long deletedRecords) {
+    /** Without records that were deleted before the group read them. */
+    public PartitionLag(
+            String topic,
+            int partition,
+            @Nullable Long committedOffset,
+            @Nullable Long endOffset,
+            @Nullable Long lagRecords,
+            @Nullable Long lagSeconds,
+            @Nullable String member) {
+        this(topic, partition, committedOffset, endOffset, lagRecords, lagSeconds, member, null);
+    }
+}

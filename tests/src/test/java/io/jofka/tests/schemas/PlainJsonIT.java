@@ -384,6 +384,7 @@ class PlainJsonIT {
                 contains("unread"));
         topic.post("/partitions/0/truncate", "{'beforeOffset':1}").orFail();
         assertThat(topic.get("/groups/gone/lag").path("lagSeconds").asInt(), greaterThan(3_599));
+        assertThat(topic.get("/groups/gone/lag").findValuesAsText("deletedRecords"), contains("1"));
         node.api().delete("/topics/unread").orFail();
         assertThat(
                 topic.send("PATCH", "/groups/gone/offsets", "{'to':'latest'}").status(), is(422));

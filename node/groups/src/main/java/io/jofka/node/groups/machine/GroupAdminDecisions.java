@@ -82,6 +82,12 @@ record GroupAdminDecisions(Assignments assignments) {
     }
 
     private static MemberDescription description(Step step, Group group, GroupMember member, String protocol) {
+        // the leader of a classic group assigns the partitions, and the coordinator stores only its bytes
+        Optional<PartitionSet> classic =
+                type(group) == GroupType.CLASSIC && protocolType(group).equals(ConsumerGroup.PROTOCOL_TYPE)
+                        ? ConsumerProtocol.assignment(member.current().assignment(), step.topics)
+                                .map(ConsumerProtocol.Assignment::partitions)
+                        : Optional.empty();
         return new MemberDescription(
                 member.id(),
                 member.self().instance(),
@@ -91,8 +97,8 @@ record GroupAdminDecisions(Assignments assignments) {
                 member.current().epoch(),
                 member.self().topics(),
                 TopicScope.expression(member.self().pattern()),
-                StreamsAssignments.partitions(step.topics, group, shownAssignment(member)),
-                StreamsAssignments.partitions(step.topics, group, member.target()),
+                classic.orElseGet(() -> StreamsAssignments.partitions(step.topics, group, shownAssignment(member))),
+                classic.orElseGet(() -> StreamsAssignments.partitions(step.topics, group, member.target())),
                 member.self().protocols().stream()
                         .filter(known -> known.name().equals(protocol))
                         .map(Protocol::metadata)

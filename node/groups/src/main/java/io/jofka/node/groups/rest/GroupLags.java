@@ -133,7 +133,10 @@ record GroupLags(Platform platform, GroupCalls groups, GroupOffsets offsets) {
         return ages;
     }
 
-    private static PartitionLag view(Row row, @Nullable Long age) {
+    private PartitionLag view(Row row, @Nullable Long age) {
+        long deleted = row.committed() < 0
+                ? 0
+                : OffsetGaps.used(platform.images().current(), row.partition(), row.committed(), row.position());
         Long records = nullIfUnknown(row.records());
         return new PartitionLag(
                 row.topic(),
@@ -142,7 +145,8 @@ record GroupLags(Platform platform, GroupCalls groups, GroupOffsets offsets) {
                 nullIfUnknown(row.end()),
                 records,
                 records != null && records == 0 ? Long.valueOf(0) : age,
-                row.member());
+                row.member(),
+                deleted == 0 ? null : deleted);
     }
 
     private static @Nullable Long nullIfUnknown(long value) {

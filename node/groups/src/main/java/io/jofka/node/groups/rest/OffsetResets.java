@@ -75,7 +75,7 @@ record OffsetResets(GroupCalls groups, MetadataImages images, OffsetService offs
         if (!dryRun && !moves.isEmpty()) {
             commit(group, moves);
         }
-        return moves.stream().map(OffsetResets::view).toList();
+        return moves.stream().map(this::view).toList();
     }
 
     /**
@@ -130,7 +130,7 @@ record OffsetResets(GroupCalls groups, MetadataImages images, OffsetService offs
                 only(wanted.partitions(), partitions(group, committed, wanted.topics()));
         OffsetSpec to = wanted.to() == null
                 ? new OffsetSpec.Earliest()
-                : parse(wanted.to()).among(offsets, partitions, Isolation.READ_COMMITTED);
+                : parse(wanted.to()).among(offsets, partitions, Isolation.READ_UNCOMMITTED);
         Long shift = wanted.shiftBy();
         if (shift == null) {
             moves.addAll(ParallelLookups.map(
@@ -218,9 +218,13 @@ record OffsetResets(GroupCalls groups, MetadataImages images, OffsetService offs
                 .topic(partition.topicId())
                 .map(TopicImage::name)
                 .orElse("");
-        long offset = to.within(offsets, partition, Isolation.READ_COMMITTED);
-        return new Move(
-                topic, partition, committed.getOrDefault(partition, -1L), position(committed, partition), offset);
+        long position = position(committed, partition);
+        long offset = to.within(offsets, partition, Isolation.READ_UNCOMMITTED);
+        if (!(to instanceof OffsetSpec.At) && offset > position) {
+            // Only an offset may skip the records of an open transaction. A group that has read past them stays there.
+            offset = Math.max(position, to.within(offsets, partition, Isolation.READ_COMMITTED));
+        }
+        return new Move(topic, partition, committed.getOrDefault(partition, -1L), position, offset);
     }
 
     private void commit(String group, List<Move> moves) {
@@ -242,14 +246,14 @@ record OffsetResets(GroupCalls groups, MetadataImages images, OffsetService offs
                 });
     }
 
-    private static OffsetMove view(Move move) {
+    private OffsetMove view(Move move) {
         boolean known = move.from() >= 0;
         return new OffsetMove(
                 move.topic(),
                 move.partition().partition(),
                 known ? move.from() : null,
                 move.to(),
-                Math.max(0, move.to() - move.position()),
-                Math.max(0, move.position() - move.to()));
+                OffsetGaps.used(images.current(), move.partition(), move.position(), move.to()),
+                OffsetGaps.used(images.current(), move.partition(), move.to(), move.position()));
     }
 }

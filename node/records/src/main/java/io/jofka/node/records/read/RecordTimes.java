@@ -18,24 +18,39 @@ import java.util.OptionalLong;
 /** Looks up the timestamps of records. Thread-safe; call on virtual threads. */
 public record RecordTimes(FetchService log) {
 
-    /** Timestamp of the first record at or after an offset, in ms since 1970; empty if there is none to read now. */
+    private static final int MAX_FETCHES = 3;
+    private static final int LATER_FETCH_BYTES = 16 << 10;
+
+    /**
+     * Timestamp of the first record at or after an offset, in ms since 1970; empty if there is none to read now. Records of open
+     * transactions count, and transaction markers do not.
+     */
     public OptionalLong from(TopicPartition partition, long offset) {
-        List<FetchPosition> requested = List.of(new FetchPosition(partition, offset, 1));
-        FetchOutcome outcome = log.fetchLoaded(new FetchRequest(requested, 0, 1, 0, Isolation.READ_COMMITTED))
-                .getFirst();
-        if (!(outcome instanceof FetchOutcome.Data data)) {
-            return OptionalLong.empty();
+        long next = offset;
+        for (int fetches = 0; fetches < MAX_FETCHES; fetches++) {
+            int bytes = fetches == 0 ? 1 : LATER_FETCH_BYTES;
+            List<FetchPosition> requested = List.of(new FetchPosition(partition, next, bytes));
+            FetchOutcome outcome = log.fetchLoaded(new FetchRequest(requested, 0, bytes, 0, Isolation.READ_UNCOMMITTED))
+                    .getFirst();
+            if (!(outcome instanceof FetchOutcome.Data data)) {
+                break;
+            }
+            try (var slice = data.slice()) {
+                OptionalLong found = slice.isEmpty() ? OptionalLong.empty() : first(slice.toBuffer(), offset);
+                if (slice.isEmpty() || found.isPresent()) {
+                    return found;
+                }
+                next = slice.nextOffset();
+            }
         }
-        try (var slice = data.slice()) {
-            return slice.isEmpty() ? OptionalLong.empty() : first(slice.toBuffer(), offset);
-        }
+        return OptionalLong.empty();
     }
 
     private static OptionalLong first(ByteBuffer bytes, long offset) {
         try {
             for (BatchReader batch : BatchSequence.of(bytes, InflationLimits.defaults())) {
                 for (LogRecord record : batch) {
-                    if (record.offset() >= offset) {
+                    if (record.offset() >= offset && !batch.header().isControl()) {
                         return OptionalLong.of(record.timestampMs());
                     }
                 }
