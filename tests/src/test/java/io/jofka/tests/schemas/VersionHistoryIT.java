@@ -5,6 +5,7 @@ import static io.jofka.tests.schemas.TypedTopic.order;
 import static io.jofka.tests.schemas.TypedTopic.text;
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.contains;
+import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.is;
 
 import io.jofka.tests.harness.NodeOptions;
@@ -81,13 +82,16 @@ class VersionHistoryIT {
     }
 
     @Test
-    void deletingAVersionWithdrawsItsDefault() {
+    void onlyAPermanentDeletionChangesWhatAStoredRecordReadsAs() {
         TypedTopic topic = typed("withdrawn");
         topic.register("-value", order(""));
         topic.produce("{'value':{'n':1}}").orFail();
         topic.register("-value", order(field("'vat'", 91)));
         topic.deleteSubject("-value/versions/2");
         topic.register("-value", order(field("'vat'", 19)));
+        assertThat(text(topic.read("&readerVersion=latest").at("/0/value")), is("{'n':1,'vat':91}"));
+        topic.deleteSubject("-value/versions/2?permanent=true");
+        topic.deleteSubject("-value/versions/1");
         assertThat(text(topic.read("&readerVersion=latest").at("/0/value")), is("{'n':1,'vat':19}"));
     }
 
@@ -103,8 +107,11 @@ class VersionHistoryIT {
                 topic.post("/records?coerce=true", body("{'value':{'amount':'12,50'}}"))
                         .status(),
                 is(422));
-        topic.post("/records?coerce=true", body("{'value':{'amount':'1.5','note':'x'}}"))
-                .orFail();
-        assertThat(topic.column("value"), contains("{'amount':1.5,'note':'x'}"));
+        assertThat(
+                topic.post("/records?coerce=true", body("{'value':{'amount':'1.5','note':'x'}}"))
+                        .text(),
+                containsString("No single version"));
+        topic.post("/records?coerce=true", body("{'value':{'amount':'1.5'}}")).orFail();
+        assertThat(topic.column("value"), contains("{'amount':1.5}"));
     }
 }

@@ -14,7 +14,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.IntStream;
 
 /**
  * Shows the values of one version with the field names and defaults of the version that a reader has asked for.
@@ -41,15 +40,8 @@ record VersionReading(int id, ParsedSchema reader, List<ParsedSchema> history, F
                         "Subject '" + own.subject() + "' has no " + written.type + " schema with this readerVersion."));
         int from = versions.indexOf(own);
         int to = versions.indexOf(wanted);
-        List<Version> range = versions.subList(Math.min(from, to), Math.max(from, to) + 1);
-        List<ParsedSchema> schemas = range.stream()
+        List<ParsedSchema> history = versions.subList(Math.min(from, to), Math.max(from, to) + 1).stream()
                 .map(version -> ClassReading.parsed(catalog, version))
-                .toList();
-        List<ParsedSchema> history = IntStream.range(0, range.size())
-                .filter(i -> written.type == SchemaType.PROTOBUF
-                        || !isWithdrawn(range, i)
-                        || renames(schemas, i, recordName))
-                .mapToObj(schemas::get)
                 .toList();
         ParsedSchema reader = to < from ? history.getFirst() : history.getLast();
         Map<String, String> defaults = new HashMap<>();
@@ -59,35 +51,15 @@ record VersionReading(int id, ParsedSchema reader, List<ParsedSchema> history, F
             version.propertyDefaults().forEach(defaults::putIfAbsent);
         }
         defaults.keySet().removeIf(path -> reader.property(path, mapDepths).isEmpty());
-        for (int i = 1; i < range.size(); i++) {
+        for (int i = 1; i < history.size(); i++) {
+            int at = Math.min(from, to) + i;
             if (written.type == SchemaType.AVRO
-                    && range.get(i).number() > range.get(i - 1).number() + 1) {
-                requireNoHiddenRename(fields(schemas.get(i - 1), recordName), fields(schemas.get(i), recordName));
+                    && versions.get(at).number() > versions.get(at - 1).number() + 1) {
+                requireNoHiddenRename(fields(history.get(i - 1), recordName), fields(history.get(i), recordName));
             }
         }
         return new VersionReading(
                 wanted.id(), reader, history, new FieldRules(defaults, Map.of(), FieldRules.KEEPS_NULLS, mapDepths));
-    }
-
-    /** A version that was deleted while an older one stays was a mistake, so its defaults do not count. */
-    private static boolean isWithdrawn(List<Version> range, int index) {
-        return range.get(index).deleted()
-                && index < range.size() - 1
-                && range.subList(0, index).stream().anyMatch(older -> !older.deleted());
-    }
-
-    /** Whether a version may have renamed something of the one before. */
-    private static boolean renames(List<ParsedSchema> schemas, int index, String recordName) {
-        return schemas.get(index).hasAliases()
-                && (!schemas.get(index)
-                                .recordNames()
-                                .equals(schemas.get(index - 1).recordNames())
-                        || !fields(schemas.get(index), recordName)
-                                .types()
-                                .keySet()
-                                .containsAll(fields(schemas.get(index - 1), recordName)
-                                        .types()
-                                        .keySet()));
     }
 
     private static SchemaFields fields(ParsedSchema schema, String recordName) {

@@ -53,13 +53,11 @@ final class VersionSelection {
     private final Map<Integer, BitSet> conflicts = new ConcurrentHashMap<>();
 
     /** For each candidate with a JSON Schema, the properties that only other ones declare. */
-    private final Map<Integer, Undeclared> undeclared = new ConcurrentHashMap<>();
+    private final Map<Integer, Set<String>> undeclared = new ConcurrentHashMap<>();
     /** The ids of all versions of the subject, also deleted ones; oldest first. */
     private final List<Integer> history;
     /** The indexes in the history of the versions with aliases. */
     private final Supplier<List<Integer>> renames = Suppliers.memoize(this::findRenames);
-
-    private record Undeclared(Set<String> inOlder, Set<String> inNewer) {}
 
     VersionSelection(SchemaCatalog catalog, RecordPart part, List<Candidate> candidates, List<Version> versions) {
         this.catalog = catalog;
@@ -163,30 +161,34 @@ final class VersionSelection {
 
     /**
      * An open JSON Schema stores the cell of a column that it does not declare as unchecked text, so a row skips the versions that
-     * lack a column which another one declares. If all do, it skips those that have dropped one.
+     * lack a column which another one declares.
      */
     private BitSet lackingColumns(ByteBuffer json) {
         if (part == RecordPart.KEY || candidates.size() == 1 || !isJson(0)) {
             return NONE;
         }
         PostedValue row = PostedValue.of(json);
-        BitSet dropping = new BitSet();
         BitSet lacking = new BitSet();
         for (int rank = 0; rank < candidates.size(); rank++) {
-            Undeclared columns = undeclared.computeIfAbsent(
-                    rank, own -> new Undeclared(onlyIn(own + 1, candidates.size(), own), onlyIn(0, own, own)));
-            dropping.set(rank, row.hasAnyOf(columns.inOlder()));
-            lacking.set(rank, dropping.get(rank) || row.hasAnyOf(columns.inNewer()));
+            lacking.set(rank, row.hasAnyOf(undeclared.computeIfAbsent(rank, this::findUndeclared)));
         }
-        return lacking.cardinality() < candidates.size() ? lacking : dropping;
+        if (lacking.cardinality() == candidates.size()) {
+            throw new InvalidValue("No single version declares all the columns of the row. Drop the column '"
+                    + findUndeclared(0).stream()
+                            .filter(name -> row.hasAnyOf(Set.of(name)))
+                            .sorted()
+                            .findFirst()
+                            .orElseThrow()
+                    + "', which the newest one lacks, or name a version or schema id.");
+        }
+        return lacking;
     }
 
-    /** The properties that a range of candidates declares, and one other does not. */
-    private Set<String> onlyIn(int from, int to, int other) {
+    private Set<String> findUndeclared(int rank) {
         Set<String> paths = new HashSet<>();
-        if (isJson(other)) {
-            IntStream.range(from, to).forEach(rank -> paths.addAll(propertyPaths(rank)));
-            propertyPaths(other).forEach(paths::remove);
+        if (isJson(rank)) {
+            IntStream.range(0, candidates.size()).forEach(other -> paths.addAll(propertyPaths(other)));
+            propertyPaths(rank).forEach(paths::remove);
         }
         return Set.copyOf(paths);
     }
