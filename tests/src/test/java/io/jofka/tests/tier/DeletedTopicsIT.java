@@ -55,14 +55,15 @@ class DeletedTopicsIT {
     }
 
     @Test
-    void topicsThatWereDeletedAtDifferentTimesAreNotRestoredInPartWithoutAWord() {
+    void aRestoreNamesTheTopicsThatWereDeletedAtAnotherTime() {
         run("topic create pay-eu", "topic create pay-us", "backup", "topic delete pay-eu");
         produce("pay-us");
         run("backup", "topic delete pay-us");
         assertThat(
                 cli("restore file:DIR/store --topic pay-eu --topic pay-us").failed(1),
-                containsString("Restore them one by one"));
-        assertThat(cli("restore file:DIR/store --topic pay-*").ok(), containsString("Topic pay-eu is not included"));
+                containsString("last saved at different times"));
+        assertThat(
+                cli("restore file:DIR/store --topic pay-*").ok(), containsString("deleted before this backup: pay-eu"));
         assertThat(cli("consume pay-us --end --format value").ok(), is("v\n"));
     }
 
@@ -95,5 +96,40 @@ class DeletedTopicsIT {
     @Test
     void aUrlIsNotTakenForTheFolderOfABackup() {
         assertThat(cli("backup file:DIR/store").failed(2), containsString("is a URL"));
+    }
+
+    @Test
+    void theAdviceForATopicThatWasCreatedAgainTwiceLeadsToItsRecords() {
+        run("topic create carts");
+        produce("carts");
+        run(
+                "backup",
+                "topic delete carts",
+                "topic create carts",
+                "backup",
+                "topic delete carts",
+                "topic create carts",
+                "backup",
+                "topic delete carts");
+        String advice = cli("restore file:DIR/store --topic carts").failed(1);
+        run("restore file:DIR/store --topic carts "
+                + advice.replaceFirst("(?s).*carts with [1-9]\\d* bytes \\((.*?)\\).*", "$1"));
+        assertThat(cli("consume carts --end --format value").ok(), is("v\n"));
+    }
+
+    @Test
+    void readersOfATopicThatWasCreatedAgainRepeatNothing() {
+        run("topic create events");
+        produce("events");
+        run(
+                "group reset audit --topic events --to latest",
+                "backup DIR/events --topic events",
+                "topic delete events",
+                "topic create events",
+                "group reset audit --topic events --to earliest");
+        node.api().put("/queues/later", "{\"topics\":[\"events\"]}").orFail();
+        assertThat(cli("restore DIR/events").err(), containsString("Queue later gets no saved state"));
+        run("queue pause later", "restore DIR/events");
+        assertThat(node.api().get("/groups/audit/lag").json().get("lagRecords").asInt(), is(0));
     }
 }

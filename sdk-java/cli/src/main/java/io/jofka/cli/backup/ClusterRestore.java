@@ -1,6 +1,7 @@
 package io.jofka.cli.backup;
 
 import io.jofka.api.fault.Fault;
+import io.jofka.api.model.QueueInfo;
 import io.jofka.api.model.Quota;
 import io.jofka.api.model.Topic;
 import io.jofka.api.model.TopicSpec;
@@ -75,17 +76,15 @@ public final class ClusterRestore {
         ActiveSchemas active = new ActiveSchemas(
                 new RegistryReader(nodes), schemas.map(RegistryImport::versions).orElse(List.of()));
         List<TopicRestore> topics = checkTopics(files, backup, options, active, obstacles);
-        List<GroupRestore> groups = possible.stream()
-                .map(group -> GroupRestore.check(admin, group, options.prefix(), obstacles))
-                .toList();
         Set<String> written = topics.stream()
                 .filter(TopicRestore::isWritten)
                 .map(TopicRestore::name)
                 .collect(Collectors.toSet());
-        List<QueueRestore> queues = Stream.ofNullable(options.withGroups() ? backup.queues() : null)
-                .flatMap(List::stream)
-                .map(queue -> QueueRestore.check(admin, queue, options.prefix(), written, obstacles))
+        List<GroupRestore> groups = possible.stream()
+                .map(group -> GroupRestore.check(admin, group, options.prefix(), written, obstacles))
                 .toList();
+        List<QueueRestore> queues =
+                options.withGroups() ? checkQueues(backup, options.prefix(), written, obstacles) : List.of();
         Optional<SavedAccess> access = checkAccess(files, options, obstacles);
         if (isInRecoveryMode()) {
             obstacles.add(
@@ -114,6 +113,38 @@ public final class ClusterRestore {
                 new Manifest(backup.format(), backup.createdAt(), backup.topics(), possible),
                 notes,
                 possible.size() < wanted.size());
+    }
+
+    private List<QueueRestore> checkQueues(Manifest backup, String prefix, Set<String> written, Obstacles obstacles) {
+        List<QueueRestore> queues = Stream.ofNullable(backup.queues())
+                .flatMap(List::stream)
+                .map(queue -> QueueRestore.check(admin, queue, prefix, written, obstacles))
+                .toList();
+        for (QueueInfo other : existingQueues()) {
+            if (!other.paused()
+                    && other.topics().stream().anyMatch(written::contains)
+                    && queues.stream()
+                            .map(QueueRestore::queue)
+                            .noneMatch(saved -> saved.name().equals(other.name())
+                                    && !saved.offsets().isEmpty())) {
+                obstacles.add(
+                        "Queue " + other.name()
+                                + " gets no saved state, and would deliver all restored records. Pause it, or add --no-groups if it should.");
+            }
+        }
+        return queues;
+    }
+
+    private List<QueueInfo> existingQueues() {
+        try {
+            return admin.queues().list();
+        } catch (ProblemException e) {
+            // earlier versions have no queues
+            if (e.is(Fault.NOT_FOUND)) {
+                return List.of();
+            }
+            throw e;
+        }
     }
 
     private static List<SavedTopic> written(List<TopicRestore> topics) {

@@ -15,13 +15,13 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Commits the offsets that a group does not have yet: it may have continued since an earlier restore. */
+/** Commits the offsets that a group does not have yet, and replaces those in the topics that the restore writes to. */
 record GroupRestore(Admin admin, String name, List<FetchPosition> missing) {
     /** Only Kafka clients can create groups with longer names. */
     static final int MAX_NAME = 249;
 
     /** Finds what would stop the restore. Changes nothing. */
-    static GroupRestore check(Admin admin, SavedGroup saved, String prefix, Obstacles obstacles) {
+    static GroupRestore check(Admin admin, SavedGroup saved, String prefix, Set<String> written, Obstacles obstacles) {
         String name = prefix + saved.name();
         Set<String> known = new HashSet<>();
         boolean hasMembers = false;
@@ -35,7 +35,7 @@ record GroupRestore(Admin admin, String name, List<FetchPosition> missing) {
         }
         List<FetchPosition> missing = saved.offsets().stream()
                 .map(one -> new FetchPosition(prefix + one.topic(), one.partition(), one.offset()))
-                .filter(one -> !known.contains(one.topic() + "-" + one.partition()))
+                .filter(one -> written.contains(one.topic()) || !known.contains(one.topic() + "-" + one.partition()))
                 .toList();
         if (!missing.isEmpty()) {
             if (hasMembers) {

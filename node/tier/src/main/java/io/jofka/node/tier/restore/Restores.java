@@ -266,9 +266,7 @@ public final class Restores {
                         .anyMatch(log -> OwnCluster.matches(List.of(pattern), log.getTopic())));
         if (begun.isEmpty()) {
             SourceBackup chosen = sources.choose(choice, ownGeneration(), !patterns.isEmpty(), hasTopics);
-            return !patterns.isEmpty() && choice.at() == null
-                    ? new TopicBackupChoice(chosen, patterns).checked()
-                    : chosen;
+            return patterns.isEmpty() ? chosen : new TopicBackupChoice(chosen, patterns).checked(choice.at() != null);
         }
         String key = begun.get();
         String url = sources.url(choice.url());

@@ -1,64 +1,95 @@
 package io.jofka.node.tier.restore;
 
 import io.jofka.node.metadata.MetadataImage;
+import io.jofka.node.metadata.TierTables;
 import io.jofka.node.tier.backup.BackupStore;
 import io.jofka.node.tier.backup.OwnCluster;
 import io.jofka.node.tier.backup.SavedImages;
 import io.jofka.node.tier.proto.Backup;
 import io.jofka.node.tier.proto.SavedLog;
 import java.time.Instant;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
-import java.util.UUID;
+import java.util.Set;
+import java.util.stream.Collectors;
 
-/** Without a time, a restore of topics means their last saved state. This checks that one backup has it. Blocks, and throws problems. */
+/** Compares the backup that was chosen for some topics with what the other backups have of them. Blocks, and throws problems. */
 record TopicBackupChoice(SourceBackup chosen, List<String> patterns) {
-    /** Returns the backup, with a note for each matching topic that only earlier ones have. */
-    SourceBackup checked() {
-        Map<String, UUID> topics = matching(chosen.backup());
-        Map<String, String> notes = new TreeMap<>();
-        Instant chosenAt = Instant.ofEpochMilli(chosen.listed().timeMs());
-        for (BackupStore.Listed listed : Sources.backups(chosen.folder())) {
-            Instant time = Instant.ofEpochMilli(listed.timeMs());
-            Sources.read(chosen.folder(), listed)
-                    .map(this::matching)
-                    .orElse(Map.of())
-                    .forEach((name, id) -> {
-                        if (time.isAfter(chosenAt)) {
-                            throw OwnCluster.refusal("Topic " + name + " was last saved at " + time
-                                    + ", but the last backup with all these topics is that of " + chosenAt
-                                    + ". Restore them one by one, or add --at " + chosenAt + ".");
-                        } else if (!topics.containsKey(name)) {
-                            notes.putIfAbsent(
-                                    name,
-                                    "Topic " + name + " is not included: it was last saved at " + time
-                                            + ". Restore it with --topic " + name + ".");
-                        } else if (!id.equals(topics.get(name))) {
-                            // a client may have created a deleted topic again, and the newest backup then has the empty
-                            // one
-                            throw OwnCluster.refusal(
-                                    "A topic was deleted and created again. For the earlier one, add --at " + time
-                                            + "; for the later one, --at " + chosenAt + ".");
-                        }
-                    });
+    private static final int MAX_SHOWN = 20;
+
+    /** A topic that is created again gets another first id; one that is restored keeps it. */
+    private record Identity(String name, String firstId) {}
+
+    private record Saved(Identity topic, long timeMs, long bytes) {
+        String text() {
+            return topic.name + " with " + bytes + " bytes (--at " + Instant.ofEpochMilli(timeMs) + ")";
         }
-        return new SourceBackup(
-                chosen.url(),
-                chosen.folder(),
-                chosen.listed(),
-                chosen.backup().toBuilder().addAllNotes(notes.values()).build());
     }
 
-    /** The ids of the matching topics whose records the backup has. */
-    private Map<String, UUID> matching(Backup backup) {
+    /**
+     * Returns the backup, with a note on what only earlier ones have.
+     *
+     * @param hasTime without a time, the user expects the last saved state of each topic, so anything else is rejected
+     */
+    SourceBackup checked(boolean hasTime) {
+        long chosenMs = chosen.listed().timeMs();
+        Collection<Saved> last = lastSaved(hasTime ? chosenMs : Long.MAX_VALUE);
+        List<Saved> earlier = last.stream().filter(one -> one.timeMs < chosenMs).toList();
+        Set<String> names =
+                chosen.backup().getLogsList().stream().map(SavedLog::getTopic).collect(Collectors.toSet());
+        // a client may have created a deleted topic again, and the newest backup then has the empty one
+        boolean isCreatedAgain = earlier.stream().anyMatch(one -> names.contains(one.topic.name));
+        if (!hasTime && (isCreatedAgain || last.stream().anyMatch(one -> one.timeMs > chosenMs))) {
+            throw OwnCluster.refusal((isCreatedAgain
+                            ? "A topic was deleted and created again."
+                            : "The topics were last saved at different times.")
+                    + " Restore each with --topic and the time that you want: " + text(last));
+        }
+        Backup.Builder noted = chosen.backup().toBuilder();
+        if (!earlier.isEmpty()) {
+            noted.addNotes("Not included, because they were deleted before this backup: " + text(earlier));
+        }
+        return new SourceBackup(chosen.url(), chosen.folder(), chosen.listed(), noted.build());
+    }
+
+    /** The last backup of each matching topic up to a time. */
+    private Collection<Saved> lastSaved(long untilMs) {
+        Map<Identity, Saved> last = new HashMap<>();
+        for (BackupStore.Listed listed : Sources.backups(chosen.folder())) {
+            if (listed.timeMs() <= untilMs) {
+                Sources.read(chosen.folder(), listed)
+                        .ifPresent(backup -> sizes(backup)
+                                .forEach((topic, bytes) ->
+                                        last.putIfAbsent(topic, new Saved(topic, listed.timeMs(), bytes))));
+            }
+        }
+        return last.values();
+    }
+
+    private Map<Identity, Long> sizes(Backup backup) {
         MetadataImage image = SavedImages.unpack(backup.getMetadata().getRecords());
-        Map<String, UUID> ids = new TreeMap<>();
-        backup.getLogsList().stream()
-                .map(SavedLog::getTopic)
-                .distinct()
-                .filter(name -> OwnCluster.matches(patterns, name))
-                .forEach(name -> image.topic(name).ifPresent(topic -> ids.put(name, topic.id())));
-        return ids;
+        return backup.getLogsList().stream()
+                .filter(log -> OwnCluster.matches(patterns, log.getTopic()))
+                .collect(Collectors.groupingBy(
+                        log -> new Identity(
+                                log.getTopic(),
+                                TierTables.firstId(
+                                        image,
+                                        image.topic(log.getTopic())
+                                                .orElseThrow()
+                                                .id())),
+                        Collectors.summingLong(BackupStore::bytes)));
+    }
+
+    private static String text(Collection<Saved> topics) {
+        return topics.stream()
+                .sorted(Comparator.comparingLong(Saved::timeMs).thenComparing(one -> one.topic.name))
+                .limit(MAX_SHOWN)
+                .map(Saved::text)
+                .collect(Collectors.joining(
+                        ", ", "", topics.size() > MAX_SHOWN ? ", and " + (topics.size() - MAX_SHOWN) + " more." : "."));
     }
 }
