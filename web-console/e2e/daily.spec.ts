@@ -112,7 +112,7 @@ test('find orders, show their fields as columns, and step through them', async (
   );
   const handle = page.getByRole('separator', { name: 'Width of Time (local)' });
   await handle.press('ArrowRight');
-  await expect(handle).toHaveAttribute('aria-valuenow', '172');
+  await expect(handle).toHaveAttribute('aria-valuenow', '180');
 });
 
 test('repair a dead letter, and replay the others once although a response is lost', async ({ page, request }) => {
@@ -201,6 +201,7 @@ test('a shared dead-letter topic is replayed by origin, without a record that do
   await createTopic(request, 'payouts');
   await page.reload();
   await button(page, 'Send all to a topic…').click();
+  await expect(page.getByText('A dead letter was last replayed to refunds')).toBeVisible();
   await page.getByLabel('Target topic').fill('payouts');
   await page.route('**/records/copy*', (route) => route.fetch().then(() => route.abort()), { times: 1 });
   await button(page, 'Send').click();
@@ -256,6 +257,7 @@ test('a shorter retention and emptying say how many records go', async ({ page, 
   await button(page, 'Edit retention.ms').click();
   await page.getByLabel('Value', { exact: true }).fill('1');
   await expect(page.getByText(/Up to 48 of \d+ records will be deleted/)).toBeVisible();
+  await expect(page.getByText(`Group ${shop.group} has not read`)).toBeVisible();
   await expect(button(page, 'Save')).toBeDisabled();
   await page.getByLabel('Value', { exact: true }).fill('3');
   await expect(page.getByText('From 7 days to 3 days. No stored record expires now.')).toBeVisible();

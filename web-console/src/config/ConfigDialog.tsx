@@ -16,6 +16,8 @@ interface ConfigDialogProps {
   confirm: string;
   /** Values are strings, which keeps all digits. null restores the default. */
   call: (body: { configs: Record<string, string | null> }, dryRun?: true) => Call<Schema['ConfigPage']>;
+  /** Shown with a change that deletes records. */
+  warning?: ReactNode;
   close: () => void;
   children?: ReactNode;
 }
@@ -29,7 +31,7 @@ const deletes = (effect?: Effect) =>
   effect !== undefined && effect.expiredRecords + effect.compactedRecords + effect.unavailablePartitions > 0;
 
 /** Changes one configuration, after showing the records that this deletes. */
-export function ConfigDialog({ entry, source, confirm, call, close, children }: ConfigDialogProps) {
+export function ConfigDialog({ entry, source, confirm, call, warning, close, children }: ConfigDialogProps) {
   const units = /^-?\d+$/.test(entry.value) ? unitsOf(entry.name) : undefined;
   const [amount, setAmount] = useState(units ? amountOf(units, entry.value) : { number: entry.value, unit: '' });
   const [resets, setResets] = useState(false);
@@ -46,10 +48,13 @@ export function ConfigDialog({ entry, source, confirm, call, close, children }: 
       close={close}
       call={(dryRun) => call({ configs: { [entry.name]: value === undefined ? '' : value } }, dryRun || undefined)}
       plan={({ effect }) => (
-        <Plan
-          effect={effect}
-          change={value === entry.value ? '' : `From ${shown(entry.value)} to ${shown(value ?? entry.defaultValue)}.`}
-        />
+        <>
+          <Plan
+            effect={effect}
+            change={value === entry.value ? '' : `From ${shown(entry.value)} to ${shown(value ?? entry.defaultValue)}.`}
+          />
+          {deletes(effect) && warning}
+        </>
       )}
     >
       <p>{entry.documentation}</p>

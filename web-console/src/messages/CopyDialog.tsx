@@ -7,6 +7,7 @@ import { Dialog } from '../ui/Dialog';
 import { Check, Field } from '../ui/Field';
 import { plural } from '../ui/numbers';
 import { ProblemNotice } from '../ui/Problem';
+import { EarlierReplay } from './EarlierReplay';
 import { FailedNotice } from './FailedNotice';
 import { HeldBack } from './HeldBackNotice';
 import { type LogRecord, recordKey } from './incoming';
@@ -48,7 +49,7 @@ export function CopyDialog({ search, selected, listed, close }: CopyDialogProps)
   const request = { topic, query, body: { target, keepPartitions, ...(isSelection && { records }) } };
   const { copied, isRunning, error, start, stop, reset } = useCopy(request);
   const isRejected = error instanceof Failure && error.problem?.retriable === false;
-  const hasBegun = copied !== undefined && !copied.dryRun && !(copied.copied === 0 && isRejected);
+  const hasBegun = copied !== undefined && !copied.dryRun && !(copied.copied === 0 && (isRejected || copied.atEnd));
   const isDone = hasBegun && copied.atEnd;
   const problem = isRejected ? error.problem : undefined;
   const rejected =
@@ -89,16 +90,17 @@ export function CopyDialog({ search, selected, listed, close }: CopyDialogProps)
       <fieldset className="stack" disabled={isRunning || hasBegun} onChange={reset}>
         {origin && (
           <Check checked={isOnlyOrigin} change={setOnlyOrigin}>
-            Only the dead letters that came from this topic
+            Only the dead letters that came from {target || 'the target'}
           </Check>
         )}
         <Check checked={keepPartitions} change={setKeepPartitions}>
-          Keep the partitions; otherwise the keys choose them
+          Keep the partitions; otherwise {hasOrigins(listed) ? 'dead letters return to theirs' : 'the keys choose them'}
         </Check>
       </fieldset>
+      {origin && target && !hasBegun && <EarlierReplay target={target} />}
       <Curl of={copyCall(request)} />
       <div className="pinned">
-        {copied && (hasBegun || copied.dryRun) && (
+        {copied && (hasBegun || copied.dryRun || copied.atEnd) && (
           <CopyProgress of={copied} target={target} isRunning={isRunning} isFiltered={!isSelection} close={close} />
         )}
         {(canSkip || !rejected) && (

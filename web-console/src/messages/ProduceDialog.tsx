@@ -20,7 +20,8 @@ import { useView } from './view';
 /** A stored record that the form starts with. Absent parts are null. */
 export interface Original {
   target: string;
-  partition: number;
+  /** Its partition in its own topic and, for a dead letter, in the topic that it came from. */
+  partitions: ReadonlyMap<string, number | undefined>;
   key?: Draft;
   value?: Draft;
   headers: Schema['RecordHeader'][];
@@ -59,9 +60,7 @@ export function ProduceDialog({ topic: source, original, close, open }: ProduceD
   );
   const [tombstone, setTombstone] = useState(original !== undefined && !original.value);
   const [
-    partition = original && topic === source && key.text === (original.key?.text ?? '')
-      ? String(original.partition)
-      : '',
+    partition = original && key.text === (original.key?.text ?? '') ? String(original.partitions.get(topic) ?? '') : '',
     setPartition,
   ] = useState<string>();
   const [dropped, setDropped] = useState<number[]>([]);
@@ -126,7 +125,7 @@ export function ProduceDialog({ topic: source, original, close, open }: ProduceD
       <Field label="Value" error={errorOf('value')}>
         <Area
           rows={original ? 10 : example ? 8 : 6}
-          disabled={tombstone || schemas.isPending}
+          disabled={tombstone || (!original && schemas.isPending)}
           value={value.text}
           change={value.setText}
           onKeyDown={(event) => event.ctrlKey && event.key === 'Enter' && submit()}

@@ -7,7 +7,7 @@ import { bytes } from '../ui/numbers';
 import { type Data, type Decoder, decode, editable } from './decoders';
 import { contentOf, keyOf, type LogRecord, readOne, recordKey, sizeOf } from './incoming';
 import { pretty } from './json';
-import { originOf } from './origin';
+import { originOf, originPartition } from './origin';
 import { type Original, ProduceDialog } from './ProduceDialog';
 import type { Draft } from './usePart';
 import { schemaFormatsOf, useView, type View } from './view';
@@ -63,7 +63,10 @@ async function readOriginal(topic: string, listed: LogRecord, view: View): Promi
   };
   return {
     target: originOf([stored]) ?? topic,
-    partition: stored.partition,
+    partitions: new Map([
+      [originOf([stored]) ?? topic, originPartition(stored)],
+      [topic, stored.partition],
+    ]),
     key: typed('key') ?? untyped(view.key, keyOf(stored), false),
     value: typed('value') ?? untyped(view.value, contentOf(stored), true),
     headers: stored.headers ?? [],

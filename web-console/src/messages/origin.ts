@@ -17,3 +17,14 @@ export const hasOrigins = (records: LogRecord[]) => records.some(originHeader);
 /** The expression for the dead letters from a topic. */
 export const cameFrom = (topic: string) =>
   `${JSON.stringify(ORIGIN_HEADERS)}.exists(name, name in headers && headers[name] == ${JSON.stringify(topic)})`;
+
+/** The partition that a dead letter came from. Spring Kafka writes it as four bytes, and the others as digits. */
+export function originPartition(record: LogRecord): number | undefined {
+  const wanted = originHeader(record)?.name.replace(/topic$/, 'partition');
+  const header = record.headers?.findLast(({ name }) => name === wanted);
+  const text = header?.value ?? atob(header?.valueBase64 ?? '');
+  if (/^\d{1,9}$/.test(text)) {
+    return Number(text);
+  }
+  return text.length === 4 ? [...text].reduce((sum, byte) => sum * 256 + byte.charCodeAt(0), 0) : undefined;
+}

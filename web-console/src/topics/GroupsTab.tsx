@@ -1,40 +1,16 @@
-import { useQuery } from '@tanstack/react-query';
 import { getRouteApi, Link } from '@tanstack/react-router';
-import { api, run } from '../api/client';
 import { queueColumns } from '../queues/queueColumns';
 import { useQueues } from '../queues/useQueues';
 import { Table } from '../ui/Table';
 import { AsyncContent, EmptyState } from '../ui/AsyncContent';
 import { duration, grouped, plural } from '../ui/numbers';
+import { useReaders } from './useReaders';
 
 const route = getRouteApi('/topics/$topic/groups');
 
-/** Maximum number of groups to show. Each one needs a request for its lag. */
-const MOST = 100;
-
 export function GroupsTab() {
   const { topic } = route.useParams();
-  const query = useQuery({
-    queryKey: ['readers', topic],
-    refetchInterval: 5_000,
-    queryFn: async () => {
-      const groups = await run((fetch) => api.GET('/api/v1/groups', { params: { query: { limit: MOST } }, fetch }));
-      const lags = await Promise.all(
-        groups.items.map(({ name }) =>
-          run((fetch) => api.GET('/api/v1/groups/{group}/lag', { params: { path: { group: name } }, fetch })),
-        ),
-      );
-      return {
-        beyond: groups.total - groups.items.length,
-        readers: lags
-          .map(({ group, partitions }) => ({
-            group,
-            partitions: partitions.filter((partition) => partition.topic === topic),
-          }))
-          .filter(({ partitions }) => partitions.length > 0),
-      };
-    },
-  });
+  const query = useReaders(topic);
   const queues = useQueues(5_000).data?.items.filter(({ topics }) => topics.includes(topic)) ?? [];
   return (
     <>

@@ -9,6 +9,7 @@ import { Action } from '../ui/Action';
 import { Field, Input, Select } from '../ui/Field';
 import { bytes, grouped, plural } from '../ui/numbers';
 import { PlanDialog } from '../ui/PlanDialog';
+import { UnreadNotice } from './UnreadNotice';
 
 const route = getRouteApi('/topics/$topic/settings');
 
@@ -61,6 +62,7 @@ export function SettingsTab() {
         <ConfigDialog
           entry={edited}
           source="topic"
+          warning={<UnreadNotice topic={topic} />}
           confirm={topic}
           call={(body, dryRun) => (fetch) =>
             api.PATCH('/api/v1/topics/{topic}/configs', { params: { path, query: { dryRun } }, body, fetch })

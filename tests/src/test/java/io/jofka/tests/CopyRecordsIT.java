@@ -264,4 +264,24 @@ class CopyRecordsIT {
                 BodyPublishers.ofString(json(body)),
                 Map.of("Content-Type", "application/json", "Authorization", "Basic " + login));
     }
+
+    @Test
+    void deadLettersReturnToThePartitionsThatTheyCameFrom() {
+        api.createTopic("letters", 1, Map.of());
+        api.createTopic("home", 3, Map.of());
+        List<String> headers = List.of(
+                "{'name':'__dlq.errors.topic','value':'home'},{'name':'__dlq.errors.partition','value':'0'}",
+                "{'name':'__connect.errors.topic','value':'home'},{'name':'__connect.errors.partition','value':'1'}",
+                "{'name':'kafka_dlt-original-topic','value':'home'},{'name':'kafka_dlt-original-partition','valueBase64':'AAAAAg=='}");
+        produce("letters", 3, i -> "{'key':'k','value':'" + i + "','headers':[" + headers.get(i) + "]}");
+        copy("letters", "", "{'target':'home'}", "letters").orFail();
+        for (String partition : List.of("0", "1", "2")) {
+            assertThat(
+                    api.get("/topics/home/partitions/" + partition + "/records?offset=0")
+                            .json()
+                            .at("/records/0/value")
+                            .asText(),
+                    is(partition));
+        }
+    }
 }

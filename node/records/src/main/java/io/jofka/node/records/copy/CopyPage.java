@@ -3,6 +3,7 @@ package io.jofka.node.records.copy;
 import io.jofka.api.batch.BatchBuilder;
 import io.jofka.api.batch.LogRecord;
 import io.jofka.api.fault.Fault;
+import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.records.produce.CopiedRecord;
 import io.jofka.node.records.read.Position;
 import io.jofka.node.records.read.RecordSink;
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class CopyPage implements RecordSink, AutoCloseable {
     private final AdmissionLimit memory;
     private final int maxBytes;
+    private final TopicImage target;
     private final boolean keepsPartitions;
     private final List<CopiedRecord> records = new ArrayList<>();
     /** For each position, the first offset that did not fit. */
@@ -27,7 +29,8 @@ final class CopyPage implements RecordSink, AutoCloseable {
     private long bytes;
 
     /** @param maxBytes only the first record may exceed this */
-    CopyPage(AdmissionLimit memory, int maxBytes, boolean keepsPartitions) {
+    CopyPage(AdmissionLimit memory, int maxBytes, TopicImage target, boolean keepsPartitions) {
+        this.target = target;
         this.keepsPartitions = keepsPartitions;
         this.memory = memory;
         this.maxBytes = maxBytes;
@@ -42,7 +45,9 @@ final class CopyPage implements RecordSink, AutoCloseable {
         }
         memory.enter(size);
         bytes += size;
-        records.add(new CopiedRecord(position.partition(), record.copy(), keepsPartitions));
+        int partition =
+                keepsPartitions ? position.partition().partition() : DeadLetterOrigin.partitionIn(target, record);
+        records.add(new CopiedRecord(position.partition(), record.copy(), partition));
     }
 
     @Override

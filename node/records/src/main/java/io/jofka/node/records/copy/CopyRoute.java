@@ -84,7 +84,7 @@ public record CopyRoute(
         int maxBytes = Math.min(MAX_PAGE_BYTES, target.maxMessageBytes() / 2);
         AdmissionLimit reads = context.admission().reads(0);
         reads.enter(1);
-        try (CopyPage page = new CopyPage(context.admission().expansion(), maxBytes, keepsPartitions)) {
+        try (CopyPage page = new CopyPage(context.admission().expansion(), maxBytes, target.topic(), keepsPartitions)) {
             Rest rest = spec.records() == null
                     ? search(request, params, source, page, maxBytes)
                     : select(params, source, BodyFields.list("records", spec.records(), MAX_SELECTED), page);

@@ -12,16 +12,20 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A stored record that is produced again, with its key, value and headers and a new timestamp. */
-public record CopiedRecord(TopicPartition source, LogRecord record, boolean keepsPartition) {
-    private static final int IDENTITY_BYTES = 29;
+/**
+ * A stored record that is produced again, with its key, value and headers and a new timestamp.
+ *
+ * @param partition of the target; -1 if the key chooses it
+ */
+public record CopiedRecord(TopicPartition source, LogRecord record, int partition) {
+    private static final int IDENTITY_BYTES = 32;
 
     /** What tells these records from all others. */
     static ByteBuffer identity(List<CopiedRecord> records) {
         ByteBuffer out = ByteBuffer.allocate(IDENTITY_BYTES * records.size());
         for (CopiedRecord one : records) {
             UuidBytes.put(out, one.source.topicId());
-            out.putInt(one.source.partition()).putLong(one.record.offset()).put((byte) (one.keepsPartition ? 1 : 0));
+            out.putInt(one.source.partition()).putLong(one.record.offset()).putInt(one.partition);
         }
         return out.flip();
     }
@@ -30,7 +34,7 @@ public record CopiedRecord(TopicPartition source, LogRecord record, boolean keep
     void addTo(BatchCollector target, int maxJsonDepth) {
         RecordFields fields = new RecordFields();
         fields.clear();
-        fields.partition = keepsPartition ? source.partition() : -1;
+        fields.partition = partition;
         fields.key = input(record.key(), fields.keyInput, maxJsonDepth);
         fields.value = input(record.value(), fields.valueInput, maxJsonDepth);
         record.headers().forEach(header -> fields.header(header.name(), header.value()));
