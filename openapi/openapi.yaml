@@ -1065,7 +1065,7 @@ paths:
       tags: [Queues]
       summary: Continue at other offsets
       description: |
-        Forgets the delayed, released and dead records of the partitions; a reset to a time only goes back, and keeps those before it. The queue must have no share consumers and no locked records.
+        Forgets the delayed, released and dead records of the partitions; going back keeps those before the new position. A reset to a time only goes back. The queue must have no share consumers and no locked records.
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/QueueReset'}}}}
       responses:
         '200': {description: "The queue", content: {application/json: {schema: {$ref: '#/components/schemas/QueueInfo'}}}}
@@ -3412,7 +3412,7 @@ components:
       properties:
         target: {type: string, description: The topic that gets the copies}
         records: {type: array, maxItems: 10000, items: {$ref: '#/components/schemas/PartitionRecord'}, description: "The records to copy, in this order. Use instead of filters"}
-        keepPartitions: {type: boolean, description: "Whether copies go to the partitions of their originals. By default they do within one topic, and otherwise their keys choose"}
+        keepPartitions: {type: boolean, description: "Whether copies go to the partitions of their originals. By default they do within one topic, and otherwise their keys choose, except for dead letters that name their partition of the target"}
       example: {target: orders}
     PartitionRecord:
       type: object
@@ -3816,6 +3816,7 @@ components:
         state: {type: string, description: "All in this state instead: ready, delayed, dying or dead"}
         key: {type: string, maxLength: 4096, description: "All with this key instead. Without a state, the dead ones, and for a discard also those that wait"}
         resend: {type: boolean, description: "A redrive also delivers listed records again that are done"}
+        includeCancelled: {type: boolean, description: "A resend also takes records that were, or may have been, cancelled"}
       example: {all: true}
     JobStatus:
       type: object

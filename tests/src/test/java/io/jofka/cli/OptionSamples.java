@@ -143,6 +143,7 @@ final class OptionSamples {
             Map.entry("queue push --secret-file", "JobsIT"),
             Map.entry("queue push --headers-file", "JobsIT"),
             Map.entry("queue redrive --resend", "JobsIT"),
+            Map.entry("queue redrive --include-cancelled", "JobsIT"),
             Map.entry("queue reset --include-cancelled", "JobsIT"),
             Map.entry("node resilience --within", "GrowthIT"),
             Map.entry("tier adopt", "LostClusterIT"),

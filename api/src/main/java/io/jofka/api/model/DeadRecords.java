@@ -9,15 +9,17 @@ import org.jspecify.annotations.Nullable;
  * @param state {@code ready}, {@code delayed}, {@code dying} or {@code dead}
  * @param key without a state, it selects the dead records, and for a discard also those that wait
  * @param resend whether a redrive also delivers listed records again that are done
+ * @param includeCancelled whether a resend also takes records that were, or may have been, cancelled
  */
 public record DeadRecords(
         @Nullable Boolean all,
         @Nullable List<RecordAddress> records,
         @Nullable String state,
         @Nullable String key,
-        @Nullable Boolean resend) {
+        @Nullable Boolean resend,
+        @Nullable Boolean includeCancelled) {
     public DeadRecords(@Nullable Boolean all, @Nullable List<RecordAddress> records) {
-        this(all, records, null, null, null);
+        this(all, records, null, null, null, null);
     }
 
     public static DeadRecords of(RecordAddress... records) {
@@ -25,6 +27,6 @@ public record DeadRecords(
     }
 
     public static DeadRecords matching(@Nullable String state, @Nullable String key) {
-        return new DeadRecords(null, null, state, key, null);
+        return new DeadRecords(null, null, state, key, null, null);
     }
 }

@@ -36,7 +36,7 @@ final class JobSelection {
             description = "All with this key; without --state, the dead ones, and for discard also all that wait.")
     private @Nullable String key;
 
-    DeadRecords records(boolean resends) {
+    DeadRecords records(boolean resends, boolean includesCancelled) {
         Usage.reject(
                 Stream.of(isAll, !listed.isEmpty(), state != null || key != null)
                                 .filter(given -> given)
@@ -50,7 +50,8 @@ final class JobSelection {
                         : listed.stream().map(JobSelection::address).toList(),
                 state,
                 key,
-                resends ? Boolean.TRUE : null);
+                resends ? Boolean.TRUE : null,
+                includesCancelled ? Boolean.TRUE : null);
     }
 
     static RecordAddress address(String text) {

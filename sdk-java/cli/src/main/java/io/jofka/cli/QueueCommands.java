@@ -195,20 +195,22 @@ final class QueueCommands {
     void redrive(
             @Mixin JobSelection jobs,
             @Option(names = "--resend", description = "Also deliver the named records again if they are done.")
-                    boolean resends) {
+                    boolean resends,
+            @Option(names = "--include-cancelled", description = "With --resend: also if they were cancelled.")
+                    boolean includesCancelled) {
         report(
                 new RecordCount(
                         jobs.isDryRun
-                                ? queues().planRedrive(jobs.queue, jobs.records(resends))
-                                : queues().redrive(jobs.queue, jobs.records(resends))),
+                                ? queues().planRedrive(jobs.queue, jobs.records(resends, includesCancelled))
+                                : queues().redrive(jobs.queue, jobs.records(resends, includesCancelled))),
                 jobs.isDryRun ? "Would redrive " : "Redrove ");
     }
 
     @Command(description = "Cancel records that wait, or forget dead ones.")
     int discard(@Mixin JobSelection jobs) {
         RecordCount count = jobs.isDryRun
-                ? queues().planCancel(jobs.queue, jobs.records(false))
-                : queues().cancel(jobs.queue, jobs.records(false));
+                ? queues().planCancel(jobs.queue, jobs.records(false, false))
+                : queues().cancel(jobs.queue, jobs.records(false, false));
         report(count, jobs.isDryRun ? "Would discard " : "Discarded ");
         return (count.locked() == null ? ExitCode.DONE : ExitCode.PARTLY).number();
     }
@@ -224,7 +226,9 @@ final class QueueCommands {
                         + (locked == null ? "." : ", but not " + locked + " that workers have."));
     }
 
-    @Command(description = "Continue at other offsets, and forget delayed and dead records.")
+    @Command(
+            description =
+                    "Replay the records that were produced since a time, or all, or skip all. Their attempts start anew.")
     void reset(
             @Parameters(paramLabel = QUEUE) String queue,
             @Option(

@@ -130,6 +130,12 @@ class JobsIT {
         assertThat(cli("queue job single single:0:0"), containsString("outage"));
         assertThat(cli("queue discard single --state delayed"), is("Discarded 2,995 records.\n"));
         assertThat("forgotten, and not taken for done", queue.job(2), is("finished ?"));
+        assertThat(
+                new EmbeddedCli(node.rest(), folder)
+                        .run("queue redrive single single:0:2 --resend")
+                        .err(),
+                containsString("may have been cancelled"));
+        assertThat(cli("queue redrive single single:0:2 --resend --include-cancelled"), is("Redrove 1 record.\n"));
         assertThat(node.api().get("/queues/single/jobs/single/0/9999").status(), is(404));
     }
 
@@ -419,5 +425,32 @@ class JobsIT {
         queue.produce(2, i -> "{'key':{'id': " + i + ", 'shop': 'a'},'delayMs':3600000}");
         queue.post("/discard", "{'key':'{\\'shop\\':\\'a\\',\\'id\\':1}'}").orFail();
         assertThat(List.of(queue.job(0), queue.job(1)), contains("delayed 0", "cancelled 0"));
+    }
+
+    @Test
+    void goingBackToAnOffsetKeepsEarlierJobsAndCancelledDeadOnesStayAway() {
+        TestQueue queue = TestQueue.create(node.api(), "back", 1, "");
+        queue.produce(2, i -> "{'key':'k" + i + "'}");
+        List.of(",'action':'reject'", "")
+                .forEach(action -> queue.acknowledge(queue.receive(1), action).orFail());
+        queue.post("/reset", "{'offsets':[{'topic':'back','partition':0,'offset':1}]}")
+                .orFail();
+        assertThat(List.of(queue.job(0), queue.job(1)), contains("dead 1", "ready 0"));
+        cli("queue discard back --key k0");
+        assertThat(queue.post("/reset", "{'to':'earliest'}").text(), containsString("would deliver cancelled"));
+    }
+
+    @Test
+    void resentJobsKeepTheOrderOfTheirKey() {
+        TestQueue queue = TestQueue.create(node.api(), "keyed", 1, "'queue.order':'key'");
+        queue.produce(3, i -> "{'key':'k','value':'" + i + "'}");
+        IntStream.range(0, 2)
+                .forEach(_ -> queue.acknowledge(queue.receive(10), "").orFail());
+        cli("queue redrive keyed keyed:0:1 keyed:0:0 --resend");
+        for (String value : List.of("0", "1", "2")) {
+            List<JsonNode> jobs = queue.receive(10);
+            assertThat(TestQueue.valuesOf(jobs), contains(value));
+            queue.acknowledge(jobs, "").orFail();
+        }
     }
 }

@@ -71,12 +71,22 @@ public record QueueRecords(Platform platform, QueueCoordination queues, QueueRef
 
     /** The next records of the log, as if the queue had not taken them. */
     public Page unscanned(TopicPartition partition, long from, boolean waitsForStore) {
+        return scan(partition, from, waitsForStore, false);
+    }
+
+    /** Like {@link #unscanned}, with the hashes of the keys if the queue orders by them. */
+    public Page withKeys(TopicPartition partition, long from) {
+        return scan(partition, from, true, true);
+    }
+
+    private Page scan(TopicPartition partition, long from, boolean waitsForStore, boolean withKeys) {
         QueueSettings settings = queues.catalog().settings(queue.name());
         FetchService log = platform.partitions().fetch();
         PartitionScan found = new LogScanner(waitsForStore ? log::fetchLoaded : log::fetch, platform.images())
                 .scan(Scan.newBuilder()
                         .setReadCommitted(settings.readCommitted())
                         .setDelays(settings.delays())
+                        .setKeys(withKeys && settings.orderedByKey())
                         .addPositions(ScanPosition.newBuilder()
                                 .setPartition(Ids.message(partition))
                                 .setOffset(from)

@@ -162,7 +162,9 @@ record Administration(QueueState queue, long nowMs) {
     /** Returns the number of open records that it has removed, and that do not come again. */
     Outcome<Long> seek(Seek request) {
         if (!queue.members.all().isEmpty() || !queue.open.locks.isEmpty()) {
-            return Outcome.refused(Fault.NON_EMPTY_GROUP, "The queue has members or locked records.");
+            return Outcome.refused(
+                    Fault.NON_EMPTY_GROUP,
+                    "The queue has members or locked records. Pause it, stop its share consumers, and wait for the running jobs.");
         }
         if (!request.getOffsetsList().stream()
                 .allMatch(to -> queue.partitions.containsKey(Ids.of(to.getPartition())))) {
@@ -175,7 +177,7 @@ record Administration(QueueState queue, long nowMs) {
                         "The reset would deliver cancelled records: partition "
                                 + to.getPartition().getPartition() + " has some before offset "
                                 + partition(to).cancelledEnd
-                                + ". Resend single records instead, or allow it with includeCancelled (jofka queue reset --include-cancelled).");
+                                + ". Resend single records instead, or pause the queue, reset it with includeCancelled (--include-cancelled), and cancel them again.");
             }
         }
         // a replay never skips a record: a partition that has not reached the time yet stays where it is
@@ -191,12 +193,14 @@ record Administration(QueueState queue, long nowMs) {
         long removed = 0;
         for (Seek.To to : moves) {
             long offset = to.getStart().getOffset();
-            if (!request.getReplays()) {
+            boolean keepsEarlier =
+                    request.getReplays() || (request.getKeepsEarlier() && offset < partition(to).position);
+            if (!keepsEarlier) {
                 removed += OpenRecords.between(partition(to), 0, offset - 1).stream()
                         .mapToLong(run -> Math.min(offset, run.end()) - run.first)
                         .sum();
             }
-            queue.seek(partition(to), to.getStart(), request.getReplays() ? offset : 0);
+            queue.seek(partition(to), to.getStart(), keepsEarlier ? offset : 0);
         }
         queue.open.dropFreeSlots();
         return new Outcome.Ok<>(removed);

@@ -68,6 +68,7 @@ public final class Ids {
                 .setCount(span.getCount())
                 .setBytes(span.getBytes())
                 .setMaxEpoch(span.getEpoch())
+                .setKeyHash(span.getKeyHash())
                 .setState(isDelayed ? State.DELAYED : State.READY)
                 .setTimeMs(isDelayed ? span.getDueMs() : Math.max(span.getTimestampMs(), span.getDueMs()));
     }

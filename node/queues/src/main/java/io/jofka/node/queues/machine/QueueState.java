@@ -187,9 +187,6 @@ final class QueueState {
 
     /** Removes open records, and remembers why. */
     void finish(Run run, Ending.Cause cause, long nowMs) {
-        if (cause == Ending.Cause.CANCELLED) {
-            cancelled(run.partition, run.end());
-        }
         if (cause != Ending.Cause.DONE
                 || run.deliveries != 1
                 || !run.reason.isEmpty()

@@ -10,6 +10,8 @@ import io.jofka.node.queues.proto.Reply;
 import io.jofka.node.queues.proto.State;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Delivers dead or delayed records now, or removes records that no worker has. Replies with their number. */
@@ -23,12 +25,7 @@ record Redrives(QueueState queue, Redrive request, long nowMs) {
         }
         List<Range> ranges = Stream.concat(
                         request.getSelectedList().stream(),
-                        request.getRecordsList().stream()
-                                .map(one -> Range.newBuilder()
-                                        .setPartition(one.getPartition())
-                                        .setFirst(one.getOffset())
-                                        .setCount(1)
-                                        .build()))
+                        IntStream.range(0, request.getRecordsCount()).mapToObj(this::listed))
                 .toList();
         if (!ranges.stream().allMatch(range -> queue.partitions.containsKey(Ids.of(range.getPartition())))) {
             return Outcome.refused(Fault.UNKNOWN_TOPIC_OR_PARTITION, "A partition is not one of the queue.");
@@ -52,6 +49,15 @@ record Redrives(QueueState queue, Redrive request, long nowMs) {
         Reply.Builder reply = Reply.newBuilder();
         ranges.stream().distinct().forEach(range -> apply(range, reply));
         return new Outcome.Ok<>(reply);
+    }
+
+    private Range listed(int index) {
+        return Range.newBuilder()
+                .setPartition(request.getRecords(index).getPartition())
+                .setFirst(request.getRecords(index).getOffset())
+                .setCount(1)
+                .setKeyHash(index < request.getKeyHashesCount() ? request.getKeyHashes(index) : 0)
+                .build();
     }
 
     private PartitionState partition(Range range) {
@@ -78,12 +84,15 @@ record Redrives(QueueState queue, Redrive request, long nowMs) {
         if (!open.isEmpty()) {
             return open.getFirst().state == State.LOCKED ? " is locked: a worker has it." : "";
         }
-        boolean isCancelled = queue.endings
-                .find(partition(record), record.getFirst())
-                .filter(ending -> ending.getCause() == Ending.Cause.CANCELLED)
-                .isPresent();
-        if (isCancelled) {
-            return request.getDiscards() ? "" : " was cancelled.";
+        if (!request.getIncludesCancelled()) {
+            Optional<Ending> ending = queue.endings.find(partition(record), record.getFirst());
+            if (ending.filter(known -> known.getCause() == Ending.Cause.CANCELLED)
+                    .isPresent()) {
+                return request.getDiscards() ? "" : " was cancelled.";
+            }
+            if (request.getResends() && ending.isEmpty() && record.getFirst() < partition(record).cancelledEnd) {
+                return " may have been cancelled. To resend it anyway, add includeCancelled (--include-cancelled).";
+            }
         }
         if (request.getResends()) {
             return queue.hasRoom() ? "" : " has no room. " + queue.whyFull();
@@ -92,7 +101,7 @@ record Redrives(QueueState queue, Redrive request, long nowMs) {
     }
 
     private void apply(Range range, Reply.Builder reply) {
-        Run again = new Run(partition(range), range.getFirst(), 0);
+        Run again = new Run(partition(range), range.getFirst(), range.getKeyHash());
         again.count = 1;
         if (request.getResends() && !OpenRecords.conflicts(again)) {
             again.timeMs = nowMs;
@@ -145,6 +154,10 @@ record Redrives(QueueState queue, Redrive request, long nowMs) {
 
     /** A record that waits keeps its attempts, and goes before all others if the request lists it. */
     private void redrive(Run run) {
+        if (request.getDiscards() && (request.getSelectedCount() > 0 || run.isUnfinished())) {
+            // a selection such as a customer's key cancels its dead records too
+            queue.cancelled(run.partition, run.end());
+        }
         if (request.getDiscards() && run.deliveries == 0 && run.reason.equals(RESENT)) {
             // its earlier ending holds again
             queue.open.remove(run);

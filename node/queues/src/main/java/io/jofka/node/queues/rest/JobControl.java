@@ -84,7 +84,8 @@ record JobControl(Platform platform, QueueAdmin admin, QueueRef queue) {
             }
         }
         if (change.getResends()) {
-            change.getRecordsList().forEach(this::stored);
+            change.getRecordsList()
+                    .forEach(record -> change.addKeyHashes(stored(record).getKeyHash()));
         }
         long records = 0;
         Reply reply;
@@ -154,7 +155,7 @@ record JobControl(Platform platform, QueueAdmin admin, QueueRef queue) {
     }
 
     private Range stored(Offset record) {
-        return records().unscanned(Ids.of(record.getPartition()), record.getOffset(), true).ranges().stream()
+        return records().withKeys(Ids.of(record.getPartition()), record.getOffset()).ranges().stream()
                 .findFirst()
                 .filter(range -> range.getFirst() == record.getOffset())
                 .orElseThrow(() -> new ProblemException(

@@ -179,6 +179,10 @@ public final class QueuesResource {
         if (change.getResends() && (change.getDiscards() || dead.records() == null)) {
             throw BodyFields.invalid("/resend", "Only a redrive of listed records can resend them.");
         }
+        change.setIncludesCancelled(Boolean.TRUE.equals(dead.includeCancelled()));
+        if (change.getIncludesCancelled() && !change.getResends()) {
+            throw BodyFields.invalid("/includeCancelled", "Only a resend can include cancelled records.");
+        }
         Set<State> states = dead.state() == null
                 ? EnumSet.range(change.getDiscards() ? State.READY : State.DYING, State.DEAD)
                 : Set.of(State.valueOf(
@@ -251,7 +255,9 @@ public final class QueuesResource {
         if ((to == null) == (reset.offsets() == null)) {
             throw BodyFields.invalid("", "Give either 'to' or a list of offsets.");
         }
-        Seek.Builder seek = Seek.newBuilder().setIncludesCancelled(Boolean.TRUE.equals(reset.includeCancelled()));
+        Seek.Builder seek = Seek.newBuilder()
+                .setIncludesCancelled(Boolean.TRUE.equals(reset.includeCancelled()))
+                .setKeepsEarlier(to == null);
         for (Offset given : offsets(queue, "offsets", BodyFields.list("offsets", reset.offsets(), MAX_OFFSETS))) {
             TopicPartition partition = Ids.of(given.getPartition());
             seek.addOffsets(
