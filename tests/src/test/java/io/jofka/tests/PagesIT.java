@@ -179,6 +179,12 @@ class PagesIT {
         run(test, folder);
     }
 
+    @Test
+    @Page("docs/use/tutorial.md")
+    void tutorial(TestInfo test, @TempDir Path folder) throws IOException {
+        run(test, folder);
+    }
+
     private static void run(TestInfo test, Path folder) throws IOException {
         String page =
                 test.getTestMethod().orElseThrow().getAnnotation(Page.class).value();
