@@ -43,6 +43,9 @@ class ExampleFeatureIT {
                 "example",
                 3,
                 options -> options.withLongSessions()
+
+                        // an increment that meets a change of its leader has an unknown outcome
+                        .withProperty("jofka.controller.balance-interval", "1h")
                         .withProperty("jofka.counters.max", "30")
                         .withJvm("-XX:TieredStopAtLevel=1"),
                 build(folder))) {
@@ -79,6 +82,8 @@ class ExampleFeatureIT {
             cluster.killAll();
             cluster.startAll();
             cluster.awaitOnline();
+            cluster.awaitInSync("__jofka.counters", 3);
+            cluster.awaitSameMetadata();
             assertThat(increment(cluster, 1).text(), is("23"));
             assertThat(increment(cluster, 2).text(), containsString("would exceed 30"));
             try (Admin admin = Admin.create(Map.of("bootstrap.servers", cluster.bootstrap()))) {
