@@ -428,4 +428,16 @@ class PlainJsonIT {
                 contains("0", "2"));
         assertThat(topic.get("/groups/partial/lag").path("lagRecords").asInt(), is(0));
     }
+
+    @Test
+    void anAmountThatASpreadsheetHasRoundedIsRejected() {
+        TypedTopic topic = typed("rounded");
+        topic.register("rounded-value", "JSON", "{'type':'object','properties':{'amount':{'type':'number'}}}");
+        assertThat(
+                topic.post("/records?coerce=true", body("{'value':{'amount':'1.23457E+11'}}"))
+                        .text(),
+                containsString("may have rounded"));
+        topic.post("/records?coerce=true", body("{'value':{'amount':'6.02E+23'}}"))
+                .orFail();
+    }
 }

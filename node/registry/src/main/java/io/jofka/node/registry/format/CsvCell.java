@@ -11,6 +11,9 @@ public final class CsvCell {
 
     private static final Pattern THREE_PLACES = Pattern.compile("-?[1-9]\\d{0,2}\\.\\d{3}");
 
+    /** How spreadsheets show amounts and ids of 12 to 20 digits. */
+    private static final Pattern SHORTENED = Pattern.compile("-?\\d\\.\\d{1,5}E\\+1[1-9]");
+
     private CsvCell() {}
 
     /** Spreadsheets write booleans in capitals. */
@@ -38,6 +41,13 @@ public final class CsvCell {
         }
         if (ROUNDED.matcher(text).matches()) {
             throw new InvalidValue("A spreadsheet may have rounded " + text + ". Write all digits of the number.");
+        }
+    }
+
+    /** The same for a type that holds amounts as well as measurements, which may have other exponents. */
+    public static void checkNumber(String cell) {
+        if (SHORTENED.matcher(cell.strip()).matches()) {
+            checkDecimal(cell, -1);
         }
     }
 }

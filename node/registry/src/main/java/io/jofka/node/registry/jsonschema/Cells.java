@@ -74,6 +74,8 @@ final class Cells {
             String text = JsonTree.text(json);
             if (column.integer) {
                 CsvCell.checkInteger(text);
+            } else {
+                CsvCell.checkNumber(text);
             }
             byte[] cell = CsvCell.asJson(text).getBytes(UTF_8);
             if (cell.length == 0) {
