@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Bringing back topics that were deleted from a running cluster. */
-class DeletedTopicsIT {
+class TopicRestoreIT {
     @SuppressWarnings("NullAway.Init")
     private static TestNode node;
 
@@ -29,7 +29,7 @@ class DeletedTopicsIT {
 
     @BeforeAll
     static void start() throws IOException {
-        node = TestNode.start(NodeOptions.fresh("deleted-topics")
+        node = TestNode.start(NodeOptions.fresh("topic-restore")
                 .withProperty("jofka.groups.partitions", "1")
                 .withProperty("jofka.tier.url", "file:" + Files.createDirectory(folder.resolve("store")))
                 .withProperty("jofka.backup.interval", "0s"));
@@ -85,7 +85,7 @@ class DeletedTopicsIT {
     @Test
     void aDamagedFileStopsOnlyTheRestoreOfItsTopic() throws IOException {
         run("topic create mails", "topic create stock");
-        List.of("mails", "stock").forEach(DeletedTopicsIT::produce);
+        List.of("mails", "stock").forEach(TopicRestoreIT::produce);
         run("backup DIR/cut --topic mails --topic stock", "topic delete mails", "topic delete stock");
         Files.writeString(folder.resolve("cut/topics/mails/0.batches"), "cut");
         assertThat(cli("restore DIR/cut --topic mails").failed(5), containsString("its checksum is wrong"));
