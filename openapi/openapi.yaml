@@ -1065,7 +1065,7 @@ paths:
       tags: [Queues]
       summary: Continue at other offsets
       description: |
-        Forgets the delayed, released and dead records of the partitions; going back keeps those before the new position. A reset to a time only goes back. The queue must have no share consumers and no locked records.
+        Forgets the delayed, released and dead records of the partitions; a reset to a time only goes back, and keeps those before it. The queue must have no share consumers and no locked records.
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/QueueReset'}}}}
       responses:
         '200': {description: "The queue", content: {application/json: {schema: {$ref: '#/components/schemas/QueueInfo'}}}}
