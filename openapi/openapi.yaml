@@ -1065,7 +1065,7 @@ paths:
       tags: [Queues]
       summary: Continue at other offsets
       description: |
-        Forgets the delayed, released and dead records of the partitions; a reset to a time only goes back, and keeps those before it. The queue must have no share consumers and no locked records.
+        Forgets the delayed, released and dead records of the partitions; going back keeps those before the new position. A reset to a time only goes back. The queue must have no share consumers and no locked records.
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/QueueReset'}}}}
       responses:
         '200': {description: "The queue", content: {application/json: {schema: {$ref: '#/components/schemas/QueueInfo'}}}}
@@ -3880,6 +3880,7 @@ components:
         to: {type: string, description: "For all partitions: earliest, latest or a time in RFC 3339"}
         offsets: {type: array, maxItems: 10000, items: {$ref: '#/components/schemas/RecordAddress'}, description: "For single partitions instead. An offset outside of the log becomes its start or end"}
         includeCancelled: {type: boolean, description: "Allows going back to cancelled records, which are then delivered"}
+        removeEarlier: {type: boolean, description: "Going back to offsets also removes the delayed, released and dead records before them"}
       example: {to: earliest}
     PushSpec:
       type: object

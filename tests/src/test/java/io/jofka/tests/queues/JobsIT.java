@@ -428,11 +428,16 @@ class JobsIT {
     }
 
     @Test
-    void aDeadJobThatWasCancelledByItsKeyStaysAway() {
+    void goingBackToAnOffsetKeepsEarlierJobsAndCancelledDeadOnesStayAway() {
         TestQueue queue = TestQueue.create(node.api(), "back", 1, "");
         queue.produce(2, i -> "{'key':'k" + i + "'}");
         List.of(",'action':'reject'", "")
                 .forEach(action -> queue.acknowledge(queue.receive(1), action).orFail());
+        // the second request is a retry
+        IntStream.range(0, 2)
+                .forEach(_ -> queue.post("/reset", "{'offsets':[{'topic':'back','partition':0,'offset':1}]}")
+                        .orFail());
+        assertThat(List.of(queue.job(0), queue.job(1)), contains("dead 1", "ready 0"));
         cli("queue discard back --key k0");
         assertThat(queue.post("/reset", "{'to':'earliest'}").text(), containsString("would deliver cancelled"));
     }

@@ -268,14 +268,24 @@ record QueueRestore(Admin admin, Manifest.SavedQueue queue, Optional<QueueInfo> 
                 .toList();
         admin.queues().set(queue.name(), new QueueSpec(topics, configs));
         for (int from = 0; from < offsets.size(); from += MAX_OFFSETS) {
-            admin.queues()
-                    .reset(
-                            queue.name(),
-                            new QueueReset(null, offsets.subList(from, Math.min(offsets.size(), from + MAX_OFFSETS))));
+            reset(offsets.subList(from, Math.min(offsets.size(), from + MAX_OFFSETS)));
         }
         Stream.ofNullable(queue.open())
                 .flatMap(List::stream)
                 .forEach(page -> admin.backups().restoreOpenRecords(queue.name(), page));
+    }
+
+    /** Also removes the records that the paused queue has already read, since they may have been cancelled. */
+    private void reset(List<RecordAddress> offsets) {
+        try {
+            admin.queues().reset(queue.name(), new QueueReset(null, offsets, null, true));
+        } catch (ProblemException e) {
+            if (!e.is(Fault.INVALID_BODY)) {
+                throw e;
+            }
+            // earlier versions do not know the option, and always remove them
+            admin.queues().reset(queue.name(), new QueueReset(null, offsets));
+        }
     }
 
     private static Map<String, String> portable(Map<String, String> configs) {

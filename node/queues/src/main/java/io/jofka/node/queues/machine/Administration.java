@@ -193,7 +193,8 @@ record Administration(QueueState queue, long nowMs) {
         long removed = 0;
         for (Seek.To to : moves) {
             long offset = to.getStart().getOffset();
-            boolean keepsEarlier = request.getReplays();
+            boolean keepsEarlier =
+                    request.getReplays() || (request.getKeepsEarlier() && offset <= partition(to).position);
             if (!keepsEarlier) {
                 removed += OpenRecords.between(partition(to), 0, offset - 1).stream()
                         .mapToLong(run -> Math.min(offset, run.end()) - run.first)

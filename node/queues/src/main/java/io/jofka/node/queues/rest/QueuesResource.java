@@ -255,7 +255,13 @@ public final class QueuesResource {
         if ((to == null) == (reset.offsets() == null)) {
             throw BodyFields.invalid("", "Give either 'to' or a list of offsets.");
         }
-        Seek.Builder seek = Seek.newBuilder().setIncludesCancelled(Boolean.TRUE.equals(reset.includeCancelled()));
+        boolean removesEarlier = Boolean.TRUE.equals(reset.removeEarlier());
+        if (removesEarlier && to != null) {
+            throw BodyFields.invalid("/removeEarlier", "'removeEarlier' needs a list of offsets.");
+        }
+        Seek.Builder seek = Seek.newBuilder()
+                .setIncludesCancelled(Boolean.TRUE.equals(reset.includeCancelled()))
+                .setKeepsEarlier(to == null && !removesEarlier);
         for (Offset given : offsets(queue, "offsets", BodyFields.list("offsets", reset.offsets(), MAX_OFFSETS))) {
             TopicPartition partition = Ids.of(given.getPartition());
             seek.addOffsets(
