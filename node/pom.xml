@@ -20,7 +20,6 @@
     <dependency><groupId>io.jofka</groupId><artifactId>jofka-node-observe</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>io.jofka</groupId><artifactId>jofka-web-console</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>io.helidon.microprofile.openapi</groupId><artifactId>helidon-microprofile-openapi</artifactId></dependency>
-    <dependency><groupId>io.helidon.microprofile.health</groupId><artifactId>helidon-microprofile-health</artifactId></dependency>
     <dependency><groupId>io.helidon.config</groupId><artifactId>helidon-config-yaml-mp</artifactId></dependency>
     <dependency><groupId>io.helidon.logging</groupId><artifactId>helidon-logging-jul</artifactId></dependency>
     <dependency><groupId>io.helidon.microprofile.testing</groupId><artifactId>helidon-microprofile-testing-junit5</artifactId><scope>test</scope></dependency>

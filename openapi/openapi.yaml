@@ -2907,7 +2907,7 @@ components:
       properties:
         partitions: {type: integer, format: int32, minimum: 1, maximum: 10000, description: New total number of partitions}
         configs: {$ref: '#/components/schemas/ConfigValues'}
-      example: {partitions: 12, configs: {retention.ms: 86400000, cleanup.policy: null}}
+      example: {partitions: 12, configs: {retention.ms: 86400000}}
     ConfigEntry:
       type: object
       required: [name, value, type, source, isDefault, readOnly, sensitive, documentation]

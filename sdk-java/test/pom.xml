@@ -35,7 +35,12 @@
         <includes><include>jofka-node.jar</include><include>libs/*.jar</include></includes>
         <!-- the MicroProfile container, and Helidon's own configuration of java.util.logging -->
         <excludes>
-          <exclude>libs/helidon-microprofile-*</exclude>
+          <exclude>libs/helidon-microprofile-cdi-*</exclude>
+          <exclude>libs/helidon-microprofile-config-*</exclude>
+          <exclude>libs/helidon-microprofile-core-*</exclude>
+          <exclude>libs/helidon-microprofile-openapi-*</exclude>
+          <exclude>libs/helidon-microprofile-server-*</exclude>
+          <exclude>libs/helidon-microprofile-service-*</exclude>
           <exclude>libs/helidon-config-mp-*</exclude>
           <exclude>libs/helidon-config-yaml-*</exclude>
           <exclude>libs/helidon-config-encryption-*</exclude>

@@ -9,6 +9,7 @@ import io.jofka.node.boot.NodeAddresses.Advertised;
 import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.lab.ProcessFaults;
 import io.jofka.node.metadata.ClusterImage;
+import io.jofka.node.server.EmbeddedContainer;
 import io.jofka.node.settings.Settings;
 import java.util.List;
 import java.util.Map;
@@ -80,11 +81,12 @@ public final class EmbeddedServer {
                 .config(Config.just(ConfigSources.create(given)).get("server"))
                 .host(settings.text("server.address"))
                 .port(settings.integer("server.port"))
-                .shutdownHook(false)
-                .featuresDiscoverServices(false);
+                .shutdownHook(false);
         built.customise(builder);
         HttpRouting.Builder routing = HttpRouting.builder();
-        Runnable late = built.routes(routing);
+        EmbeddedContainer container = new EmbeddedContainer(Features.beans(), built.extensions());
+        Runnable late = built.routes(routing, container.beans());
+        container.addEndpoints(builder, routing);
         WebServer started = builder.routing(routing).build().start();
         server = started;
         List<Advertised> listeners = built.open(started.port());

@@ -1,6 +1,9 @@
 package io.jofka.node.boot;
 
+import io.jofka.node.observe.Observe;
+import io.jofka.node.rest.resource.SessionResource;
 import io.jofka.node.server.FeatureType;
+import java.util.ArrayList;
 import java.util.List;
 
 /** The features of a node. Each may use those before it. */
@@ -15,4 +18,13 @@ final class Features {
             io.jofka.node.tier.Tier.TYPE);
 
     private Features() {}
+
+    /** The bean classes of the platform and of all features. */
+    static List<Class<?>> beans() {
+        List<Class<?>> beans = new ArrayList<>(HealthChecks.BEANS);
+        beans.add(SessionResource.class);
+        beans.addAll(Observe.BEANS);
+        ALL.forEach(type -> beans.addAll(type.beans()));
+        return beans;
+    }
 }

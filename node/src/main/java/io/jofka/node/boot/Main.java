@@ -1,6 +1,7 @@
 package io.jofka.node.boot;
 
 import io.jofka.node.kafka.ProtocolClasses;
+import io.jofka.node.rest.OpenApiContract;
 import java.lang.management.ManagementFactory;
 import java.security.Security;
 
@@ -52,6 +53,7 @@ public final class Main {
 
     /** Initializes what the node needs after its container has started. */
     private static void prepare() {
+        var _ = OpenApiContract.get();
         ProtocolClasses.initialize();
         // takes long, since it asks all diagnostic commands for their options
         var _ = ManagementFactory.getPlatformMBeanServer();

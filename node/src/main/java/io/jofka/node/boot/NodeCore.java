@@ -45,6 +45,7 @@ import io.jofka.node.rest.data.exchange.GzipDecoding;
 import io.jofka.node.rest.data.exchange.ResponseSender;
 import io.jofka.node.rest.transport.ConnectionGuard;
 import io.jofka.node.rest.transport.Transport;
+import io.jofka.node.server.Beans;
 import io.jofka.node.server.Extensions;
 import io.jofka.node.server.FeatureContext;
 import io.jofka.node.server.FeatureType;
@@ -166,7 +167,7 @@ final class NodeCore implements AutoCloseable {
         access = new UserAccess(settings, metadata, node);
         broker = broker(net, opened);
         platform = platform(net);
-        extensions = new Extensions(platform);
+        extensions = new Extensions(platform).provide(Settings.class, settings).provide(NodeHealth.class, health);
         demo = new DemoLoads(nodeId, clock, events, net, platform::nodeIds);
         createFeatures(cluster.broker() ? cluster.controllers().size() : 1, opened);
         kafka = kafkaListener().limitedBy(metadata.images(), metadata.configs());
@@ -342,7 +343,7 @@ final class NodeCore implements AutoCloseable {
     }
 
     /** Registers all routes of this node. Returns what initializes those that can wait; their first request does it too. */
-    Runnable routes(HttpRouting.Builder routing) {
+    Runnable routes(HttpRouting.Builder routing, Beans beans) {
         routing.addFilter(connections);
         routing.addFilter(cors);
         routing.addFilter(new StartingFilter(health.started(), problems));
@@ -351,9 +352,8 @@ final class NodeCore implements AutoCloseable {
                         NodeConfigFactory.rest(settings, addresses.clientHost()),
                         problems,
                         requestIds,
-                        health.checks(),
                         metrics)
-                .register(routing, extensions);
+                .register(routing, extensions, beans);
     }
 
     /**
@@ -420,6 +420,10 @@ final class NodeCore implements AutoCloseable {
         } catch (Exception e) {
             throw new StartFailure("Opening the node failed: " + e.getMessage(), e);
         }
+    }
+
+    Extensions extensions() {
+        return extensions;
     }
 
     MetadataImages images() {

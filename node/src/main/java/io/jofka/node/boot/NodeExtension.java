@@ -1,20 +1,29 @@
 package io.jofka.node.boot;
 
+import io.helidon.microprofile.server.JaxRsCdiExtension;
 import io.helidon.microprofile.server.ServerBuilderAccess;
 import io.helidon.microprofile.server.ServerCdiExtension;
 import io.jofka.node.boot.NodeAddresses.Advertised;
+import io.jofka.node.server.Beans;
 import io.jofka.node.settings.Settings;
 import jakarta.annotation.Priority;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.context.BeforeDestroyed;
 import jakarta.enterprise.context.Initialized;
 import jakarta.enterprise.event.Observes;
+import jakarta.enterprise.inject.spi.AfterBeanDiscovery;
 import jakarta.enterprise.inject.spi.BeanManager;
+import jakarta.enterprise.inject.spi.BeforeBeanDiscovery;
 import jakarta.enterprise.inject.spi.Extension;
+import jakarta.enterprise.inject.spi.ProcessInjectionPoint;
+import jakarta.inject.Singleton;
 import jakarta.interceptor.Interceptor;
 import java.lang.management.ManagementFactory;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.eclipse.microprofile.config.ConfigProvider;
@@ -22,15 +31,53 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Ties the node to the lifecycle of the MicroProfile container: built before the HTTP server, opened after it is bound.
+ * Registers the beans of the features, and makes a bean of each service that they inject.
  */
 public class NodeExtension implements Extension {
     /** Nodes that start together, their launcher and their first clients have the processor before what can wait. */
     private static final long REST_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+    private final List<Class<?>> beanClasses = Features.beans();
+    private final Set<Class<?>> injectedServices = ConcurrentHashMap.newKeySet();
     private @Nullable Settings settings;
     private @Nullable NodeCore core;
     private Runnable late = () -> {};
     private volatile boolean leaving;
+
+    /** The features list their beans, because scanning their jars would slow down every start. */
+    void addBeans(@Observes BeforeBeanDiscovery discovery) {
+        beanClasses.forEach(type -> discovery.addAnnotatedType(type, type.getName()));
+    }
+
+    void collectServices(@Observes ProcessInjectionPoint<?, ?> event) {
+        if (event.getInjectionPoint().getType() instanceof Class<?> type
+                && type.getName().startsWith("io.jofka.")
+                && !beanClasses.contains(type)) {
+            injectedServices.add(type);
+        }
+    }
+
+    void addServices(@Observes AfterBeanDiscovery discovery, BeanManager beans) {
+        injectedServices.forEach(type -> discovery
+                .addBean()
+                .id(type.getName())
+                .types(type)
+                .scope(Singleton.class)
+                .createWith(_ -> service(type)));
+        // BackgroundApplication serves the resources, so that the start does not wait for Jersey
+        beans.getExtension(JaxRsCdiExtension.class).removeResourceClasses();
+    }
+
+    private Object service(Class<?> type) {
+        Object service = Objects.requireNonNull(core).extensions().injectable().get(type);
+        if (service == null) {
+            throw new StartFailure(
+                    type.getName()
+                            + " is injected, but no feature lists it as a bean or passes it to Extensions.provide.",
+                    null);
+        }
+        return service;
+    }
 
     void build(
             @Observes @Priority(Interceptor.Priority.PLATFORM_BEFORE) @Initialized(ApplicationScoped.class)
@@ -44,7 +91,12 @@ public class NodeExtension implements Extension {
         core = built;
         ServerCdiExtension server = beans.getExtension(ServerCdiExtension.class);
         built.customise(ServerBuilderAccess.of(server));
-        late = built.routes(server.serverRoutingBuilder());
+        late = built.routes(
+                server.serverRoutingBuilder(),
+                new Beans(
+                        beanClasses, type -> beans.createInstance().select(type).get()));
+        // a missing service fails the start instead of the first request
+        injectedServices.forEach(this::service);
     }
 
     void open(

@@ -1,10 +1,5 @@
 package io.jofka.node.boot;
 
-import io.jofka.node.rest.pages.HealthService.Check;
-import io.jofka.node.rest.pages.HealthService.Finding;
-import io.jofka.node.rest.pages.HealthService.Kind;
-import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -56,25 +51,29 @@ final class NodeHealth {
         }
     }
 
-    private boolean isInSync() {
+    boolean isInSync() {
         SyncCheck replicas = sync;
         return replicas != null && replicas.isDone();
     }
 
-    private Finding startedFinding() {
-        if (started.getCount() == 0) {
-            return new Finding(true, Map.of());
-        }
-        String missing = missingControllers.get();
-        return new Finding(false, missing.isEmpty() ? Map.of() : Map.of("missingControllers", missing));
+    boolean isStarted() {
+        return started.getCount() == 0;
     }
 
-    List<Check> checks() {
-        return List.of(
-                new Check(Kind.STARTED, "started", this::startedFinding),
-                new Check(Kind.READY, "listeners", () -> new Finding(open && fault == null, Map.of())),
-                new Check(Kind.READY, "replicas", () -> new Finding(isInSync(), Map.of())),
-                new Check(Kind.READY, "quorum", () -> new Finding(hasQuorum.getAsBoolean(), Map.of())),
-                new Check(Kind.LIVE, "node", () -> new Finding(fault == null, Map.of())));
+    /** Empty unless the node is starting and waits for controllers. */
+    String missingControllers() {
+        return isStarted() ? "" : missingControllers.get();
+    }
+
+    boolean isServing() {
+        return open && isLive();
+    }
+
+    boolean hasQuorum() {
+        return hasQuorum.getAsBoolean();
+    }
+
+    boolean isLive() {
+        return fault == null;
     }
 }

@@ -1,7 +1,6 @@
 package io.jofka.node.counters;
 
 import com.google.protobuf.ByteString;
-import io.helidon.http.Method;
 import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
 import io.jofka.api.fault.Fault;
@@ -38,6 +37,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 public final class Counters implements NodeFeature {
     public static final FeatureType TYPE = new FeatureType(
             List.of(Setting.number("jofka.counters.max", 1_000, 1, Long.MAX_VALUE, "Largest value of a counter.")),
+            List.of(StepResource.class, CountersCheck.class),
             Counters::new);
 
     static final String STEPS = "counter-steps";
@@ -46,14 +46,15 @@ public final class Counters implements NodeFeature {
     private final Platform platform;
     private final ShardedTopic<Increment, Count> shards;
     private final ShardRouter<Increment> router;
+    private volatile boolean isStarted;
 
     private Counters(FeatureContext node) {
         this.platform = node.platform();
         CounterKind kind = new CounterKind(node.settings().number("jofka.counters.max"));
         this.shards = node.shardedTopic(kind, 4);
         this.router = shards.router(new ShardClient<>(platform.nodeId(), platform.net(), kind, shards.here()::ask));
-        node.extensions().routes().add(Method.POST, "counters/{counter}", "incrementCounter", this::increment);
-        node.extensions().resources(() -> List.of(new StepResource(platform)));
+        node.extensions().routes().add("incrementCounter", this::increment);
+        node.extensions().provide(Counters.class, this);
         node.extensions()
                 .kafkaApis(List.of(new ServedApi<DescribeDelegationTokenRequestData>(
                         ApiKeys.DESCRIBE_DELEGATION_TOKEN,
@@ -69,7 +70,7 @@ public final class Counters implements NodeFeature {
     }
 
     private void increment(ServerRequest request, ServerResponse response, DataAddress address) {
-        String name = address.get("{counter}");
+        String name = address.get("counter");
         long step = Long.parseLong(
                 steps().rows().getOrDefault(name, ByteString.copyFromUtf8("1")).toStringUtf8());
         switch (router.ask(new Increment(name, step), TIMEOUT_MS).join()) {
@@ -97,6 +98,11 @@ public final class Counters implements NodeFeature {
     @Override
     public void start() {
         router.start();
+        isStarted = true;
+    }
+
+    boolean isStarted() {
+        return isStarted;
     }
 
     @Override

@@ -3,6 +3,8 @@ package io.jofka.node.counters;
 import com.google.protobuf.ByteString;
 import io.jofka.node.rest.resource.MetadataChanges;
 import io.jofka.node.server.Platform;
+import jakarta.inject.Inject;
+import jakarta.inject.Singleton;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.PUT;
 import jakarta.ws.rs.Path;
@@ -12,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Sets what an increment adds to a counter. */
+@Singleton
 @Path("/counters/{counter}/step")
 public final class StepResource {
     private final Platform platform;
@@ -19,6 +22,7 @@ public final class StepResource {
     /** The body of a request. */
     public record Step(long step) {}
 
+    @Inject
     StepResource(Platform platform) {
         this.platform = platform;
     }

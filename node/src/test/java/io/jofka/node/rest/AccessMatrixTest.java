@@ -135,7 +135,7 @@ final class AccessMatrixTest {
     void everyOperationAsksForTheRightsThatItsDocumentStates() {
         List<String> wrong = new ArrayList<>();
         int denied = 0;
-        for (Operation operation : new OpenApiContract().operations()) {
+        for (Operation operation : OpenApiContract.get().operations()) {
             OperationRight right = operation.right();
             boolean closed = !right.permissions().isEmpty()
                     || INSIDE.containsKey(operation.id())
@@ -188,7 +188,7 @@ final class AccessMatrixTest {
                 "a public page",
                 path -> path.replace("/v1/", "/v1/session/%2E%2E/"));
         List<String> open = new ArrayList<>();
-        for (Operation operation : new OpenApiContract().operations()) {
+        for (Operation operation : OpenApiContract.get().operations()) {
             if (operation.right().permissions().isEmpty()) {
                 continue;
             }

@@ -1,45 +1,29 @@
 package io.jofka.node.rest;
 
 import static org.hamcrest.MatcherAssert.assertThat;
+import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.greaterThan;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.jofka.node.admin.rest.BalanceResource;
-import io.jofka.node.admin.rest.DamageResource;
-import io.jofka.node.admin.rest.ElectionsResource;
-import io.jofka.node.admin.rest.NodesResource;
-import io.jofka.node.admin.rest.PartitionsResource;
-import io.jofka.node.admin.rest.RaftResource;
-import io.jofka.node.admin.rest.ReassignmentsResource;
-import io.jofka.node.admin.rest.TopicConfigsResource;
-import io.jofka.node.admin.rest.TopicsResource;
-import io.jofka.node.groups.rest.GroupOffsetsResource;
-import io.jofka.node.groups.rest.GroupsResource;
+import io.jofka.node.rest.resource.DeclaredParameters;
+import jakarta.ws.rs.DefaultValue;
+import jakarta.ws.rs.GET;
 import jakarta.ws.rs.HttpMethod;
 import jakarta.ws.rs.Path;
-import java.lang.annotation.Annotation;
-import java.lang.reflect.Method;
-import java.util.List;
+import jakarta.ws.rs.QueryParam;
+import java.util.Arrays;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.glassfish.jersey.CommonProperties;
+import org.glassfish.jersey.server.ApplicationHandler;
+import org.glassfish.jersey.server.ResourceConfig;
 import org.junit.jupiter.api.Test;
 
 /** The resources and the document know the same operations. */
 class ResourcesTest {
-    private static final List<Class<?>> RESOURCES = List.of(
-            TopicsResource.class,
-            TopicConfigsResource.class,
-            PartitionsResource.class,
-            ElectionsResource.class,
-            DamageResource.class,
-            ReassignmentsResource.class,
-            BalanceResource.class,
-            GroupsResource.class,
-            GroupOffsetsResource.class,
-            NodesResource.class,
-            RaftResource.class);
-
     private static final Set<String> ROOTS = Set.of("topics", "nodes", "raft", "reassignments", "balance", "groups");
 
     /** Below the same roots, served by the data path. */
@@ -65,29 +49,63 @@ class ResourcesTest {
 
     @Test
     void everyResourceMethodIsInTheDocumentAndTheOtherWayRound() {
-        Set<String> ofResources = new TreeSet<>();
-        for (Class<?> resource : RESOURCES) {
-            String root = "/api/v1" + path(resource.getAnnotation(Path.class));
-            for (Method method : resource.getDeclaredMethods()) {
-                for (Annotation annotation : method.getAnnotations()) {
-                    HttpMethod http = annotation.annotationType().getAnnotation(HttpMethod.class);
-                    if (http != null) {
-                        ofResources.add(http.value() + " " + root + path(method.getAnnotation(Path.class)));
-                    }
-                }
-            }
-        }
-        Set<String> ofDocument = new OpenApiContract()
-                .operations().stream()
-                        .filter(ResourcesTest::isAdmin)
-                        .map(o -> o.method() + " " + o.path())
-                        .collect(Collectors.toCollection(TreeSet::new));
+        Set<String> ofResources = WholeRestNode.BEANS.stream()
+                .flatMap(resource -> Arrays.stream(resource.getDeclaredMethods()))
+                .filter(method -> Arrays.stream(method.getAnnotations())
+                        .anyMatch(one -> one.annotationType().isAnnotationPresent(HttpMethod.class)))
+                .map(DeclaredParameters::operationOf)
+                .filter(o -> ROOTS.contains(o.path().split("/", -1)[3]))
+                .map(o -> o.method() + " " + o.path())
+                .collect(Collectors.toCollection(TreeSet::new));
+        Set<String> ofDocument = OpenApiContract.get().operations().stream()
+                .filter(ResourcesTest::isAdmin)
+                .map(o -> o.method() + " " + o.path())
+                .collect(Collectors.toCollection(TreeSet::new));
         assertThat(ofResources, equalTo(ofDocument));
         assertThat(ofResources.size(), greaterThan(15));
     }
 
-    private static String path(@org.jspecify.annotations.Nullable Path path) {
-        return path == null ? "" : path.value();
+    @Test
+    void aResourceThatDisagreesWithTheDocumentIsNotServed() {
+        Map.of(
+                        Undocumented.class,
+                        "has no operation GET /api/v1/nothing",
+                        OtherParameters.class,
+                        "but [size]",
+                        OtherDefault.class,
+                        "default 100 in openapi.yaml, but 5")
+                .forEach((resource, message) -> assertThat(
+                        assertThrows(
+                                        IllegalStateException.class,
+                                        () -> new ApplicationHandler(new ResourceConfig(resource)
+                                                .property(CommonProperties.METAINF_SERVICES_LOOKUP_DISABLE, true)
+                                                .register(new DeclaredParameters())))
+                                .getMessage(),
+                        containsString(message)));
+    }
+
+    @Path("/nothing")
+    public static final class Undocumented {
+        @GET
+        public String get() {
+            return "";
+        }
+    }
+
+    @Path("/nodes")
+    public static final class OtherParameters {
+        @GET
+        public int get(@QueryParam("size") int size) {
+            return size;
+        }
+    }
+
+    @Path("/nodes")
+    public static final class OtherDefault {
+        @GET
+        public int get(@QueryParam("limit") @DefaultValue("5") int limit) {
+            return limit;
+        }
     }
 
     private static boolean isAdmin(OpenApiContract.Operation operation) {

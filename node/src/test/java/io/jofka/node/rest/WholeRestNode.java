@@ -1,5 +1,6 @@
 package io.jofka.node.rest;
 
+import io.jofka.node.admin.Admin;
 import io.jofka.node.admin.TestAdmin;
 import io.jofka.node.common.NoNetwork;
 import io.jofka.node.common.SystemClock;
@@ -12,6 +13,7 @@ import io.jofka.node.live.LiveConfig;
 import io.jofka.node.live.LivePlane;
 import io.jofka.node.observe.Observe;
 import io.jofka.node.queues.NoQueues;
+import io.jofka.node.queues.Queues;
 import io.jofka.node.records.Records;
 import io.jofka.node.records.idempotency.IdempotencyConfig;
 import io.jofka.node.registry.Registry;
@@ -21,9 +23,19 @@ import io.jofka.node.transactions.rest.MemoryTransactions;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The REST API of records, administration, groups, transactions and live data, on fakes. */
 public final class WholeRestNode extends RestNode {
+    static final List<Class<?>> BEANS = Stream.of(
+                    Admin.TYPE.beans(),
+                    Groups.TYPE.beans(),
+                    Transactions.TYPE.beans(),
+                    Queues.TYPE.beans(),
+                    Observe.BEANS)
+            .flatMap(List::stream)
+            .toList();
+
     final MemoryGroups groups = new MemoryGroups(cluster);
     final MemoryTransactions transactions = new MemoryTransactions(cluster);
     final LivePlane live;
@@ -42,7 +54,7 @@ public final class WholeRestNode extends RestNode {
         this.live = live;
         log.admitting(transactions::admit);
         live.start(cluster, cluster, cluster, groups, () -> 0, new NoNetwork());
-        with(_ -> {
+        with(BEANS, _ -> {
             Records records = new Records(platform, extensions, IdempotencyConfig.defaults(), () -> 0);
             TestAdmin.serve(platform, extensions);
             Groups.serve(platform, extensions, groups);

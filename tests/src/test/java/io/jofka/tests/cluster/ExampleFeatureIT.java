@@ -56,6 +56,7 @@ class ExampleFeatureIT {
                             .toList(),
                     contains("1", "2", "3"));
             Rest api = cluster.node(2).api();
+            assertThat(api.get("//health/ready").text(), containsString("\"max\":30"));
             api.send(
                             "PUT",
                             "/counters/visits/step",

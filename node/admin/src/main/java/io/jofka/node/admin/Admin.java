@@ -30,12 +30,30 @@ import java.util.List;
 
 /** Describes and changes topics, nodes, the quorum, users, ACLs and quotas, over REST and the Kafka protocol. Runs the balancer. */
 public final class Admin implements NodeFeature {
-    public static final FeatureType TYPE = new FeatureType(BalanceConfig.SETTINGS, node -> {
-        BalanceConfig balance = BalanceConfig.of(node.settings());
-        node.broker().defaultMoveRate(new MoveRate(node.platform().nodeId(), balance));
-        node.broker().onOffsetGap(new GapRecorder(node.platform())::record);
-        return new Admin(node.platform(), node.extensions(), node.broker().damage(), balance);
-    });
+    public static final FeatureType TYPE = new FeatureType(
+            BalanceConfig.SETTINGS,
+            List.of(
+                    TopicsResource.class,
+                    TopicConfigsResource.class,
+                    PartitionsResource.class,
+                    ElectionsResource.class,
+                    ReassignmentsResource.class,
+                    BalanceResource.class,
+                    NodesResource.class,
+                    ResilienceResource.class,
+                    RaftResource.class,
+                    UsersResource.class,
+                    AclsResource.class,
+                    QuotasResource.class,
+                    DamageResource.class,
+                    DenialsResource.class),
+            node -> {
+                BalanceConfig balance = BalanceConfig.of(node.settings());
+                node.broker().defaultMoveRate(new MoveRate(node.platform().nodeId(), balance));
+                node.broker().onOffsetGap(new GapRecorder(node.platform())::record);
+                return new Admin(
+                        node.platform(), node.extensions(), node.broker().damage(), balance);
+            });
 
     private final Balancing balancing;
 
@@ -45,21 +63,11 @@ public final class Admin implements NodeFeature {
         ClusterDenials denials =
                 new ClusterDenials(platform.nodeId(), platform.security().denials(), platform.net(), platform::nodeIds);
         extensions.kafkaApis(AdminApis.of(platform, extensions));
-        extensions.resources(() -> List.of(
-                new TopicsResource(platform),
-                new TopicConfigsResource(platform),
-                new PartitionsResource(platform),
-                new ElectionsResource(platform, extensions.lossListeners()),
-                new ReassignmentsResource(platform),
-                new BalanceResource(platform, balancing),
-                new NodesResource(platform),
-                new ResilienceResource(resilience),
-                new RaftResource(platform),
-                new UsersResource(platform),
-                new AclsResource(platform),
-                new QuotasResource(platform),
-                new DamageResource(platform, damage, extensions.lossListeners()),
-                new DenialsResource(denials)));
+        extensions
+                .provide(Balancing.class, balancing)
+                .provide(ClusterResilience.class, resilience)
+                .provide(PartitionDamage.class, damage)
+                .provide(ClusterDenials.class, denials);
     }
 
     @Override

@@ -1,6 +1,5 @@
 package io.jofka.node.groups;
 
-import io.helidon.http.Method;
 import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
 import io.jofka.node.access.ResourceType;
@@ -48,12 +47,11 @@ public final class Groups implements NodeFeature {
                             1000,
                             3650 * Setting.DAY_MS,
                             "How long committed offsets are kept after a group becomes empty.")),
+            List.of(GroupsResource.class, GroupOffsetsResource.class),
             Groups::new);
 
     /** Of groups in FindCoordinator. */
     private static final int KEY_TYPE = 0;
-
-    private static final String MEMBER = "groups/{group}/members/{member}";
 
     private final CoordinatorConfig config;
     private final GroupCoordination coordination;
@@ -70,23 +68,19 @@ public final class Groups implements NodeFeature {
     public static void serve(Platform platform, Extensions extensions, ConsumerGroups groups) {
         extensions.kafkaApis(GroupApis.of(platform, audited(platform, groups, false)));
         extensions.coordinatorKeyType(KEY_TYPE, new CoordinatorKeyType(ResourceType.GROUP, groups::coordinator));
-        extensions.resources(() -> {
-            GroupCalls calls = new GroupCalls(audited(platform, groups, true));
-            return List.of(new GroupsResource(platform, calls), new GroupOffsetsResource(platform, calls));
-        });
+        extensions.provide(GroupCalls.class, new GroupCalls(audited(platform, groups, true)));
         PartitionServices log = platform.partitions();
         MemberRoutes members = new MemberRoutes(
                 platform.data(), platform.images(), log.fetch(), log.offsets(), new GroupCalls(groups));
         extensions
                 .routes()
-                .passOn(Method.GET, MEMBER)
-                .add(Method.PUT, MEMBER, "joinGroup", member(members::join))
-                .add(Method.DELETE, MEMBER, "leaveGroup", member(members::leave))
-                .add(Method.GET, MEMBER + "/records", "streamMemberRecords", member(members::tail))
-                .add(Method.POST, MEMBER + "/poll", "pollRecords", member(members::poll))
-                .add(Method.POST, MEMBER + "/heartbeat", "sendHeartbeat", member(members::heartbeat))
-                .add(Method.POST, MEMBER + "/commit", "commitOffsets", member(members::commit))
-                .add(Method.POST, MEMBER + "/seek", "seekOffsets", member(members::seek));
+                .add("joinGroup", member(members::join))
+                .add("leaveGroup", member(members::leave))
+                .add("streamMemberRecords", member(members::tail))
+                .add("pollRecords", member(members::poll))
+                .add("sendHeartbeat", member(members::heartbeat))
+                .add("commitOffsets", member(members::commit))
+                .add("seekOffsets", member(members::seek));
     }
 
     /** @param knowsResets see {@link AuditedGroups} */
@@ -100,7 +94,7 @@ public final class Groups implements NodeFeature {
     }
 
     private static RouteTable.Handler member(MemberHandler handler) {
-        return (in, out, at) -> handler.serve(in, out, new MemberId(at.get("{group}"), at.get("{member}")));
+        return (in, out, at) -> handler.serve(in, out, new MemberId(at.get("group"), at.get("member")));
     }
 
     public static CoordinatorConfig config(Settings settings, EffectiveConfigs configs) {

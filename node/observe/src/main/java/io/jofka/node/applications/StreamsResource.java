@@ -17,15 +17,17 @@ import io.jofka.node.rest.CallerAccess;
 import io.jofka.node.rest.Paging;
 import io.jofka.node.rest.Parameters;
 import io.jofka.node.rest.ProblemException;
+import jakarta.inject.Inject;
+import jakarta.inject.Singleton;
 import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
-import jakarta.ws.rs.core.UriInfo;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -33,8 +35,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Running stream-processing applications. An application has the name of its group. */
+@Singleton
 @Path("/streams")
 @Produces(MediaType.APPLICATION_JSON)
 public final class StreamsResource {
@@ -44,20 +48,20 @@ public final class StreamsResource {
     private static final int MAX_TEXT = 1_000;
     /** As for the groups and members of consumers. */
     private static final int MAX_NAME = 249;
-    /** Members that report more seldom are forgotten. */
-    private static final int MAX_WAIT_MS = 2_000;
     /** A page may end early, so that a table with few rows among many others does not hold back the caller. */
     private static final long PAGE_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     private final ClusterApplications applications;
 
-    public StreamsResource(ClusterApplications applications) {
+    @Inject
+    StreamsResource(ClusterApplications applications) {
         this.applications = applications;
     }
 
     @GET
-    public StreamsPage list(@Context UriInfo uri) {
-        Paging paging = Paging.of(new Parameters(uri.getQueryParameters(), "limit", "pageToken"));
+    public StreamsPage list(
+            @QueryParam("limit") @DefaultValue("100") int limit, @QueryParam("pageToken") @Nullable String pageToken) {
+        Paging paging = Paging.of(limit, pageToken);
         CallerAccess access = CallerAccess.current();
         access.requireLoginForList(AclOperation.DESCRIBE, ResourceType.GROUP);
         Map<String, List<SeenMember>> members = applications.members().stream()
@@ -72,8 +76,7 @@ public final class StreamsResource {
 
     @GET
     @Path("/{group}")
-    public StreamsApplication get(@PathParam("group") String application, @Context UriInfo uri) {
-        new Parameters(uri.getQueryParameters());
+    public StreamsApplication get(@PathParam("group") String application) {
         List<SeenMember> members = applications.members(application);
         requireRunning(application, members);
         return ApplicationViews.application(members);
@@ -96,16 +99,20 @@ public final class StreamsResource {
     @GET
     @Path("/{group}/tables/{table}/rows")
     public StreamsRowPage rows(
-            @PathParam("group") String application, @PathParam("table") String table, @Context UriInfo uri) {
-        Parameters parameters = new Parameters(uri.getQueryParameters(), "key", "format", "limit", "pageToken");
+            @PathParam("group") String application,
+            @PathParam("table") String table,
+            @QueryParam("key") @Nullable String key,
+            @QueryParam("format") @DefaultValue("text") String format,
+            @QueryParam("limit") @DefaultValue("100") int limit,
+            @QueryParam("pageToken") @Nullable String pageToken) {
         checkName("table", table, MAX_TEXT);
         StreamsQuestion question = new StreamsQuestion(
                 0,
                 table,
-                parameters.text("key").orElse(null),
-                parameters.choice("format", "text", "text", "base64"),
-                parameters.whole("pageToken", 0, Long.MAX_VALUE, -1),
-                parameters.whole("limit", 1, Paging.MAX_LIMIT, 100));
+                key,
+                format,
+                pageToken == null ? -1 : Parameters.whole("pageToken", pageToken, 0, Long.MAX_VALUE),
+                limit);
         if (question.format().equals("base64") && question.key() != null) {
             requireBase64(question.key());
         }
@@ -166,10 +173,9 @@ public final class StreamsResource {
     public StreamsQuestions exchange(
             @PathParam("group") String application,
             @PathParam("member") String member,
-            @Context UriInfo uri,
+            @QueryParam("waitMs") @DefaultValue("0") int waitMs,
             StreamsReport report)
             throws InterruptedException {
-        int waitMs = new Parameters(uri.getQueryParameters(), "waitMs").whole("waitMs", 0, MAX_WAIT_MS, 0);
         checkName("group", application, MAX_NAME);
         checkName("member", member, MAX_NAME);
         check(report);

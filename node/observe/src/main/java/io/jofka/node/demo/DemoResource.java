@@ -11,6 +11,8 @@ import io.jofka.node.rest.Problem;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.body.BodyFields;
 import io.jofka.node.rest.resource.BodyReader;
+import jakarta.inject.Inject;
+import jakarta.inject.Singleton;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
@@ -18,15 +20,14 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.UriInfo;
 import java.io.InputStream;
 import java.util.List;
 
 /** Built-in producers and consumers. */
+@Singleton
 @Path("/demo")
 @Produces(MediaType.APPLICATION_JSON)
 public final class DemoResource {
@@ -36,21 +37,20 @@ public final class DemoResource {
     private final DemoLoads loads;
     private final BodyReader bodies = new BodyReader();
 
-    public DemoResource(DemoLoads loads) {
+    @Inject
+    DemoResource(DemoLoads loads) {
         this.loads = loads;
     }
 
     @GET
-    public DemoLoadPage list(@Context UriInfo uri) {
-        new Parameters(uri.getQueryParameters());
+    public DemoLoadPage list() {
         List<DemoLoad> all = loads.all();
         return new DemoLoadPage(all, all.size());
     }
 
     @POST
     @Consumes(MediaType.APPLICATION_JSON)
-    public Response start(InputStream body, @Context UriInfo uri) {
-        new Parameters(uri.getQueryParameters());
+    public Response start(InputStream body) {
         DemoSpec given = bodies.readOptional(DemoSpec.class, body).orElse(EMPTY);
         return switch (loads.start(plan(given), CallerAccess.current().delegation())) {
             case DemoLoads.Outcome.Started(DemoLoad load) ->
@@ -99,8 +99,7 @@ public final class DemoResource {
 
     @GET
     @Path("/{load}")
-    public DemoLoad get(@PathParam("load") String id, @Context UriInfo uri) {
-        new Parameters(uri.getQueryParameters());
+    public DemoLoad get(@PathParam("load") String id) {
         return loads.all().stream()
                 .filter(load -> load.id().equals(id))
                 .findFirst()
@@ -109,8 +108,7 @@ public final class DemoResource {
 
     @DELETE
     @Path("/{load}")
-    public DemoLoad stop(@PathParam("load") String id, @Context UriInfo uri) {
-        new Parameters(uri.getQueryParameters());
+    public DemoLoad stop(@PathParam("load") String id) {
         return loads.stop(id).orElseThrow(() -> unknown(id));
     }
 

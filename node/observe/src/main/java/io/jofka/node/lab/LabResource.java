@@ -9,6 +9,8 @@ import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.body.BodyFields;
 import io.jofka.node.rest.resource.BodyReader;
 import io.jofka.node.rest.resource.CurrentRequest;
+import jakarta.inject.Inject;
+import jakarta.inject.Singleton;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
@@ -17,10 +19,8 @@ import jakarta.ws.rs.PUT;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.UriInfo;
 import java.io.InputStream;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
@@ -30,6 +30,7 @@ import java.util.Optional;
  * The failure lab. It can end processes, and clients are not authenticated, so it serves only clients on the node's own
  * machine.
  */
+@Singleton
 @Path("/lab")
 @Produces(MediaType.APPLICATION_JSON)
 public final class LabResource {
@@ -41,20 +42,22 @@ public final class LabResource {
     private final Optional<LabService> enabled;
     private final BodyReader bodies = new BodyReader();
 
-    public LabResource(Optional<LabService> enabled) {
-        this.enabled = enabled;
+    /** @param service empty unless the failure lab is enabled */
+    public record OptionalLab(Optional<LabService> service) {}
+
+    @Inject
+    LabResource(OptionalLab lab) {
+        this.enabled = lab.service();
     }
 
     @GET
-    public Lab get(@Context UriInfo uri) {
-        new Parameters(uri.getQueryParameters());
+    public Lab get() {
         return enabled.map(lab -> LabViews.of(lab, lab.state())).orElseGet(LabViews::off);
     }
 
     @POST
     @Path("/heal")
-    public Lab healAll(@Context UriInfo uri) {
-        new Parameters(uri.getQueryParameters());
+    public Lab healAll() {
         LabService lab = open();
         lab.publishRequest("heal everything", caller());
         return done(lab, lab.healAll());
@@ -63,9 +66,7 @@ public final class LabResource {
     @POST
     @Path("/nodes/{node}/{verb}")
     @Consumes(MediaType.APPLICATION_JSON)
-    public Lab disturb(
-            @PathParam("node") String id, @PathParam("verb") String verb, InputStream body, @Context UriInfo uri) {
-        new Parameters(uri.getQueryParameters());
+    public Lab disturb(@PathParam("node") String id, @PathParam("verb") String verb, InputStream body) {
         LabService lab = open();
         LabVerb operation = LabVerb.of(verb);
         LabSpec spec = new LabSpec("'" + operation.text() + "'", bodies.readOptional(FaultSpec.class, body));
@@ -91,9 +92,7 @@ public final class LabResource {
     @PUT
     @Path("/links/{from}/{to}")
     @Consumes(MediaType.APPLICATION_JSON)
-    public Lab disturbLink(
-            @PathParam("from") String from, @PathParam("to") String to, InputStream body, @Context UriInfo uri) {
-        new Parameters(uri.getQueryParameters());
+    public Lab disturbLink(@PathParam("from") String from, @PathParam("to") String to, InputStream body) {
         LabService lab = open();
         LabSpec spec = new LabSpec("a link", bodies.readOptional(FaultSpec.class, body));
         int sender = node(lab, "from", from);
@@ -111,8 +110,7 @@ public final class LabResource {
 
     @DELETE
     @Path("/links/{from}/{to}")
-    public Response healLink(@PathParam("from") String from, @PathParam("to") String to, @Context UriInfo uri) {
-        new Parameters(uri.getQueryParameters());
+    public Response healLink(@PathParam("from") String from, @PathParam("to") String to) {
         LabService lab = open();
         int sender = node(lab, "from", from);
         int receiver = other(sender, node(lab, "to", to));

@@ -158,7 +158,7 @@ public final class LivePlane implements AutoCloseable {
     }
 
     private void incidents(ServerRequest request, ServerResponse response) {
-        Parameters.of(request.query());
+        Parameters.of(request);
         ClusterMonitor running = monitor;
         if (running == null) {
             throw new ProblemException(Fault.STARTING, "The node is starting.");

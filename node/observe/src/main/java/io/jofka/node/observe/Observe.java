@@ -18,6 +18,8 @@ import java.util.Optional;
  * lab. The node creates the first and the last before its platform, since they wrap its services, network and disk.
  */
 public final class Observe {
+    public static final List<Class<?>> BEANS = List.of(StreamsResource.class, LabResource.class, DemoResource.class);
+
     private Observe() {}
 
     /** @param lab present only if the failure lab is enabled */
@@ -31,7 +33,9 @@ public final class Observe {
         ClusterApplications applications = new ClusterApplications(
                 platform.nodeId(), platform.clock(), platform.net(), platform::nodeIds, metrics);
         live.endpoints().forEach(extensions::service);
-        extensions.resources(
-                () -> List.of(new StreamsResource(applications), new LabResource(lab), new DemoResource(demo)));
+        extensions
+                .provide(ClusterApplications.class, applications)
+                .provide(DemoLoads.class, demo)
+                .provide(LabResource.OptionalLab.class, new LabResource.OptionalLab(lab));
     }
 }

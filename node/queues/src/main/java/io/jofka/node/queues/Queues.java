@@ -1,6 +1,5 @@
 package io.jofka.node.queues;
 
-import io.helidon.http.Method;
 import io.jofka.node.groups.Groups;
 import io.jofka.node.queues.coordinator.QueueAdmin;
 import io.jofka.node.queues.coordinator.QueueBackups;
@@ -50,6 +49,7 @@ public final class Queues implements NodeFeature {
                                     "",
                                     "Private, loopback and link-local address ranges (CIDR) to which queues may push, separated by commas.")
                             .checkedBy(Destinations::networksFault)),
+            List.of(QueuesResource.class),
             Queues::new);
 
     private final QueueCoordination coordination;
@@ -85,14 +85,14 @@ public final class Queues implements NodeFeature {
         extensions.topicsOfGroups(
                 name -> coordination.catalog().known(name).map(QueueRef::topics).orElse(List.of()));
         extensions.kafkaApis(ShareApis.of(platform, admin));
-        extensions.resources(() -> List.of(new QueuesResource(platform, admin, destinations)));
+        extensions.provide(QueueAdmin.class, admin).provide(Destinations.class, destinations);
         WorkerRoutes workers = new WorkerRoutes(platform, coordination);
         RecordListing listing = new RecordListing(platform, coordination);
         extensions
                 .routes()
-                .add(Method.POST, "queues/{queue}/receive", "receiveRecords", workers::receive)
-                .add(Method.POST, "queues/{queue}/acknowledge", "acknowledgeRecords", workers::acknowledge)
-                .add(Method.GET, "queues/{queue}/records", "listQueueRecords", listing::serve);
+                .add("receiveRecords", workers::receive)
+                .add("acknowledgeRecords", workers::acknowledge)
+                .add("listQueueRecords", listing::serve);
     }
 
     @Override

@@ -1,6 +1,5 @@
 package io.jofka.node.records;
 
-import io.helidon.http.Method;
 import io.jofka.node.broker.PartitionServices;
 import io.jofka.node.records.convert.ConversionRoutes;
 import io.jofka.node.records.copy.CopyRoute;
@@ -41,10 +40,8 @@ public final class Records implements NodeFeature {
                             60_000,
                             365 * Setting.DAY_MS,
                             "How long an idempotency key is remembered. Use the same value on all nodes.")),
+            List.of(),
             Records::new);
-
-    private static final String TOPIC = "topics/{topic}/";
-    private static final String PARTITION = TOPIC + "partitions/{partition}/";
 
     private final IdempotencyService idempotency;
     private final StickyPartitions sticky;
@@ -87,77 +84,33 @@ public final class Records implements NodeFeature {
         CopyRoute copy = new CopyRoute(platform.data(), platform.images(), log, search, targets, produce);
         extensions
                 .routes()
-                .add(
-                        Method.GET,
-                        TOPIC + "records/latest",
-                        "readLatest",
-                        (in, out, at) -> search.latest(in, out, at.topic()))
-                .add(
-                        Method.POST,
-                        TOPIC + "records/copy",
-                        "copyRecords",
-                        (in, out, at) -> copy.serve(in, out, at.topic()));
+                .add("readLatest", (in, out, at) -> search.latest(in, out, at.topic()))
+                .add("copyRecords", (in, out, at) -> copy.serve(in, out, at.topic()));
         register(extensions.routes(), new ConversionRoutes(platform.data(), platform.images()));
         extensions.kafkaApis(RecordApis.of(platform));
     }
 
     private static void register(RouteTable routes, ProduceRoutes produce) {
-        routes.add(
-                        Method.POST,
-                        TOPIC + "records",
-                        "produceRecords",
-                        (in, out, at) -> produce.records(in, out, at.topic(), at.partition()))
-                .add(
-                        Method.POST,
-                        TOPIC + "records/raw",
-                        "produceBytes",
-                        (in, out, at) -> produce.raw(in, out, at.topic()))
-                .add(
-                        Method.POST,
-                        PARTITION + "records",
-                        "producePartitionRecords",
-                        (in, out, at) -> produce.records(in, out, at.topic(), at.partition()))
-                .add(
-                        Method.POST,
-                        PARTITION + "batches",
-                        "produceBatches",
-                        (in, out, at) -> produce.batches(in, out, at.topic(), at.partition()))
-                .add(Method.POST, "producers", "createProducer", (in, out, _) -> produce.producers(in, out));
+        routes.add("produceRecords", (in, out, at) -> produce.records(in, out, at.topic(), at.partition()))
+                .add("produceBytes", (in, out, at) -> produce.raw(in, out, at.topic()))
+                .add("producePartitionRecords", (in, out, at) -> produce.records(in, out, at.topic(), at.partition()))
+                .add("produceBatches", (in, out, at) -> produce.batches(in, out, at.topic(), at.partition()))
+                .add("createProducer", (in, out, _) -> produce.producers(in, out));
     }
 
     private static void register(RouteTable routes, ConversionRoutes convert) {
-        routes.add(
-                        Method.POST,
-                        TOPIC + "schemas/encode",
-                        "encodeRecords",
-                        (in, out, at) -> convert.encode(in, out, at.topic()))
-                .add(
-                        Method.POST,
-                        TOPIC + "schemas/decode",
-                        "decodeRecords",
-                        (in, out, at) -> convert.decode(in, out, at.topic()));
+        routes.add("encodeRecords", (in, out, at) -> convert.encode(in, out, at.topic()))
+                .add("decodeRecords", (in, out, at) -> convert.decode(in, out, at.topic()));
     }
 
     private static void register(RouteTable routes, ReadRoutes read) {
-        routes.add(Method.GET, TOPIC + "records", "readTopic", (in, out, at) -> read.topic(in, out, at.topic()))
-                .add(Method.GET, TOPIC + "offsets", "listOffsets", (in, out, at) -> read.offsets(in, out, at.topic()))
-                .add(
-                        Method.GET,
-                        PARTITION + "records",
-                        "readPartition",
-                        (in, out, at) -> read.partition(in, out, at.topic(), at.partition()))
-                .add(
-                        Method.GET,
-                        PARTITION + "batches",
-                        "readBatches",
-                        (in, out, at) -> read.batches(in, out, at.topic(), at.partition()))
-                .add(
-                        Method.POST,
-                        PARTITION + "truncate",
-                        "truncatePartition",
-                        (in, out, at) -> read.truncate(in, out, at.topic(), at.partition()))
-                .add(Method.POST, TOPIC + "truncate", "emptyTopic", (in, out, at) -> read.empty(in, out, at.topic()))
-                .add(Method.POST, "records/fetch", "fetchRecords", (in, out, _) -> read.fetch(in, out));
+        routes.add("readTopic", (in, out, at) -> read.topic(in, out, at.topic()))
+                .add("listOffsets", (in, out, at) -> read.offsets(in, out, at.topic()))
+                .add("readPartition", (in, out, at) -> read.partition(in, out, at.topic(), at.partition()))
+                .add("readBatches", (in, out, at) -> read.batches(in, out, at.topic(), at.partition()))
+                .add("truncatePartition", (in, out, at) -> read.truncate(in, out, at.topic(), at.partition()))
+                .add("emptyTopic", (in, out, at) -> read.empty(in, out, at.topic()))
+                .add("fetchRecords", (in, out, _) -> read.fetch(in, out));
     }
 
     private static IdempotencyConfig keyConfig(Settings settings) {

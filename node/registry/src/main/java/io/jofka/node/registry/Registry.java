@@ -40,6 +40,7 @@ public final class Registry implements NodeFeature {
                             PROTECT,
                             false,
                             "Whether a new version for a typed topic needs the right `alter-configs` as well as `write`. Set it on all nodes; `up --secure` does so for a new cluster.")),
+            List.of(),
             Registry::new);
 
     private Registry(FeatureContext node) {

@@ -19,12 +19,10 @@ import java.util.function.Predicate;
  */
 public final class AccessFilter implements Filter {
     private final AccessControl control;
-    private final OpenApiContract contract;
     private final ProblemWriter problems;
 
-    public AccessFilter(AccessControl control, OpenApiContract contract, ProblemWriter problems) {
+    public AccessFilter(AccessControl control, ProblemWriter problems) {
         this.control = control;
-        this.contract = contract;
         this.problems = problems;
     }
 
@@ -33,23 +31,22 @@ public final class AccessFilter implements Filter {
         Caller caller = Caller.of(
                 request.context().get(Login.class).orElse(Login.ANONYMOUS), TrustedProxies.clientAddress(request));
         boolean authorizes = control.authorizer().isActive();
-        String path = request.prologue().uriPath().rawPath();
-        String method = request.prologue().method().text();
+        OperationMatch match = OperationMatch.of(request);
+        Optional<OpenApiContract.Operation> operation = match.operation();
         // streams ask again later, when ACLs may have been turned on
-        Predicate<CallerAccess> right = asked -> contract.find(method, path)
-                .map(known -> known.right().isPermitted(asked, known.names(path)))
+        Predicate<CallerAccess> right = asked -> operation
+                .map(known -> known.right().isPermitted(asked, match.pathParameters()))
                 .orElse(false);
         if (!authorizes && !control.quotas().isActive()) {
             CallerAccess.of(control, caller, "", right).serve(chain::proceed);
             return;
         }
-        Optional<OpenApiContract.Operation> operation = contract.find(method, path);
         CallerAccess access = CallerAccess.of(
                 control, caller, operation.map(OpenApiContract.Operation::id).orElse(""), right);
         try {
-            operation.filter(_ -> authorizes).ifPresent(known -> require(access, known, known.names(path)));
+            operation.filter(_ -> authorizes).ifPresent(known -> require(access, known, match.pathParameters()));
             if (operation.isEmpty() && access.enforcement() == Enforcement.ENFORCE) {
-                requirePage(request, path);
+                requirePage(request, match);
             }
             operation.ifPresent(known -> known.right().quotas().forEach(access::requireQuota));
         } catch (ProblemException refusal) {
@@ -64,8 +61,9 @@ public final class AccessFilter implements Filter {
      * also understands other spellings of an address, such as {@code /api//v1/nodes}: these must not lead around the
      * rights.
      */
-    private void requirePage(RoutingRequest request, String path) {
-        if (contract.methods(path).isEmpty()
+    private static void requirePage(RoutingRequest request, OperationMatch match) {
+        String path = request.prologue().uriPath().rawPath();
+        if (match.methods().isEmpty()
                 && !AuthenticationFilter.isPublic(request.prologue().uriPath().path())) {
             throw new ProblemException(Fault.NOT_FOUND, "No operation exists at '" + Parameters.shown(path) + "'.");
         }

@@ -23,12 +23,10 @@ public final class FaultHandlers {
 
     private final ProblemWriter problems;
     private final RequestIds requestIds;
-    private final OpenApiContract contract;
 
-    public FaultHandlers(ProblemWriter problems, RequestIds requestIds, OpenApiContract contract) {
+    public FaultHandlers(ProblemWriter problems, RequestIds requestIds) {
         this.problems = problems;
         this.requestIds = requestIds;
-        this.contract = contract;
     }
 
     public void register(HttpRouting.Builder routing) {
@@ -41,13 +39,14 @@ public final class FaultHandlers {
     private void unhandled(ServerRequest request, ServerResponse response) {
         String method = request.prologue().method().text();
         String path = request.prologue().uriPath().rawPath();
-        Optional<OpenApiContract.Operation> operation = contract.find(method, path);
+        OperationMatch match = OperationMatch.of(request);
+        Optional<OpenApiContract.Operation> operation = match.operation();
         if (operation.isPresent() && operation.get().planned()) {
             String detail = "'" + operation.get().id() + "' is planned, but this version does not implement it.";
             problems.send(request, response, Problem.of(Fault.NOT_IMPLEMENTED, detail));
             return;
         }
-        List<String> methods = contract.methods(path);
+        List<String> methods = match.methods();
         if (methods.isEmpty() || operation.isPresent()) {
             String detail = "No operation exists at '" + Parameters.shown(path) + "'.";
             problems.send(request, response, Problem.of(Fault.NOT_FOUND, detail));

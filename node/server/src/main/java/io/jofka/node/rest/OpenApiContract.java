@@ -1,29 +1,39 @@
 package io.jofka.node.rest;
 
+import com.google.common.base.Suppliers;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.net.URLDecoder;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
 
-/**
- * Addresses and methods of the OpenAPI document. Loaded on first use, when a request finds no handler, so it does not
- * slow down startup. Thread-safe.
- */
+/** The operations of the OpenAPI document, which decides the rights, the handler and the parameters of a request. Immutable. */
 public final class OpenApiContract {
-    /** An operation. {@code path} is a template with {@code {name}} segments; media types are as declared. */
+    private static final List<String> METHODS = List.of("get", "put", "post", "delete", "patch", "head", "options");
+    private static final Supplier<OpenApiContract> SHARED = Suppliers.memoize(() -> new OpenApiContract(read()));
+
+    private final List<Operation> operations;
+    /** By number of segments. Within a list, templates with fewer parameters come first. */
+    private final Map<Integer, List<Template>> templates;
+
+    /**
+     * An operation. {@code path} is a template with {@code {name}} segments; media types are as declared.
+     *
+     * @param query the schemas of its query parameters by name, in the order of the document
+     */
     public record Operation(
             String method,
             String path,
@@ -31,101 +41,78 @@ public final class OpenApiContract {
             boolean planned,
             List<String> consumes,
             List<String> produces,
-            OperationRight right) {
-        /** The decoded parameters of an address that fits. */
-        Map<String, String> names(String rawPath) {
-            return OpenApiContract.names(List.of(path.split("/", -1)), rawPath.split("/", -1));
-        }
-    }
+            OperationRight right,
+            Map<String, QuerySchema> query) {}
 
-    /** The decoded parameters in the segments of an address that fits the template. */
-    public static Map<String, String> names(List<String> template, String[] segments) {
-        Map<String, String> names = new HashMap<>();
-        for (int i = 0; i < template.size(); i++) {
-            if (template.get(i).startsWith("{")) {
-                names.put(
-                        template.get(i).substring(1, template.get(i).length() - 1),
-                        URLDecoder.decode(segments[i].replace("+", "%2B"), StandardCharsets.UTF_8));
-            }
-        }
-        return names;
-    }
+    /**
+     * The values that a query parameter accepts.
+     *
+     * @param choices empty if any text is valid
+     */
+    public record QuerySchema(
+            long minimum, long maximum, int maxLength, List<String> choices, Optional<String> defaultValue) {}
 
-    /** An operation with the segments of its template. */
-    private record Template(Operation operation, String[] template) {
-        /** Number of literal segments if the address matches the template, otherwise -1. */
-        int fit(String[] segments) {
-            int literal = 0;
-            for (int i = 0; i < template.length; i++) {
-                if (template[i].equals(segments[i])) {
-                    literal++;
-                } else if (!template[i].startsWith("{") || isNoName(segments[i])) {
-                    return -1;
+    /** @param byMethod sorted */
+    record Template(List<String> segments, Map<String, Operation> byMethod) {
+        static final Template NONE = new Template(List.of(), Map.of());
+
+        boolean matches(String[] path) {
+            // the last segments differ most
+            for (int i = path.length - 1; i > 0; i--) {
+                String segment = segments.get(i);
+                if (isParameter(segment) ? isRemovedByNormalization(path[i]) : !segment.equals(path[i])) {
+                    return false;
                 }
             }
-            return literal;
+            return path[0].isEmpty();
         }
 
-        /** Routing takes such segments out of the address. */
-        private static boolean isNoName(String segment) {
+        long parameterCount() {
+            return segments.stream().filter(Template::isParameter).count();
+        }
+
+        static boolean isParameter(String segment) {
+            return segment.startsWith("{");
+        }
+
+        private static boolean isRemovedByNormalization(String segment) {
             return segment.isEmpty() || segment.equals(".") || segment.equals("..");
         }
     }
 
-    private static final List<String> METHODS = List.of("get", "put", "post", "delete", "patch", "head", "options");
+    private OpenApiContract(List<Operation> operations) {
+        this.operations = List.copyOf(operations);
+        Map<String, Template> byPath = new LinkedHashMap<>();
+        for (Operation operation : operations) {
+            byPath.computeIfAbsent(
+                            operation.path(), path -> new Template(List.of(path.split("/", -1)), new TreeMap<>()))
+                    .byMethod()
+                    .put(operation.method(), operation);
+        }
+        this.templates = byPath.values().stream()
+                .sorted(Comparator.comparingLong(Template::parameterCount))
+                .collect(Collectors.groupingBy(template -> template.segments().size()));
+    }
 
-    private final Object lock = new Object();
-    private volatile List<Operation> operations = List.of();
-
-    /** By number of segments. */
-    private volatile Map<Integer, List<Template>> templates = Map.of();
+    /** The first call reads the document. */
+    public static OpenApiContract get() {
+        return SHARED.get();
+    }
 
     /** All operations in document order. */
     public List<Operation> operations() {
-        if (operations.isEmpty()) {
-            synchronized (lock) {
-                if (operations.isEmpty()) {
-                    List<Operation> read = read();
-                    templates = read.stream()
-                            .map(operation ->
-                                    new Template(operation, operation.path().split("/", -1)))
-                            .collect(Collectors.groupingBy(each -> each.template().length));
-                    operations = List.copyOf(read);
-                }
-            }
-        }
         return operations;
     }
 
-    /** The operation that serves this request, or would if it were implemented. */
-    public Optional<Operation> find(String method, String path) {
-        return at(path).stream().filter(o -> o.method().equals(method)).findFirst();
-    }
-
-    /** Methods of the address, sorted; empty if the address is unknown. */
-    public List<String> methods(String path) {
-        TreeSet<String> methods = new TreeSet<>();
-        at(path).forEach(o -> methods.add(o.method()));
-        return List.copyOf(methods);
-    }
-
-    /** The operations of the best matching template: literal segments take precedence over parameters. */
-    private List<Operation> at(String path) {
-        String[] segments = path.split("/", -1);
-        int best = -1;
-        List<Operation> found = new ArrayList<>();
-        operations();
+    /** Finds the template of a path. Literal segments take precedence over parameters. */
+    public OperationMatch match(String method, String rawPath) {
+        String[] segments = rawPath.split("/", -1);
         for (Template template : templates.getOrDefault(segments.length, List.of())) {
-            int fit = template.fit(segments);
-            if (fit > best) {
-                best = fit;
-                found.clear();
-            }
-            if (fit >= 0 && fit == best) {
-                found.add(template.operation());
+            if (template.matches(segments)) {
+                return new OperationMatch(template, method, segments);
             }
         }
-        return found;
+        return new OperationMatch(Template.NONE, method, segments);
     }
 
     private static List<Operation> read() {
@@ -140,14 +127,14 @@ public final class OpenApiContract {
         map(document, "paths").forEach((path, item) -> {
             for (String method : METHODS) {
                 if (item instanceof Map<?, ?> members && members.get(method) instanceof Map<?, ?> operation) {
-                    found.add(operation((String) path, method, operation));
+                    found.add(operation((String) path, method, operation, query(document, members, operation)));
                 }
             }
         });
         return found;
     }
 
-    private static Operation operation(String path, String method, Map<?, ?> node) {
+    private static Operation operation(String path, String method, Map<?, ?> node, Map<String, QuerySchema> query) {
         TreeSet<String> produces = new TreeSet<>();
         map(node, "responses").values().forEach(response -> {
             if (response instanceof Map<?, ?> members) {
@@ -161,7 +148,45 @@ public final class OpenApiContract {
                 "planned".equals(node.get("x-status")),
                 mediaTypes(map(node, "requestBody")),
                 List.copyOf(produces),
-                OperationRight.parse(String.valueOf(node.get("x-right"))));
+                OperationRight.parse(String.valueOf(node.get("x-right"))),
+                query);
+    }
+
+    private static Map<String, QuerySchema> query(Map<?, ?> document, Map<?, ?> pathItem, Map<?, ?> operation) {
+        Map<String, QuerySchema> query = new LinkedHashMap<>();
+        Stream.of(pathItem, operation)
+                .flatMap(node -> list(node, "parameters").stream())
+                .map(parameter -> resolve(document, (Map<?, ?>) parameter))
+                .filter(parameter -> "query".equals(parameter.get("in")))
+                .forEach(parameter -> query.put(
+                        String.valueOf(parameter.get("name")),
+                        querySchema(resolve(document, map(parameter, "schema")))));
+        return query;
+    }
+
+    private static QuerySchema querySchema(Map<?, ?> schema) {
+        return new QuerySchema(
+                schema.get("minimum") instanceof Number min ? min.longValue() : Long.MIN_VALUE,
+                schema.get("maximum") instanceof Number max ? max.longValue() : Long.MAX_VALUE,
+                schema.get("maxLength") instanceof Number length ? length.intValue() : Parameters.MAX_TEXT,
+                list(schema, "enum").stream().map(Object::toString).toList(),
+                Optional.ofNullable(schema.get("default")).map(Object::toString));
+    }
+
+    /** Follows the {@code $ref} of a node, if it has one. */
+    private static Map<?, ?> resolve(Map<?, ?> document, Map<?, ?> node) {
+        if (!(node.get("$ref") instanceof String reference)) {
+            return node;
+        }
+        Map<?, ?> target = document;
+        for (String name : reference.substring("#/".length()).split("/", -1)) {
+            target = map(target, name);
+        }
+        return target;
+    }
+
+    private static List<?> list(Map<?, ?> node, String name) {
+        return node.get(name) instanceof List<?> found ? found : List.of();
     }
 
     /** Of a request body or a response, including those that client generators do not see. */

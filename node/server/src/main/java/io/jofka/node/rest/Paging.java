@@ -6,6 +6,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A page of an ordered list: at most {@code limit} items after a key. The page token is the key of the last item, so
@@ -16,13 +17,8 @@ import java.util.function.Function;
 public record Paging(int limit, Optional<String> after) {
     public static final int MAX_LIMIT = 1000;
 
-    private static final int DEFAULT_LIMIT = 100;
-    private static final int MAX_TOKEN = 1024;
-
-    /** Reads the parameters {@code limit} and {@code pageToken}. */
-    public static Paging of(Parameters parameters) {
-        int limit = parameters.whole("limit", 1, MAX_LIMIT, DEFAULT_LIMIT);
-        return new Paging(limit, parameters.text("pageToken", MAX_TOKEN).map(Paging::key));
+    public static Paging of(int limit, @Nullable String pageToken) {
+        return new Paging(limit, Optional.ofNullable(pageToken).map(Paging::key));
     }
 
     private static String key(String token) {

@@ -1,6 +1,7 @@
 package io.jofka.node.rest;
 
 import io.helidon.common.uri.UriQuery;
+import io.helidon.webserver.http.ServerRequest;
 import io.jofka.api.fault.Fault;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 
 /**
  * The validated query parameters of a request. An unknown name, a repeated name or a value out of range ends the
@@ -20,15 +22,14 @@ public final class Parameters {
     private static final int SHOWN = 80;
 
     /** Maximum length of a value unless the operation sets its own; cursors are the longest values. */
-    private static final int MAX_TEXT = 65_536;
+    static final int MAX_TEXT = 65_536;
 
-    private static final Parameters NONE = new Parameters(Map.of());
+    public static final Parameters NONE = new Parameters(Map.of(), List.of());
 
     private final Map<String, String> values = new HashMap<>();
 
-    /** @param known all names that the operation accepts */
-    public Parameters(Map<String, List<String>> query, String... known) {
-        List<String> names = Arrays.asList(known);
+    /** @param names all that the operation accepts */
+    private Parameters(Map<String, List<String>> query, Collection<String> names) {
         List<Problem.Pointer> faults = new ArrayList<>();
         query.forEach((name, given) -> {
             if (!names.contains(name)) {
@@ -47,11 +48,9 @@ public final class Parameters {
         }
     }
 
-    public static Parameters of(UriQuery query, Collection<String> known) {
-        return of(query, known.stream().sorted().toArray(String[]::new));
-    }
-
-    public static Parameters of(UriQuery query, String... known) {
+    /** Throws a problem for a parameter that the OpenAPI document does not list for the operation of the request. */
+    public static Parameters of(ServerRequest request) {
+        UriQuery query = request.query();
         if (query.rawValue().isEmpty()) {
             return NONE;
         }
@@ -63,7 +62,12 @@ public final class Parameters {
         } catch (IllegalArgumentException e) {
             throw new ProblemException(Fault.INVALID_PARAMETER, "The query is not percent-encoded UTF-8.");
         }
-        return new Parameters(all, known);
+        return new Parameters(
+                all,
+                OperationMatch.of(request)
+                        .operation()
+                        .map(operation -> operation.query().keySet())
+                        .orElse(Set.of()));
     }
 
     private static Problem.Pointer fault(String name, String detail) {

@@ -15,7 +15,6 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.IntFunction;
-import java.util.function.Supplier;
 
 /** What the features serve. They register it while they are created, on one thread. */
 public final class Extensions {
@@ -23,7 +22,7 @@ public final class Extensions {
     private final RouteTable routes;
     private final List<ServedApi<?>> apis = new ArrayList<>();
     private final Map<Byte, CoordinatorKeyType> keyTypes = new HashMap<>();
-    private final List<Supplier<List<Object>>> resources = new ArrayList<>();
+    private final Map<Class<?>, Object> injectable = new HashMap<>();
     private final Map<String, HttpService> services = new LinkedHashMap<>();
     private final List<LossListener> lossListeners = new ArrayList<>();
     private Function<String, List<String>> topicsOfGroups = _ -> List.of();
@@ -32,6 +31,7 @@ public final class Extensions {
     public Extensions(Platform platform) {
         this.platform = platform;
         this.routes = new RouteTable(platform.data().metrics());
+        provide(Platform.class, platform).provide(LossListener.class, lossListeners());
     }
 
     /** Adds APIs to the Kafka protocol. */
@@ -49,9 +49,10 @@ public final class Extensions {
         return routes;
     }
 
-    /** Adds JAX-RS resources below {@code /api/v1}. They are created after the start, which they would slow down. */
-    public void resources(Supplier<List<Object>> more) {
-        resources.add(more);
+    /** Makes a service injectable into the {@link FeatureType#beans beans} of all features. */
+    public <T> Extensions provide(Class<T> type, T service) {
+        Invariant.check(injectable.put(type, service) == null, "%s is provided twice", type);
+        return this;
     }
 
     /** Adds a service that handles everything below a path. */
@@ -95,8 +96,9 @@ public final class Extensions {
         return ProtocolApis.with(apis, keyTypes, platform.nodeId(), platform.images());
     }
 
-    public List<Object> createResources() {
-        return resources.stream().flatMap(more -> more.get().stream()).toList();
+    /** The provided services by their types. */
+    public Map<Class<?>, Object> injectable() {
+        return injectable;
     }
 
     public Map<String, HttpService> services() {

@@ -1,6 +1,7 @@
 package io.jofka.node.server;
 
 import io.jofka.node.rest.resource.BodyReader;
+import io.jofka.node.rest.resource.DeclaredParameters;
 import io.jofka.node.rest.resource.FaultMapper;
 import jakarta.json.bind.Jsonb;
 import jakarta.json.bind.JsonbBuilder;
@@ -12,10 +13,7 @@ import org.glassfish.jersey.CommonProperties;
 import org.glassfish.jersey.server.ResourceConfig;
 import org.glassfish.jersey.server.ServerProperties;
 
-/**
- * The resources of all features as one JAX-RS application. It is built from instances rather than by container
- * injection, so several nodes can run in one process.
- */
+/** The resource beans of all features as one JAX-RS application. */
 public final class RestApplication {
     private RestApplication() {}
 
@@ -34,6 +32,7 @@ public final class RestApplication {
                 .property(ServerProperties.LOCATION_HEADER_RELATIVE_URI_RESOLUTION_DISABLED, true)
                 .registerInstances(resources.toArray())
                 .register(new BodyReader())
+                .register(new DeclaredParameters())
                 .register(faults)
                 .register(new JsonbOf(jsonb));
     }

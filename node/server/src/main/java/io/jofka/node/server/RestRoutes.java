@@ -6,7 +6,6 @@ import io.jofka.node.rest.AuthenticationFilter;
 import io.jofka.node.rest.BrowserGuard;
 import io.jofka.node.rest.FaultHandlers;
 import io.jofka.node.rest.MetadataIndexFilter;
-import io.jofka.node.rest.OpenApiContract;
 import io.jofka.node.rest.ProblemWriter;
 import io.jofka.node.rest.RequestFilter;
 import io.jofka.node.rest.RequestIds;
@@ -17,19 +16,17 @@ import io.jofka.node.rest.data.DataService;
 import io.jofka.node.rest.pages.ApiPageService;
 import io.jofka.node.rest.pages.ConsoleService;
 import io.jofka.node.rest.pages.DocumentService;
-import io.jofka.node.rest.pages.HealthService;
 import io.jofka.node.rest.pages.LandingService;
 import io.jofka.node.rest.pages.MetricsService;
 import io.jofka.node.rest.pages.ProblemsService;
 import io.jofka.node.rest.resource.BackgroundApplication;
 import io.jofka.node.rest.resource.FaultMapper;
-import io.jofka.node.rest.resource.SessionResource;
 import io.jofka.node.security.AccessControl;
+import io.jofka.node.security.Authenticator;
 import io.jofka.node.security.Sessions;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import jakarta.json.bind.Jsonb;
-import java.util.ArrayList;
-import java.util.List;
+import jakarta.ws.rs.Path;
 
 /**
  * Registers the filters, fault handlers and pages of the listener, and the routes of all features, with a routing: either
@@ -40,7 +37,6 @@ public final class RestRoutes {
     private final ProblemWriter problems;
     private final RestConfig config;
     private final RequestIds requestIds;
-    private final List<HealthService.Check> checks;
     private final PrometheusMeterRegistry metrics;
 
     public RestRoutes(
@@ -48,13 +44,11 @@ public final class RestRoutes {
             RestConfig config,
             ProblemWriter problems,
             RequestIds requestIds,
-            List<HealthService.Check> checks,
             PrometheusMeterRegistry metrics) {
         this.platform = platform;
         this.problems = problems;
         this.config = config;
         this.requestIds = requestIds;
-        this.checks = List.copyOf(checks);
         this.metrics = metrics;
     }
 
@@ -63,7 +57,7 @@ public final class RestRoutes {
      *
      * @return initializes them, and throws the error that prevents it
      */
-    public Runnable register(HttpRouting.Builder routing, Extensions features) {
+    public Runnable register(HttpRouting.Builder routing, Extensions features, Beans beans) {
         routing.register("/api/v1", new DataService(platform.data(), features.routes()));
         features.services().forEach(routing::register);
         routing.addFilter(new RequestFilter(requestIds, problems))
@@ -71,28 +65,26 @@ public final class RestRoutes {
         if (!config.trustedProxies().isEmpty()) {
             routing.addFilter(new TrustedProxies(config.trustedProxies(), problems));
         }
-        OpenApiContract contract = new OpenApiContract();
         Sessions sessions = platform.security().sessions();
         AccessControl access = platform.security().control();
         SessionCookies cookies = new SessionCookies(platform.images());
         routing.addFilter(new AuthenticationFilter(access, sessions, cookies, problems))
-                .addFilter(new AccessFilter(access, contract, problems))
+                .addFilter(new AccessFilter(access, problems))
                 .addFilter(new MetadataIndexFilter(platform.images(), problems, config.metadataWaitMs()));
-        new FaultHandlers(problems, requestIds, contract).register(routing);
+        new FaultHandlers(problems, requestIds).register(routing);
         Jsonb jsonb = RestApplication.jsonb();
-        BackgroundApplication resources = new BackgroundApplication(() -> {
-            List<Object> all = new ArrayList<>(features.createResources());
-            all.add(new SessionResource(access.authenticator(), sessions, cookies));
-            return RestApplication.create(all, new FaultMapper(problems, requestIds, contract), jsonb);
-        });
+        features.provide(Authenticator.class, access.authenticator())
+                .provide(Sessions.class, sessions)
+                .provide(SessionCookies.class, cookies);
+        BackgroundApplication resources = new BackgroundApplication(() ->
+                RestApplication.create(beans.annotatedWith(Path.class), new FaultMapper(problems, requestIds), jsonb));
         ConsoleService console = new ConsoleService(platform.images());
         routing.register("/", new LandingService(platform.nodeId(), platform.version(), console))
                 .register("/console", console)
-                .register("/health", new HealthService(checks))
                 .register("/metrics", new MetricsService(metrics))
                 .register("/problems", new ProblemsService(jsonb))
                 .register("/openapi/ui", new ApiPageService())
-                .register("/openapi", new DocumentService())
+                .get("/openapi", DocumentService::requireKnownFormat)
                 .register("/api/v1", resources);
         return resources::await;
     }

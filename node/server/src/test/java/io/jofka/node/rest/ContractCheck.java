@@ -28,7 +28,7 @@ public final class ContractCheck {
     private static final String AT = "https://jofka.invalid/openapi";
 
     private final ObjectMapper mapper = new ObjectMapper();
-    private final OpenApiContract contract = new OpenApiContract();
+    private final OpenApiContract contract = OpenApiContract.get();
     private final JsonNode document;
     private final SchemaRegistry factory;
     /** The factory keeps schemas, but compiles their parts again each time. */
@@ -71,7 +71,8 @@ public final class ContractCheck {
     /** What is wrong with an answer; empty when it is as the document says. */
     public List<String> faults(String method, String path, HttpResponse<String> answer) {
         String plain = path.replaceAll("\\?.*", "").replaceAll("/$", "");
-        JsonNode responses = contract.find(method, plain)
+        JsonNode responses = contract.match(method, plain)
+                .operation()
                 .map(found -> operation(found).path("responses"))
                 .orElseGet(mapper::createObjectNode);
         JsonNode response = resolve(responses.path(Integer.toString(answer.statusCode())));

@@ -1,13 +1,15 @@
 package io.jofka.node.rest;
 
 import io.helidon.webserver.WebServer;
+import io.helidon.webserver.WebServerConfig;
 import io.helidon.webserver.http.HttpRouting;
 import io.jofka.node.broker.PartitionServices;
 import io.jofka.node.controller.TestMetadata;
-import io.jofka.node.rest.pages.HealthService;
+import io.jofka.node.rest.resource.SessionResource;
 import io.jofka.node.security.Attestations;
 import io.jofka.node.security.MemoryUsers;
 import io.jofka.node.security.TestTokens;
+import io.jofka.node.server.EmbeddedContainer;
 import io.jofka.node.server.Extensions;
 import io.jofka.node.server.Platform;
 import io.jofka.node.server.RestRoutes;
@@ -20,8 +22,8 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Consumer;
 
 /** The REST API of one node on a plain web server, over layers in memory. It has the features that are added in {@link #with}. */
@@ -53,30 +55,22 @@ public class RestNode implements AutoCloseable {
     }
 
     /** Adds features, and starts to listen. */
-    public final RestNode with(Consumer<RestNode> features) {
+    public final RestNode with(List<Class<?>> beans, Consumer<RestNode> features) {
         features.accept(this);
-        List<HealthService.Check> checks = List.of(
-                new HealthService.Check(
-                        HealthService.Kind.STARTED, "started", () -> new HealthService.Finding(true, Map.of())),
-                new HealthService.Check(
-                        HealthService.Kind.READY,
-                        "log",
-                        () -> new HealthService.Finding(true, Map.of("partitions", 3))),
-                new HealthService.Check(
-                        HealthService.Kind.LIVE, "loops", () -> new HealthService.Finding(true, Map.of())));
+        List<Class<?>> all = new ArrayList<>(beans);
+        all.add(SessionResource.class);
+        EmbeddedContainer container = new EmbeddedContainer(all, extensions);
         HttpRouting.Builder routing = HttpRouting.builder();
         new RestRoutes(
                         platform,
                         RestConfig.defaults(),
                         parts.problems,
                         parts.requestIds,
-                        checks,
                         new PrometheusMeterRegistry(PrometheusConfig.DEFAULT))
-                .register(routing, extensions);
-        server = parts.webServer(platform, routing)
-                .maxPayloadSize(4 << 20)
-                .build()
-                .start();
+                .register(routing, extensions, container.beans());
+        WebServerConfig.Builder builder = parts.webServer(platform, routing).maxPayloadSize(4 << 20);
+        container.addEndpoints(builder, routing);
+        server = builder.build().start();
         return this;
     }
 

@@ -28,21 +28,25 @@ import io.jofka.node.tier.backup.Backups;
 import io.jofka.node.tier.backup.ClientCuts;
 import io.jofka.node.tier.backup.ClientRestores;
 import io.jofka.node.tier.restore.Restores;
+import jakarta.inject.Inject;
+import jakarta.inject.Singleton;
 import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.UriInfo;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Backups and restores. */
+@Singleton
 @Path("/backups")
 @Produces(MediaType.APPLICATION_JSON)
 public final class BackupsResource {
@@ -52,6 +56,7 @@ public final class BackupsResource {
     private final Backups backups;
     private final Restores restores;
 
+    @Inject
     BackupsResource(Platform platform, ClientCuts cuts, Backups backups, Restores restores) {
         this.audit = new ChangeAudit(platform.security().audit());
         this.cuts = cuts;
@@ -61,51 +66,43 @@ public final class BackupsResource {
     }
 
     @GET
-    public BackupList list(@Context UriInfo uri) {
-        new Parameters(uri.getQueryParameters(), "url");
-        return new BackupList(read(() -> restores.list(uri.getQueryParameters().getFirst("url"))));
+    public BackupList list(@QueryParam("url") @Nullable String url) {
+        return new BackupList(read(() -> restores.list(url)));
     }
 
     @POST
-    public BackupInfo create(@Context UriInfo uri) {
-        new Parameters(uri.getQueryParameters());
+    public BackupInfo create() {
         return audited("createBackup", "", attempt(() -> backups.create(false)));
     }
 
     @GET
     @Path("/status")
-    public BackupStatus status(@Context UriInfo uri) {
-        new Parameters(uri.getQueryParameters());
+    public BackupStatus status() {
         return restores.status(backups);
     }
 
     @POST
     @Path("/verify")
     @Consumes(MediaType.APPLICATION_JSON)
-    public BackupInfo verify(BackupChoice backup, @Context UriInfo uri) {
-        new Parameters(uri.getQueryParameters());
+    public BackupInfo verify(BackupChoice backup) {
         return read(() -> restores.verify(backup));
     }
 
     @POST
     @Path("/restore")
     @Consumes(MediaType.APPLICATION_JSON)
-    public RestoreReport restore(BackupRestoreSpec spec, @Context UriInfo uri) {
-        boolean isDryRun = new Parameters(uri.getQueryParameters(), "dryRun")
-                .flag("dryRun")
-                .orElse(false);
+    public RestoreReport restore(BackupRestoreSpec spec, @QueryParam("dryRun") @DefaultValue("false") boolean dryRun) {
         return asSuperUser(
                 "restoreCluster",
-                "dryRun=" + isDryRun + " acceptLoss=" + Boolean.TRUE.equals(spec.acceptLoss()) + " topics="
+                "dryRun=" + dryRun + " acceptLoss=" + Boolean.TRUE.equals(spec.acceptLoss()) + " topics="
                         + Parameters.shown(Objects.toString(spec.topics(), "[]")),
-                () -> restores.restore(spec, isDryRun));
+                () -> restores.restore(spec, dryRun));
     }
 
     @POST
     @Path("/pins")
     @Consumes(MediaType.APPLICATION_JSON)
-    public Response pin(BackupPin pin, @Context UriInfo uri) {
-        new Parameters(uri.getQueryParameters());
+    public Response pin(BackupPin pin) {
         cuts.pin(pin);
         return Response.noContent().build();
     }
@@ -113,16 +110,14 @@ public final class BackupsResource {
     @POST
     @Path("/cuts")
     @Consumes(MediaType.APPLICATION_JSON)
-    public BackupCut cut(BackupCutSpec spec, @Context UriInfo uri) {
-        new Parameters(uri.getQueryParameters());
+    public BackupCut cut(BackupCutSpec spec) {
         return cuts.cut(spec);
     }
 
     @POST
     @Path("/details")
     @Consumes(MediaType.APPLICATION_JSON)
-    public Response restoreDetails(BackupDetails details, @Context UriInfo uri) {
-        new Parameters(uri.getQueryParameters());
+    public Response restoreDetails(BackupDetails details) {
         clients.restore(details);
         return Response.noContent().build();
     }
@@ -130,15 +125,13 @@ public final class BackupsResource {
     @POST
     @Path("/keys")
     @Consumes(MediaType.APPLICATION_JSON)
-    public BackupKeys restoreKeys(BackupKeys keys, @Context UriInfo uri) {
-        new Parameters(uri.getQueryParameters());
+    public BackupKeys restoreKeys(BackupKeys keys) {
         return audited("restoreKeys", "", attempt(() -> clients.restore(keys)));
     }
 
     @GET
     @Path("/used-offsets")
-    public UsedOffsets usedOffsets(@Context UriInfo uri) {
-        new Parameters(uri.getQueryParameters());
+    public UsedOffsets usedOffsets() {
         return clients.usedOffsets();
     }
 

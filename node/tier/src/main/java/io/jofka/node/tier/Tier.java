@@ -52,7 +52,8 @@ import java.util.concurrent.locks.LockSupport;
 
 /** Tiered storage and backups. Its threads start once the cluster has a store. */
 public final class Tier implements NodeFeature {
-    public static final FeatureType TYPE = new FeatureType(TierSettings.ALL, Tier::new);
+    public static final FeatureType TYPE =
+            new FeatureType(TierSettings.ALL, List.of(BackupsResource.class, TierResource.class), Tier::new);
 
     private static final System.Logger LOGGER = System.getLogger(Tier.class.getName());
     private static final Duration CALL_LIMIT = Duration.ofMinutes(1);
@@ -180,10 +181,11 @@ public final class Tier implements NodeFeature {
                         TierReport.CALL,
                         (_, _) -> CompletableFuture.completedFuture(report.own().toByteArray()));
         extensions.storeReadiness(report::isReady);
-        extensions.resources(() -> {
-            BackupsResource resource = new BackupsResource(platform, new ClientCuts(cuts), backups, restores);
-            return List.of(resource, new TierResource(report, restores, resource));
-        });
+        extensions
+                .provide(ClientCuts.class, new ClientCuts(cuts))
+                .provide(Backups.class, backups)
+                .provide(Restores.class, restores)
+                .provide(TierReport.class, report);
     }
 
     @Override

@@ -6,19 +6,21 @@ import io.jofka.api.model.RestoreReport;
 import io.jofka.api.model.RestoreSpec;
 import io.jofka.api.model.TierGenerations;
 import io.jofka.api.model.TierStatus;
-import io.jofka.node.rest.Parameters;
 import io.jofka.node.tier.restore.Restores;
+import jakarta.inject.Inject;
+import jakarta.inject.Singleton;
 import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.UriInfo;
 
 /** The state of tiered storage, and the generations in the store. */
+@Singleton
 @Path("/tier")
 @Produces(MediaType.APPLICATION_JSON)
 public final class TierResource {
@@ -26,6 +28,7 @@ public final class TierResource {
     private final Restores restores;
     private final BackupsResource backups;
 
+    @Inject
     TierResource(TierReport report, Restores restores, BackupsResource backups) {
         this.report = report;
         this.restores = restores;
@@ -33,31 +36,28 @@ public final class TierResource {
     }
 
     @GET
-    public TierStatus get(@Context UriInfo uri) {
-        new Parameters(uri.getQueryParameters());
+    public TierStatus get() {
         return report.status();
     }
 
     @GET
     @Path("/generations")
-    public TierGenerations generations(@Context UriInfo uri) {
-        new Parameters(uri.getQueryParameters());
+    public TierGenerations generations() {
         return new TierGenerations(BackupsResource.read(restores::generations));
     }
 
     @POST
     @Path("/restore")
     @Consumes(MediaType.APPLICATION_JSON)
-    public RestoreReport restore(RestoreSpec spec, @Context UriInfo uri) {
+    public RestoreReport restore(RestoreSpec spec, @QueryParam("dryRun") @DefaultValue("false") boolean dryRun) {
         BackupChoice newest = new BackupChoice(spec.url(), spec.generation(), null);
         return backups.restore(
-                new BackupRestoreSpec(newest, null, null, null, null, null, spec.acceptLoss(), null), uri);
+                new BackupRestoreSpec(newest, null, null, null, null, null, spec.acceptLoss(), null), dryRun);
     }
 
     @POST
     @Path("/adopt")
-    public Response adopt(@Context UriInfo uri) {
-        var _ = new Parameters(uri.getQueryParameters(), "force").flag("force");
+    public Response adopt(@QueryParam("force") @DefaultValue("false") boolean force) {
         var _ = backups.asSuperUser("adoptGenerations", "", restores::requireIndependence);
         return Response.noContent().build();
     }

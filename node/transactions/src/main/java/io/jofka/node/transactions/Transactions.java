@@ -1,6 +1,5 @@
 package io.jofka.node.transactions;
 
-import io.helidon.http.Method;
 import io.jofka.node.access.ResourceType;
 import io.jofka.node.groups.Groups;
 import io.jofka.node.groups.coordinator.ConsumerGroups;
@@ -44,6 +43,7 @@ public final class Transactions implements NodeFeature {
                     1000,
                     7 * Setting.DAY_MS,
                     "Longest transaction timeout that a producer can request.")),
+            List.of(TransactionsResource.class, TransactionResource.class),
             Transactions::new);
 
     /** Of transactional ids in FindCoordinator. */
@@ -84,11 +84,11 @@ public final class Transactions implements NodeFeature {
             Platform platform, Extensions extensions, ClusterCoordinators coordinators, Records records) {
         ClusterTransactions audited = new AuditedTransactions(
                 coordinators.transactions(), platform.security().audit());
-        extensions.resources(() -> List.of(
-                new TransactionsResource(platform, audited),
-                new TransactionResource(
-                        platform,
-                        new ClusterCoordinators(Groups.audited(platform, coordinators.groups(), true), audited))));
+        extensions
+                .provide(ClusterTransactions.class, audited)
+                .provide(
+                        ClusterCoordinators.class,
+                        new ClusterCoordinators(Groups.audited(platform, coordinators.groups(), true), audited));
         extensions.beforeLoss(new AffectedTransactions(audited));
         DataContext data = platform.data();
         TransactionRoutes routes = new TransactionRoutes(
@@ -104,10 +104,7 @@ public final class Transactions implements NodeFeature {
                         new BatchAppends(platform.partitions().produce(), data.metrics()),
                         platform.node().random()),
                 records.idempotency());
-        extensions
-                .routes()
-                .passOn(Method.GET, "transactions")
-                .add(Method.POST, "transactions", "produceInTransaction", (in, out, _) -> routes.produce(in, out));
+        extensions.routes().add("produceInTransaction", (in, out, _) -> routes.produce(in, out));
     }
 
     public static TransactionSettings settings(Settings settings, EffectiveConfigs configs) {

@@ -22,7 +22,6 @@ import io.jofka.node.controller.TopicAdmin.Answer;
 import io.jofka.node.rest.CallerAccess;
 import io.jofka.node.rest.MetadataIndexFilter;
 import io.jofka.node.rest.Paging;
-import io.jofka.node.rest.Parameters;
 import io.jofka.node.rest.Problem;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.body.BodyFields;
@@ -30,21 +29,24 @@ import io.jofka.node.rest.resource.MetadataChanges;
 import io.jofka.node.security.AccessPolicy;
 import io.jofka.node.security.AccessPolicy.Enforcement;
 import io.jofka.node.server.Platform;
+import jakarta.inject.Inject;
+import jakarta.inject.Singleton;
 import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.UriInfo;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** ACLs: list, create, delete, and explain. */
+@Singleton
 @Path("/acls")
 @Produces(MediaType.APPLICATION_JSON)
 public final class AclsResource {
@@ -55,29 +57,26 @@ public final class AclsResource {
     private final AccessAdmin admin;
     private final MetadataChanges changes = new MetadataChanges();
 
-    public AclsResource(Platform platform) {
+    @Inject
+    AclsResource(Platform platform) {
         this.images = platform.images();
         this.admin = platform.metadata().access();
     }
 
     @GET
-    public AclPage list(@Context UriInfo uri) {
-        Parameters parameters = new Parameters(
-                uri.getQueryParameters(), "limit", "pageToken", "principal", "resourceType", "resourceName");
-        ResourceType type = parameters
-                .text("resourceType")
+    public AclPage list(
+            @QueryParam("limit") @DefaultValue("100") int limit,
+            @QueryParam("pageToken") @Nullable String pageToken,
+            @QueryParam("principal") @Nullable String principal,
+            @QueryParam("resourceType") @Nullable String resourceType,
+            @QueryParam("resourceName") @Nullable String resourceName) {
+        ResourceType type = Optional.ofNullable(resourceType)
                 .map(word -> AclViews.constant(ResourceType.class, word, "?resourceType"))
                 .orElse(null);
-        io.jofka.node.access.AclFilter filter = new io.jofka.node.access.AclFilter(
-                type,
-                parameters.text("resourceName", MAX_NAME).orElse(null),
-                NameMatch.MATCH,
-                parameters.text("principal", MAX_NAME).orElse(null),
-                null,
-                null,
-                null);
-        Paging.Slice<AclRule> slice =
-                Paging.of(parameters).byText(images.current().access().acls().find(filter), AclsResource::key);
+        io.jofka.node.access.AclFilter filter =
+                new io.jofka.node.access.AclFilter(type, resourceName, NameMatch.MATCH, principal, null, null, null);
+        Paging.Slice<AclRule> slice = Paging.of(limit, pageToken)
+                .byText(images.current().access().acls().find(filter), AclsResource::key);
         return new AclPage(slice.map(AclViews::view), slice.nextPageToken().orElse(null), slice.total());
     }
 
@@ -96,8 +95,7 @@ public final class AclsResource {
 
     @POST
     @Consumes(MediaType.APPLICATION_JSON)
-    public Response create(AclList body, @Context UriInfo uri) {
-        int timeoutMs = MetadataChanges.timeoutMs(new Parameters(uri.getQueryParameters(), "timeoutMs"));
+    public Response create(AclList body, @QueryParam("timeoutMs") @DefaultValue("15000") int timeoutMs) {
         List<Acl> items = BodyFields.list("items", body.items(), MAX_ACLS);
         List<AclRule> acls = new ArrayList<>();
         for (int i = 0; i < items.size(); i++) {
@@ -125,10 +123,10 @@ public final class AclsResource {
     @POST
     @Path("/delete")
     @Consumes(MediaType.APPLICATION_JSON)
-    public Response delete(AclFilter filter, @Context UriInfo uri) {
-        Parameters parameters = new Parameters(uri.getQueryParameters(), "dryRun", "timeoutMs");
-        boolean dryRun = parameters.flag("dryRun").orElse(false);
-        int timeoutMs = MetadataChanges.timeoutMs(parameters);
+    public Response delete(
+            AclFilter filter,
+            @QueryParam("dryRun") @DefaultValue("false") boolean dryRun,
+            @QueryParam("timeoutMs") @DefaultValue("15000") int timeoutMs) {
         checkLengths(filter.principal(), filter.host(), filter.resourceName());
         MetadataChanges.Done<List<AclRule>> done =
                 changes.await(admin.deleteAcls(List.of(AclViews.filter(filter)), dryRun, timeoutMs), timeoutMs, "");
@@ -152,8 +150,7 @@ public final class AclsResource {
     @POST
     @Path("/check")
     @Consumes(MediaType.APPLICATION_JSON)
-    public AccessAnswer check(AccessQuestion question, @Context UriInfo uri) {
-        new Parameters(uri.getQueryParameters());
+    public AccessAnswer check(AccessQuestion question) {
         CallerAccess caller = CallerAccess.current();
         if (!caller.caller().principals().contains(question.principal())) {
             caller.require(AclOperation.DESCRIBE, ResourceType.CLUSTER, Resource.CLUSTER.name());

@@ -13,27 +13,31 @@ import io.jofka.node.metadata.MetadataRecord.Feature;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.rest.MetadataIndexFilter;
 import io.jofka.node.rest.Paging;
-import io.jofka.node.rest.Parameters;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.body.BodyFields;
 import io.jofka.node.rest.resource.MetadataChanges;
 import io.jofka.node.server.Platform;
+import jakarta.inject.Inject;
+import jakarta.inject.Singleton;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.DELETE;
+import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.PUT;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.UriInfo;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /** The balancer's state and mode, and the pinned partitions. */
+@Singleton
 @Path("/balance")
 @Produces(MediaType.APPLICATION_JSON)
 public final class BalanceResource {
@@ -41,14 +45,14 @@ public final class BalanceResource {
     private final Balancing balancing;
     private final MetadataChanges changes = new MetadataChanges();
 
-    public BalanceResource(Platform platform, Balancing balancing) {
+    @Inject
+    BalanceResource(Platform platform, Balancing balancing) {
         this.platform = platform;
         this.balancing = balancing;
     }
 
     @GET
-    public BalanceStatus status(@Context UriInfo uri) {
-        var _ = new Parameters(uri.getQueryParameters());
+    public BalanceStatus status() {
         return balancing.status().orElseThrow(() -> {
             requireBalancer();
             return new ProblemException(Fault.NOT_CONTROLLER, "The active controller did not answer.");
@@ -57,8 +61,7 @@ public final class BalanceResource {
 
     @PUT
     @Consumes(MediaType.APPLICATION_JSON)
-    public Response setMode(BalanceSpec spec, @Context UriInfo uri) {
-        int timeoutMs = MetadataChanges.timeoutMs(new Parameters(uri.getQueryParameters(), "timeoutMs"));
+    public Response setMode(BalanceSpec spec, @QueryParam("timeoutMs") @DefaultValue("15000") int timeoutMs) {
         if (!BalanceState.MODES.contains(spec.mode())) {
             throw BodyFields.invalid("/mode", "'mode' must be auto, propose, off or default.");
         }
@@ -68,8 +71,9 @@ public final class BalanceResource {
 
     @GET
     @Path("/pins")
-    public TopicPinsPage pins(@Context UriInfo uri) {
-        Paging paging = Paging.of(new Parameters(uri.getQueryParameters(), "limit", "pageToken"));
+    public TopicPinsPage pins(
+            @QueryParam("limit") @DefaultValue("100") int limit, @QueryParam("pageToken") @Nullable String pageToken) {
+        Paging paging = Paging.of(limit, pageToken);
         ClusterImage image = platform.images().current();
         List<TopicPins> all = image.topics().stream()
                 .map(topic -> new TopicPins(
@@ -83,22 +87,26 @@ public final class BalanceResource {
 
     @PUT
     @Path("/pins/{topic}")
-    public Response pin(@PathParam("topic") String name, @Context UriInfo uri) {
-        return setPinned(name, true, uri);
+    public Response pin(
+            @PathParam("topic") String name,
+            @QueryParam("partition") @Nullable String partitionNumber,
+            @QueryParam("timeoutMs") @DefaultValue("15000") int timeoutMs) {
+        return setPinned(name, true, partitionNumber, timeoutMs);
     }
 
     @DELETE
     @Path("/pins/{topic}")
-    public Response release(@PathParam("topic") String name, @Context UriInfo uri) {
-        return setPinned(name, false, uri);
+    public Response release(
+            @PathParam("topic") String name,
+            @QueryParam("partition") @Nullable String partitionNumber,
+            @QueryParam("timeoutMs") @DefaultValue("15000") int timeoutMs) {
+        return setPinned(name, false, partitionNumber, timeoutMs);
     }
 
-    private Response setPinned(String name, boolean pinned, UriInfo uri) {
-        Parameters parameters = new Parameters(uri.getQueryParameters(), "partition", "timeoutMs");
-        int timeoutMs = MetadataChanges.timeoutMs(parameters);
+    private Response setPinned(String name, boolean pinned, @Nullable String partitionNumber, int timeoutMs) {
         TopicViews views = new TopicViews(platform);
         TopicImage topic = views.find(name);
-        OptionalInt partition = parameters.text("partition").stream()
+        OptionalInt partition = Optional.ofNullable(partitionNumber).stream()
                 .mapToInt(number -> views.find(topic, number).partition())
                 .findFirst();
         requireBalancer();

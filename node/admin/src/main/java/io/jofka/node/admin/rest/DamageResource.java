@@ -12,25 +12,25 @@ import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.metadata.PartitionImage;
 import io.jofka.node.metadata.TopicImage;
-import io.jofka.node.rest.Parameters;
 import io.jofka.node.rest.Problem;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.body.BodyFields;
 import io.jofka.node.server.LossListener;
 import io.jofka.node.server.Platform;
+import jakarta.inject.Inject;
+import jakarta.inject.Singleton;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
-import jakarta.ws.rs.core.UriInfo;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** The damage in the replicas of a partition, and what an operator can do about it. */
+@Singleton
 @Path("/topics/{topic}/partitions/{partition}/damage")
 @Produces(MediaType.APPLICATION_JSON)
 public final class DamageResource {
@@ -38,16 +38,15 @@ public final class DamageResource {
     private final TopicViews views;
     private final LossListener affected;
 
-    public DamageResource(Platform platform, PartitionDamage damage, LossListener affected) {
+    @Inject
+    DamageResource(Platform platform, PartitionDamage damage, LossListener affected) {
         this.damage = damage;
         this.views = new TopicViews(platform);
         this.affected = affected;
     }
 
     @GET
-    public DamageReport describe(
-            @PathParam("topic") String name, @PathParam("partition") String partition, @Context UriInfo uri) {
-        var _ = new Parameters(uri.getQueryParameters());
+    public DamageReport describe(@PathParam("topic") String name, @PathParam("partition") String partition) {
         TopicImage topic = views.find(name);
         return report(topic, views.find(topic, partition), Action.DESCRIBE, List.of());
     }
@@ -56,11 +55,7 @@ public final class DamageResource {
     @Path("/repair")
     @Consumes(MediaType.APPLICATION_JSON)
     public DamageReport repair(
-            @PathParam("topic") String name,
-            @PathParam("partition") String partition,
-            RepairSpec spec,
-            @Context UriInfo uri) {
-        var _ = new Parameters(uri.getQueryParameters());
+            @PathParam("topic") String name, @PathParam("partition") String partition, RepairSpec spec) {
         TopicImage topic = views.find(name);
         PartitionImage found = views.find(topic, partition);
         boolean scrub = Boolean.TRUE.equals(spec.scrub());

@@ -16,26 +16,28 @@ import io.jofka.node.metadata.PartitionImage;
 import io.jofka.node.metadata.RecordLosses;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.rest.MetadataIndexFilter;
-import io.jofka.node.rest.Parameters;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.body.BodyFields;
 import io.jofka.node.rest.resource.MetadataChanges;
 import io.jofka.node.server.LossListener;
 import io.jofka.node.server.Platform;
+import jakarta.inject.Inject;
+import jakarta.inject.Singleton;
 import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.UriInfo;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Manual leader elections for a partition. */
+@Singleton
 @Path("/topics/{topic}/partitions/{partition}/elect-leader")
 @Produces(MediaType.APPLICATION_JSON)
 public final class ElectionsResource {
@@ -47,7 +49,8 @@ public final class ElectionsResource {
     private final MetadataChanges changes = new MetadataChanges();
     private final LeaderElections elections;
 
-    public ElectionsResource(Platform platform, LossListener affected) {
+    @Inject
+    ElectionsResource(Platform platform, LossListener affected) {
         this.affected = affected;
         this.platform = platform;
         this.views = new TopicViews(platform);
@@ -63,10 +66,8 @@ public final class ElectionsResource {
             @PathParam("topic") String name,
             @PathParam("partition") String partition,
             ElectionSpec spec,
-            @Context UriInfo uri) {
-        Parameters parameters = new Parameters(uri.getQueryParameters(), "dryRun", "timeoutMs");
-        boolean dryRun = parameters.flag("dryRun").orElse(false);
-        int timeoutMs = MetadataChanges.timeoutMs(parameters);
+            @QueryParam("dryRun") @DefaultValue("false") boolean dryRun,
+            @QueryParam("timeoutMs") @DefaultValue("15000") int timeoutMs) {
         TopicImage topic = views.find(name);
         int number = views.find(topic, partition).partition();
         Ballot ballot = new Ballot(new Place(topic.name(), number), node(spec));

@@ -30,18 +30,20 @@ import io.jofka.node.rest.resource.ConfigText;
 import io.jofka.node.rest.resource.MetadataChanges;
 import io.jofka.node.security.ModeChange;
 import io.jofka.node.server.Platform;
+import jakarta.inject.Inject;
+import jakarta.inject.Singleton;
 import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.PATCH;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.UriInfo;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -51,6 +53,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Registered nodes and their dynamic configurations. */
+@Singleton
 @Path("/nodes")
 @Produces(MediaType.APPLICATION_JSON)
 public final class NodesResource {
@@ -60,13 +63,15 @@ public final class NodesResource {
     private final Platform platform;
     private final MetadataChanges changes = new MetadataChanges();
 
-    public NodesResource(Platform platform) {
+    @Inject
+    NodesResource(Platform platform) {
         this.platform = platform;
     }
 
     @GET
-    public NodePage list(@Context UriInfo uri) {
-        Paging paging = Paging.of(new Parameters(uri.getQueryParameters(), "limit", "pageToken"));
+    public NodePage list(
+            @QueryParam("limit") @DefaultValue("100") int limit, @QueryParam("pageToken") @Nullable String pageToken) {
+        Paging paging = Paging.of(limit, pageToken);
         ClusterImage image = platform.images().current();
         Map<Integer, Load> loads = loads(image);
         Paging.Slice<NodeImage> slice = paging.byNumber(image.nodes(), n -> (long) n.id());
@@ -81,8 +86,7 @@ public final class NodesResource {
 
     @GET
     @Path("/{node}")
-    public Node get(@PathParam("node") String id, @Context UriInfo uri) {
-        new Parameters(uri.getQueryParameters());
+    public Node get(@PathParam("node") String id) {
         NodeImage before = find(platform.images().current(), id);
         Optional<List<ReplicaDescriptions.LogDirectory>> directories = before.fenced()
                 ? Optional.empty()
@@ -169,19 +173,23 @@ public final class NodesResource {
 
     @POST
     @Path("/{node}/drain")
-    public Response drain(@PathParam("node") String id, @Context UriInfo uri) {
-        return drain(id, true, new Parameters(uri.getQueryParameters(), "dryRun", "timeoutMs"));
+    public Response drain(
+            @PathParam("node") String id,
+            @QueryParam("dryRun") @DefaultValue("false") boolean dryRun,
+            @QueryParam("timeoutMs") @DefaultValue("15000") int timeoutMs) {
+        return drain(id, true, dryRun, timeoutMs);
     }
 
     @POST
     @Path("/{node}/resume")
-    public Response resume(@PathParam("node") String id, @Context UriInfo uri) {
-        return drain(id, false, new Parameters(uri.getQueryParameters(), "dryRun", "timeoutMs"));
+    public Response resume(
+            @PathParam("node") String id,
+            @QueryParam("dryRun") @DefaultValue("false") boolean dryRun,
+            @QueryParam("timeoutMs") @DefaultValue("15000") int timeoutMs) {
+        return drain(id, false, dryRun, timeoutMs);
     }
 
-    private Response drain(String id, boolean draining, Parameters parameters) {
-        boolean dryRun = parameters.flag("dryRun").orElse(false);
-        int timeoutMs = MetadataChanges.timeoutMs(parameters);
+    private Response drain(String id, boolean draining, boolean dryRun, int timeoutMs) {
         int number = find(platform.images().current(), id).id();
         long index = changes.await(
                         platform.metadata().cluster().drain(number, draining, dryRun, timeoutMs), timeoutMs, "")
@@ -197,10 +205,10 @@ public final class NodesResource {
 
     @POST
     @Path("/{node}/decommission")
-    public Response decommission(@PathParam("node") String id, @Context UriInfo uri) {
-        Parameters parameters = new Parameters(uri.getQueryParameters(), "dryRun", "timeoutMs");
-        boolean dryRun = parameters.flag("dryRun").orElse(false);
-        int timeoutMs = MetadataChanges.timeoutMs(parameters);
+    public Response decommission(
+            @PathParam("node") String id,
+            @QueryParam("dryRun") @DefaultValue("false") boolean dryRun,
+            @QueryParam("timeoutMs") @DefaultValue("15000") int timeoutMs) {
         int number = find(platform.images().current(), id).id();
         long index = changes.await(platform.metadata().cluster().decommission(number, dryRun, timeoutMs), timeoutMs, "")
                 .index();
@@ -216,8 +224,7 @@ public final class NodesResource {
 
     @GET
     @Path("/{node}/decommission")
-    public Decommission decommissioning(@PathParam("node") String id, @Context UriInfo uri) {
-        new Parameters(uri.getQueryParameters());
+    public Decommission decommissioning(@PathParam("node") String id) {
         ClusterImage image = platform.images().current();
         NodeImage node = find(image, id);
         if (!node.decommissioning()) {
@@ -232,18 +239,18 @@ public final class NodesResource {
 
     @GET
     @Path("/{node}/configs")
-    public ConfigPage configs(@PathParam("node") String id, @Context UriInfo uri) {
-        new Parameters(uri.getQueryParameters());
+    public ConfigPage configs(@PathParam("node") String id) {
         return page(resource(id));
     }
 
     @PATCH
     @Path("/{node}/configs")
     @Consumes({MediaType.APPLICATION_JSON, TopicsResource.MERGE_PATCH})
-    public Response update(@PathParam("node") String id, ConfigPatch patch, @Context UriInfo uri) {
-        Parameters parameters = new Parameters(uri.getQueryParameters(), "dryRun", "timeoutMs");
-        boolean dryRun = parameters.flag("dryRun").orElse(false);
-        int timeoutMs = MetadataChanges.timeoutMs(parameters);
+    public Response update(
+            @PathParam("node") String id,
+            ConfigPatch patch,
+            @QueryParam("dryRun") @DefaultValue("false") boolean dryRun,
+            @QueryParam("timeoutMs") @DefaultValue("15000") int timeoutMs) {
         String name = resource(id);
         if (patch.configs().isEmpty()) {
             return Response.ok(dryRun ? page(name).withEffect(RetentionEffect.NONE) : page(name))

@@ -12,38 +12,44 @@ import io.jofka.node.common.TopicPartition;
 import io.jofka.node.metadata.PartitionImage;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.rest.Paging;
-import io.jofka.node.rest.Parameters;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.server.Platform;
 import io.jofka.node.storage.Log.SegmentInfo;
+import jakarta.inject.Inject;
+import jakarta.inject.Singleton;
+import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
-import jakarta.ws.rs.core.UriInfo;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Partitions of a topic: replica placement, offsets, active producers and segment files. */
+@Singleton
 @Path("/topics/{topic}/partitions")
 @Produces(MediaType.APPLICATION_JSON)
 public final class PartitionsResource {
     private final Platform platform;
     private final TopicViews views;
 
-    public PartitionsResource(Platform platform) {
+    @Inject
+    PartitionsResource(Platform platform) {
         this.platform = platform;
         this.views = new TopicViews(platform);
     }
 
     @GET
-    public PartitionPage list(@PathParam("topic") String name, @Context UriInfo uri) {
-        Parameters parameters = new Parameters(uri.getQueryParameters(), "limit", "pageToken", "offsets");
-        Paging paging = Paging.of(parameters);
-        boolean withOffsets = parameters.flag("offsets").orElse(true);
+    public PartitionPage list(
+            @PathParam("topic") String name,
+            @QueryParam("limit") @DefaultValue("100") int limit,
+            @QueryParam("pageToken") @Nullable String pageToken,
+            @QueryParam("offsets") @DefaultValue("true") boolean withOffsets) {
+        Paging paging = Paging.of(limit, pageToken);
         TopicImage topic = views.find(name);
         Paging.Slice<PartitionImage> slice = paging.byNumber(topic.partitions(), p -> (long) p.partition());
         List<Partition> items =
@@ -53,9 +59,7 @@ public final class PartitionsResource {
 
     @GET
     @Path("/{partition}")
-    public Partition get(
-            @PathParam("topic") String name, @PathParam("partition") String partition, @Context UriInfo uri) {
-        new Parameters(uri.getQueryParameters());
+    public Partition get(@PathParam("topic") String name, @PathParam("partition") String partition) {
         TopicImage topic = views.find(name);
         return views.partition(topic, views.find(topic, partition));
     }
@@ -63,8 +67,11 @@ public final class PartitionsResource {
     @GET
     @Path("/{partition}/producers")
     public PartitionProducerPage producers(
-            @PathParam("topic") String name, @PathParam("partition") String partition, @Context UriInfo uri) {
-        Paging paging = Paging.of(new Parameters(uri.getQueryParameters(), "limit", "pageToken"));
+            @PathParam("topic") String name,
+            @PathParam("partition") String partition,
+            @QueryParam("limit") @DefaultValue("100") int limit,
+            @QueryParam("pageToken") @Nullable String pageToken) {
+        Paging paging = Paging.of(limit, pageToken);
         TopicPartition id = localReplica(name, partition).partition();
         List<ReplicaDescriptions.ProducerEntry> sorted = platform.partitions().replicas().producers(id).stream()
                 .sorted(Comparator.comparingLong(ReplicaDescriptions.ProducerEntry::producerId))
@@ -78,8 +85,11 @@ public final class PartitionsResource {
     @GET
     @Path("/{partition}/segments")
     public SegmentPage segments(
-            @PathParam("topic") String name, @PathParam("partition") String partition, @Context UriInfo uri) {
-        Paging paging = Paging.of(new Parameters(uri.getQueryParameters(), "limit", "pageToken"));
+            @PathParam("topic") String name,
+            @PathParam("partition") String partition,
+            @QueryParam("limit") @DefaultValue("100") int limit,
+            @QueryParam("pageToken") @Nullable String pageToken) {
+        Paging paging = Paging.of(limit, pageToken);
         Paging.Slice<SegmentInfo> slice =
                 paging.byNumber(localReplica(name, partition).segments(), SegmentInfo::baseOffset);
         return new SegmentPage(

@@ -15,15 +15,17 @@ import io.jofka.node.rest.Parameters;
 import io.jofka.node.rest.body.BodyFields;
 import io.jofka.node.rest.resource.MetadataChanges;
 import io.jofka.node.server.Platform;
+import jakarta.inject.Inject;
+import jakarta.inject.Singleton;
 import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.PATCH;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.UriInfo;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +36,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Lists and changes quotas. */
+@Singleton
 @Path("/quotas")
 @Produces(MediaType.APPLICATION_JSON)
 public final class QuotasResource {
@@ -41,14 +44,16 @@ public final class QuotasResource {
     private final AccessAdmin admin;
     private final MetadataChanges changes = new MetadataChanges();
 
-    public QuotasResource(Platform platform) {
+    @Inject
+    QuotasResource(Platform platform) {
         this.images = platform.images();
         this.admin = platform.metadata().access();
     }
 
     @GET
-    public QuotaPage list(@Context UriInfo uri) {
-        Paging paging = Paging.of(new Parameters(uri.getQueryParameters(), "limit", "pageToken"));
+    public QuotaPage list(
+            @QueryParam("limit") @DefaultValue("100") int limit, @QueryParam("pageToken") @Nullable String pageToken) {
+        Paging paging = Paging.of(limit, pageToken);
         QuotaTable quotas = images.current().access().quotas();
         Paging.Slice<QuotaEntity> slice = paging.byText(quotas.entities(), QuotasResource::key);
         return new QuotaPage(
@@ -57,10 +62,10 @@ public final class QuotasResource {
 
     @PATCH
     @Consumes({MediaType.APPLICATION_JSON, TopicsResource.MERGE_PATCH})
-    public Response alter(Quota patch, @Context UriInfo uri) {
-        Parameters parameters = new Parameters(uri.getQueryParameters(), "dryRun", "timeoutMs");
-        boolean dryRun = parameters.flag("dryRun").orElse(false);
-        int timeoutMs = MetadataChanges.timeoutMs(parameters);
+    public Response alter(
+            Quota patch,
+            @QueryParam("dryRun") @DefaultValue("false") boolean dryRun,
+            @QueryParam("timeoutMs") @DefaultValue("15000") int timeoutMs) {
         QuotaEntity entity = new QuotaEntity(match(patch.user()), match(patch.clientId()), match(patch.ip()));
         entity.problem().ifPresent(problem -> {
             throw BodyFields.invalid("", problem + ".");

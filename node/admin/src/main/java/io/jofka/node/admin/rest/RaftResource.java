@@ -11,30 +11,34 @@ import io.jofka.api.model.TransferSpec;
 import io.jofka.node.controller.MetadataHistory;
 import io.jofka.node.controller.QuorumAdmin;
 import io.jofka.node.rest.MetadataIndexFilter;
-import io.jofka.node.rest.Paging;
 import io.jofka.node.rest.Parameters;
 import io.jofka.node.rest.Problem;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.body.BodyFields;
 import io.jofka.node.rest.resource.MetadataChanges;
 import io.jofka.node.server.Platform;
+import jakarta.inject.Inject;
+import jakarta.inject.Singleton;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.DELETE;
+import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.UriInfo;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
 
 /** The metadata quorum and its snapshots. */
+@Singleton
 @Path("/raft")
 @Produces(MediaType.APPLICATION_JSON)
 public final class RaftResource {
@@ -53,13 +57,13 @@ public final class RaftResource {
     private final Platform platform;
     private final MetadataChanges changes = new MetadataChanges();
 
-    public RaftResource(Platform platform) {
+    @Inject
+    RaftResource(Platform platform) {
         this.platform = platform;
     }
 
     @GET
-    public RaftStatus get(@Context UriInfo uri) {
-        new Parameters(uri.getQueryParameters());
+    public RaftStatus get() {
         return view();
     }
 
@@ -83,8 +87,7 @@ public final class RaftResource {
     @POST
     @Path("/transfer-leadership")
     @Consumes(MediaType.APPLICATION_JSON)
-    public RaftStatus transfer(TransferSpec spec, @Context UriInfo uri) {
-        int timeoutMs = MetadataChanges.timeoutMs(new Parameters(uri.getQueryParameters(), "timeoutMs"));
+    public RaftStatus transfer(TransferSpec spec, @QueryParam("timeoutMs") @DefaultValue("15000") int timeoutMs) {
         if (spec.node() < 0) {
             throw BodyFields.invalid("/node", "'node' must be the id of a voter, not " + spec.node() + ".");
         }
@@ -103,8 +106,7 @@ public final class RaftResource {
 
     @POST
     @Path("/finish-upgrade")
-    public Response finishUpgrade(@Context UriInfo uri) {
-        int timeoutMs = MetadataChanges.timeoutMs(new Parameters(uri.getQueryParameters(), "timeoutMs"));
+    public Response finishUpgrade(@QueryParam("timeoutMs") @DefaultValue("15000") int timeoutMs) {
         MetadataChanges.Done<Integer> done =
                 changes.await(platform.metadata().cluster().finishUpgrade(timeoutMs), timeoutMs, "");
         return Response.ok(new MetadataLevel(done.value()))
@@ -114,34 +116,31 @@ public final class RaftResource {
 
     @POST
     @Path("/voters/{node}")
-    public RaftStatus addVoter(@PathParam("node") String id, @Context UriInfo uri) {
-        return setVoter(id, true, uri);
+    public RaftStatus addVoter(
+            @PathParam("node") String id, @QueryParam("dryRun") @DefaultValue("false") boolean dryRun) {
+        return setVoter(id, true, dryRun);
     }
 
     @DELETE
     @Path("/voters/{node}")
-    public RaftStatus removeVoter(@PathParam("node") String id, @Context UriInfo uri) {
-        return setVoter(id, false, uri);
+    public RaftStatus removeVoter(
+            @PathParam("node") String id, @QueryParam("dryRun") @DefaultValue("false") boolean dryRun) {
+        return setVoter(id, false, dryRun);
     }
 
-    private RaftStatus setVoter(String id, boolean votes, UriInfo uri) {
-        boolean dryRun = new Parameters(uri.getQueryParameters(), "dryRun")
-                .flag("dryRun")
-                .orElse(false);
+    private RaftStatus setVoter(String id, boolean votes, boolean dryRun) {
         int node = Math.toIntExact(Parameters.whole("node", id, 0, Integer.MAX_VALUE));
         return result(changes.join(platform.metadata().quorum().setVoter(node, votes, dryRun), VOTER_TIMEOUT_MS));
     }
 
     @GET
     @Path("/log")
-    public MetadataRecordPage log(@Context UriInfo uri) {
-        Parameters parameters = new Parameters(uri.getQueryParameters(), "limit", "from", "type");
-        int limit = parameters.whole("limit", 1, Paging.MAX_LIMIT, 100);
-        OptionalLong from = parameters.has("from")
-                ? OptionalLong.of(parameters.whole("from", 0L, Long.MAX_VALUE, 0L))
-                : OptionalLong.empty();
-        List<String> types = parameters
-                .text("type", MAX_TYPES * (MAX_TYPE_LENGTH + 1))
+    public MetadataRecordPage log(
+            @QueryParam("limit") @DefaultValue("100") int limit,
+            @QueryParam("from") @Nullable Long fromIndex,
+            @QueryParam("type") @Nullable String typeList) {
+        OptionalLong from = fromIndex == null ? OptionalLong.empty() : OptionalLong.of(fromIndex);
+        List<String> types = Optional.ofNullable(typeList)
                 .map(names -> Arrays.asList(names.split(",", -1)))
                 .orElse(List.of());
         if (types.size() > MAX_TYPES || types.stream().anyMatch(type -> type.length() > MAX_TYPE_LENGTH)) {
@@ -161,8 +160,7 @@ public final class RaftResource {
 
     @GET
     @Path("/snapshots")
-    public RaftSnapshotPage snapshots(@Context UriInfo uri) {
-        new Parameters(uri.getQueryParameters());
+    public RaftSnapshotPage snapshots() {
         List<RaftSnapshot> all = platform.metadata().quorum().snapshots().stream()
                 .map(RaftResource::snapshot)
                 .toList();
@@ -171,8 +169,7 @@ public final class RaftResource {
 
     @POST
     @Path("/snapshots")
-    public Response createSnapshot(@Context UriInfo uri) {
-        new Parameters(uri.getQueryParameters());
+    public Response createSnapshot() {
         long index = changes.join(platform.metadata().quorum().snapshot(), SNAPSHOT_TIMEOUT_MS);
         QuorumAdmin.Status status = platform.metadata().quorum().status();
         RaftSnapshot written = status.snapshot()

@@ -14,27 +14,29 @@ import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.metadata.config.NodeConfigKeys;
 import io.jofka.node.rest.MetadataIndexFilter;
 import io.jofka.node.rest.Paging;
-import io.jofka.node.rest.Parameters;
 import io.jofka.node.rest.resource.MetadataChanges;
 import io.jofka.node.server.Platform;
+import jakarta.inject.Inject;
+import jakarta.inject.Singleton;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.DELETE;
+import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.UriInfo;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Replica moves between nodes. Moves in progress are part of the metadata, so every node can show and change them. */
+@Singleton
 @Path("/reassignments")
 @Produces(MediaType.APPLICATION_JSON)
 public final class ReassignmentsResource {
@@ -45,7 +47,8 @@ public final class ReassignmentsResource {
     private final MetadataChanges changes = new MetadataChanges();
     private final ReplicaMoves moves;
 
-    public ReassignmentsResource(Platform platform) {
+    @Inject
+    ReassignmentsResource(Platform platform) {
         this.platform = platform;
         this.views = new TopicViews(platform);
         this.moves = new ReplicaMoves(platform, changes);
@@ -63,8 +66,9 @@ public final class ReassignmentsResource {
     }
 
     @GET
-    public ReassignmentPage list(@Context UriInfo uri) {
-        Paging paging = Paging.of(new Parameters(uri.getQueryParameters(), "limit", "pageToken"));
+    public ReassignmentPage list(
+            @QueryParam("limit") @DefaultValue("100") int limit, @QueryParam("pageToken") @Nullable String pageToken) {
+        Paging paging = Paging.of(limit, pageToken);
         List<Moving> all = new ArrayList<>();
         ClusterImage image = platform.images().current();
         for (TopicImage topic : image.topics()) {
@@ -126,10 +130,10 @@ public final class ReassignmentsResource {
 
     @POST
     @Consumes(MediaType.APPLICATION_JSON)
-    public Response create(ReassignmentSpec spec, @Context UriInfo uri) {
-        Parameters parameters = new Parameters(uri.getQueryParameters(), "dryRun", "timeoutMs");
-        boolean dryRun = parameters.flag("dryRun").orElse(false);
-        int timeoutMs = MetadataChanges.timeoutMs(parameters);
+    public Response create(
+            ReassignmentSpec spec,
+            @QueryParam("dryRun") @DefaultValue("false") boolean dryRun,
+            @QueryParam("timeoutMs") @DefaultValue("15000") int timeoutMs) {
         List<ReplicaMove> planned = moves.planned(spec);
         List<Reassignment> plan = planned.stream().map(this::plan).toList();
         moves.check(planned, timeoutMs);
@@ -176,8 +180,9 @@ public final class ReassignmentsResource {
     @DELETE
     @Path("/{topic}/{partition}")
     public Response cancel(
-            @PathParam("topic") String name, @PathParam("partition") String partition, @Context UriInfo uri) {
-        int timeoutMs = MetadataChanges.timeoutMs(new Parameters(uri.getQueryParameters(), "timeoutMs"));
+            @PathParam("topic") String name,
+            @PathParam("partition") String partition,
+            @QueryParam("timeoutMs") @DefaultValue("15000") int timeoutMs) {
         TopicImage topic = views.find(name);
         int number = views.find(topic, partition).partition();
         Move cancelled = new Move(new Place(topic.name(), number), Optional.empty());

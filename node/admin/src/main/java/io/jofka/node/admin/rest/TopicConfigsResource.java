@@ -8,26 +8,28 @@ import io.jofka.api.model.TopicPatch;
 import io.jofka.node.metadata.EffectiveConfig;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.rest.MetadataIndexFilter;
-import io.jofka.node.rest.Parameters;
 import io.jofka.node.rest.resource.MetadataChanges;
 import io.jofka.node.server.Platform;
+import jakarta.inject.Inject;
+import jakarta.inject.Singleton;
 import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.HeaderParam;
 import jakarta.ws.rs.PATCH;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.UriInfo;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Configurations of a topic: effective values and changes. */
+@Singleton
 @Path("/topics/{topic}/configs")
 @Produces(MediaType.APPLICATION_JSON)
 public final class TopicConfigsResource {
@@ -35,14 +37,14 @@ public final class TopicConfigsResource {
     private final TopicViews views;
     private final MetadataChanges changes = new MetadataChanges();
 
-    public TopicConfigsResource(Platform platform) {
+    @Inject
+    TopicConfigsResource(Platform platform) {
         this.platform = platform;
         this.views = new TopicViews(platform);
     }
 
     @GET
-    public Response list(@PathParam("topic") String name, @Context UriInfo uri) {
-        new Parameters(uri.getQueryParameters());
+    public Response list(@PathParam("topic") String name) {
         return answer(views.find(name)).build();
     }
 
@@ -52,10 +54,8 @@ public final class TopicConfigsResource {
             @PathParam("topic") String name,
             ConfigPatch patch,
             @HeaderParam(HttpHeaders.IF_MATCH) @Nullable String ifMatch,
-            @Context UriInfo uri) {
-        Parameters parameters = new Parameters(uri.getQueryParameters(), "dryRun", "timeoutMs");
-        boolean dryRun = parameters.flag("dryRun").orElse(false);
-        int timeoutMs = MetadataChanges.timeoutMs(parameters);
+            @QueryParam("dryRun") @DefaultValue("false") boolean dryRun,
+            @QueryParam("timeoutMs") @DefaultValue("15000") int timeoutMs) {
         TopicImage topic = views.find(name);
         Optional<Long> expected = TopicVersions.expected(ifMatch, topic);
         TopicPatch asTopic = new TopicPatch(null, patch.configs());

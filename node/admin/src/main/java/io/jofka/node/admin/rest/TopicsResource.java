@@ -22,15 +22,17 @@ import io.jofka.node.metadata.TopicNames;
 import io.jofka.node.rest.CallerAccess;
 import io.jofka.node.rest.MetadataIndexFilter;
 import io.jofka.node.rest.Paging;
-import io.jofka.node.rest.Parameters;
 import io.jofka.node.rest.Problem;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.body.BodyFields;
 import io.jofka.node.rest.resource.ConfigText;
 import io.jofka.node.rest.resource.MetadataChanges;
 import io.jofka.node.server.Platform;
+import jakarta.inject.Inject;
+import jakarta.inject.Singleton;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.DELETE;
+import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.HeaderParam;
 import jakarta.ws.rs.PATCH;
@@ -38,11 +40,10 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.UriInfo;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -50,6 +51,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Topics: list, create, describe, change and delete. */
+@Singleton
 @Path("/topics")
 @Produces(MediaType.APPLICATION_JSON)
 public final class TopicsResource {
@@ -58,40 +60,32 @@ public final class TopicsResource {
     /** Tells the lower layers to choose the value. */
     private static final int DEFAULT = -1;
 
-    private static final int MAX_NAME = 249;
-
     private final Platform platform;
     private final TopicViews views;
     private final MetadataChanges changes = new MetadataChanges();
 
-    public TopicsResource(Platform platform) {
+    @Inject
+    TopicsResource(Platform platform) {
         this.platform = platform;
         this.views = new TopicViews(platform);
     }
 
     @GET
-    public TopicPage list(@Context UriInfo uri) {
-        Parameters parameters = new Parameters(
-                uri.getQueryParameters(),
-                "limit",
-                "pageToken",
-                "namePrefix",
-                "nameContains",
-                "complete",
-                "internal",
-                "figures");
-        String prefix = parameters.text("namePrefix", MAX_NAME).orElse("");
-        String part = parameters.text("nameContains", MAX_NAME).orElse("");
-        Optional<Boolean> internal = parameters.flag("internal");
-        boolean complete = parameters.flag("complete").orElse(false);
-        boolean withFigures = parameters.flag("figures").orElse(false);
-        Paging paging = Paging.of(parameters);
+    public TopicPage list(
+            @QueryParam("limit") @DefaultValue("100") int limit,
+            @QueryParam("pageToken") @Nullable String pageToken,
+            @QueryParam("namePrefix") @DefaultValue("") String prefix,
+            @QueryParam("nameContains") @DefaultValue("") String part,
+            @QueryParam("complete") @DefaultValue("false") boolean complete,
+            @QueryParam("internal") @Nullable Boolean internal,
+            @QueryParam("figures") @DefaultValue("false") boolean withFigures) {
+        Paging paging = Paging.of(limit, pageToken);
         ClusterImage image = platform.images().current();
         CallerAccess access = CallerAccess.current();
         access.requireLoginForList(AclOperation.DESCRIBE, ResourceType.TOPIC);
         List<TopicImage> matching = image.topics().stream()
                 .filter(t -> t.name().startsWith(prefix) && t.name().contains(part))
-                .filter(t -> internal.map(wanted -> wanted == t.internal()).orElse(true))
+                .filter(t -> internal == null || internal == t.internal())
                 .filter(t -> access.lists(ResourceType.TOPIC, t.name(), complete && !TopicNames.isInternal(t.name())))
                 .toList();
         Paging.Slice<TopicImage> slice = paging.byText(matching, TopicImage::name);
@@ -102,10 +96,10 @@ public final class TopicsResource {
 
     @POST
     @Consumes(MediaType.APPLICATION_JSON)
-    public Response create(TopicSpec spec, @Context UriInfo uri) {
-        Parameters parameters = new Parameters(uri.getQueryParameters(), "dryRun", "timeoutMs");
-        boolean dryRun = parameters.flag("dryRun").orElse(false);
-        int timeoutMs = MetadataChanges.timeoutMs(parameters);
+    public Response create(
+            TopicSpec spec,
+            @QueryParam("dryRun") @DefaultValue("false") boolean dryRun,
+            @QueryParam("timeoutMs") @DefaultValue("15000") int timeoutMs) {
         CallerAccess.current().requireHereOrInCluster(AclOperation.CREATE, ResourceType.TOPIC, spec.name());
         CallerAccess.current().requireQuota(QuotaKey.CONTROLLER_MUTATION_RATE);
         TopicAdmin.TopicSpec wanted = new TopicAdmin.TopicSpec(
@@ -178,8 +172,7 @@ public final class TopicsResource {
 
     @GET
     @Path("/{topic}")
-    public Response get(@PathParam("topic") String name, @Context UriInfo uri) {
-        new Parameters(uri.getQueryParameters());
+    public Response get(@PathParam("topic") String name) {
         return answer(views.find(name)).build();
     }
 
@@ -190,10 +183,8 @@ public final class TopicsResource {
             @PathParam("topic") String name,
             TopicPatch patch,
             @HeaderParam(HttpHeaders.IF_MATCH) @Nullable String ifMatch,
-            @Context UriInfo uri) {
-        Parameters parameters = new Parameters(uri.getQueryParameters(), "dryRun", "timeoutMs");
-        boolean dryRun = parameters.flag("dryRun").orElse(false);
-        int timeoutMs = MetadataChanges.timeoutMs(parameters);
+            @QueryParam("dryRun") @DefaultValue("false") boolean dryRun,
+            @QueryParam("timeoutMs") @DefaultValue("15000") int timeoutMs) {
         CallerAccess access = CallerAccess.current();
         access.require(AclOperation.DESCRIBE, ResourceType.TOPIC, name);
         if (patch.partitions() != null) {
@@ -226,10 +217,8 @@ public final class TopicsResource {
     public Response delete(
             @PathParam("topic") String name,
             @HeaderParam(HttpHeaders.IF_MATCH) @Nullable String ifMatch,
-            @Context UriInfo uri) {
-        Parameters parameters = new Parameters(uri.getQueryParameters(), "dryRun", "timeoutMs");
-        boolean dryRun = parameters.flag("dryRun").orElse(false);
-        int timeoutMs = MetadataChanges.timeoutMs(parameters);
+            @QueryParam("dryRun") @DefaultValue("false") boolean dryRun,
+            @QueryParam("timeoutMs") @DefaultValue("15000") int timeoutMs) {
         TopicImage topic = views.find(name);
         Optional<Long> expected = TopicVersions.expected(ifMatch, topic);
         CallerAccess.current().requireQuota(QuotaKey.CONTROLLER_MUTATION_RATE);

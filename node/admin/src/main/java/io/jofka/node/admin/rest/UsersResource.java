@@ -25,24 +25,27 @@ import io.jofka.node.rest.resource.MetadataChanges;
 import io.jofka.node.security.Sessions;
 import io.jofka.node.security.UserAccounts;
 import io.jofka.node.server.Platform;
+import jakarta.inject.Inject;
+import jakarta.inject.Singleton;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.DELETE;
+import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.PUT;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.UriInfo;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The users of the cluster, and who the caller is. */
+@Singleton
 @Path("/")
 @Produces(MediaType.APPLICATION_JSON)
 public final class UsersResource {
@@ -52,22 +55,23 @@ public final class UsersResource {
     private final UserAccounts accounts;
     private final MetadataChanges changes = new MetadataChanges();
 
-    public UsersResource(Platform platform) {
+    @Inject
+    UsersResource(Platform platform) {
         this.accounts = platform.security().users();
     }
 
     @GET
     @Path("/whoami")
-    public Principal whoami(@Context UriInfo uri) {
-        new Parameters(uri.getQueryParameters());
+    public Principal whoami() {
         Login login = CallerAccess.current().caller().login();
         return new Principal(login.principal().name(), login.mechanism());
     }
 
     @GET
     @Path("/users")
-    public UserPage list(@Context UriInfo uri) {
-        Paging paging = Paging.of(new Parameters(uri.getQueryParameters(), "limit", "pageToken"));
+    public UserPage list(
+            @QueryParam("limit") @DefaultValue("100") int limit, @QueryParam("pageToken") @Nullable String pageToken) {
+        Paging paging = Paging.of(limit, pageToken);
         UserTable users = accounts.users();
         Paging.Slice<String> slice = paging.byText(users.names(), name -> name);
         return new UserPage(
@@ -78,8 +82,7 @@ public final class UsersResource {
 
     @GET
     @Path("/users/{user}")
-    public User get(@PathParam("user") String user, @Context UriInfo uri) {
-        new Parameters(uri.getQueryParameters());
+    public User get(@PathParam("user") String user) {
         requireSelfOr(AclOperation.DESCRIBE, user);
         return known(user);
     }
@@ -87,8 +90,10 @@ public final class UsersResource {
     @PUT
     @Path("/users/{user}")
     @Consumes(MediaType.APPLICATION_JSON)
-    public Response set(@PathParam("user") String user, UserSpec spec, @Context UriInfo uri) {
-        int timeoutMs = MetadataChanges.timeoutMs(new Parameters(uri.getQueryParameters(), "timeoutMs"));
+    public Response set(
+            @PathParam("user") String user,
+            UserSpec spec,
+            @QueryParam("timeoutMs") @DefaultValue("15000") int timeoutMs) {
         requireSelfOr(AclOperation.ALTER, user);
         protectSuperUser(user);
         requirePasswordOfSelf(user);
@@ -115,8 +120,8 @@ public final class UsersResource {
 
     @DELETE
     @Path("/users/{user}")
-    public Response delete(@PathParam("user") String user, @Context UriInfo uri) {
-        int timeoutMs = MetadataChanges.timeoutMs(new Parameters(uri.getQueryParameters(), "timeoutMs"));
+    public Response delete(
+            @PathParam("user") String user, @QueryParam("timeoutMs") @DefaultValue("15000") int timeoutMs) {
         protectSuperUser(user);
         String name = known(user).name();
         MetadataChanges.Done<String> done = changes.await(accounts.delete(name, timeoutMs), timeoutMs, "");
@@ -127,8 +132,7 @@ public final class UsersResource {
 
     @GET
     @Path("/users/{user}/credentials")
-    public UserCredentials credentials(@PathParam("user") String user, @Context UriInfo uri) {
-        new Parameters(uri.getQueryParameters());
+    public UserCredentials credentials(@PathParam("user") String user) {
         protectSuperUser(user);
         return new UserCredentials(accounts.users().credentials(known(user).name()).values().stream()
                 .map(one -> new UserCredential(
@@ -139,8 +143,10 @@ public final class UsersResource {
     @PUT
     @Path("/users/{user}/credentials")
     @Consumes(MediaType.APPLICATION_JSON)
-    public Response setCredentials(@PathParam("user") String user, UserCredentials body, @Context UriInfo uri) {
-        int timeoutMs = MetadataChanges.timeoutMs(new Parameters(uri.getQueryParameters(), "timeoutMs"));
+    public Response setCredentials(
+            @PathParam("user") String user,
+            UserCredentials body,
+            @QueryParam("timeoutMs") @DefaultValue("15000") int timeoutMs) {
         protectSuperUser(user);
         requirePasswordOfSelf(user);
         List<ScramCredential> credentials = new ArrayList<>();

@@ -7,6 +7,7 @@ import static org.hamcrest.Matchers.is;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.jofka.node.admin.Admin;
 import io.jofka.node.admin.TestAdmin;
 import io.jofka.node.metadata.PartitionImage;
 import io.jofka.node.rest.ContractCheck;
@@ -25,7 +26,8 @@ class MovesTest {
     private static final String ELECT = "/api/v1/topics/t/partitions/0/elect-leader";
     private static final String MOVES = "/api/v1/reassignments";
 
-    private final RestNode node = new RestNode(false).with(it -> TestAdmin.serve(it.platform, it.extensions));
+    private final RestNode node =
+            new RestNode(false).with(Admin.TYPE.beans(), it -> TestAdmin.serve(it.platform, it.extensions));
 
     @BeforeEach
     void create() {

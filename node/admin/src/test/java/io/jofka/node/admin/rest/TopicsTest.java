@@ -9,6 +9,7 @@ import static org.hamcrest.Matchers.startsWith;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.jofka.node.admin.Admin;
 import io.jofka.node.admin.TestAdmin;
 import io.jofka.node.rest.ContractCheck;
 import io.jofka.node.rest.RestNode;
@@ -22,7 +23,8 @@ import org.junit.jupiter.api.Test;
 class TopicsTest {
     private static final ContractCheck CONTRACT = ContractCheck.SHARED;
 
-    private final RestNode node = new RestNode(false).with(it -> TestAdmin.serve(it.platform, it.extensions));
+    private final RestNode node =
+            new RestNode(false).with(Admin.TYPE.beans(), it -> TestAdmin.serve(it.platform, it.extensions));
 
     @AfterEach
     void stop() {

@@ -8,6 +8,7 @@ import static org.hamcrest.Matchers.not;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.jofka.node.admin.Admin;
 import io.jofka.node.admin.TestAdmin;
 import io.jofka.node.rest.ContractCheck;
 import io.jofka.node.rest.RestNode;
@@ -31,7 +32,7 @@ final class UsersTest {
 
     @BeforeAll
     static void start() {
-        node = new RestNode(true).with(it -> TestAdmin.serve(it.platform, it.extensions));
+        node = new RestNode(true).with(Admin.TYPE.beans(), it -> TestAdmin.serve(it.platform, it.extensions));
         node.users.set("ann", "s:cret ä");
     }
 

@@ -24,15 +24,17 @@ import io.jofka.node.rest.Paging;
 import io.jofka.node.rest.Parameters;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.server.Platform;
+import jakarta.inject.Inject;
+import jakarta.inject.Singleton;
 import jakarta.ws.rs.DELETE;
+import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.UriInfo;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
@@ -40,12 +42,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /** Groups of all protocols and their members. REST members join, poll and leave on the data path. */
+@Singleton
 @Path("/groups")
 @Produces(MediaType.APPLICATION_JSON)
 public final class GroupsResource {
-    private static final int MAX_NAME = 249;
 
     private final GroupCalls groups;
     private final GroupViews views;
@@ -53,7 +56,8 @@ public final class GroupsResource {
     private final GroupLags lags;
     private final ClusterMetrics figures;
 
-    public GroupsResource(Platform platform, GroupCalls groups) {
+    @Inject
+    GroupsResource(Platform platform, GroupCalls groups) {
         this.groups = groups;
         this.views = new GroupViews(platform.images());
         this.offsets = new GroupOffsets(groups, views, platform.images());
@@ -62,22 +66,16 @@ public final class GroupsResource {
     }
 
     @GET
-    public GroupPage list(@Context UriInfo uri) {
-        Parameters parameters = new Parameters(
-                uri.getQueryParameters(),
-                "limit",
-                "pageToken",
-                "namePrefix",
-                "nameContains",
-                "complete",
-                "state",
-                "figures");
-        boolean complete = parameters.flag("complete").orElse(false);
-        boolean withFigures = parameters.flag("figures").orElse(false);
-        Paging paging = Paging.of(parameters);
-        String prefix = parameters.text("namePrefix", MAX_NAME).orElse("");
-        String part = parameters.text("nameContains", MAX_NAME).orElse("");
-        ListGroups request = new ListGroups(states(parameters.text("state").orElse("")), Set.of());
+    public GroupPage list(
+            @QueryParam("limit") @DefaultValue("100") int limit,
+            @QueryParam("pageToken") @Nullable String pageToken,
+            @QueryParam("namePrefix") @DefaultValue("") String prefix,
+            @QueryParam("nameContains") @DefaultValue("") String part,
+            @QueryParam("complete") @DefaultValue("false") boolean complete,
+            @QueryParam("state") @DefaultValue("") String state,
+            @QueryParam("figures") @DefaultValue("false") boolean withFigures) {
+        Paging paging = Paging.of(limit, pageToken);
+        ListGroups request = new ListGroups(states(state), Set.of());
         CallerAccess access = CallerAccess.current();
         access.requireLoginForList(AclOperation.DESCRIBE, ResourceType.GROUP);
         List<Listed> all = groups.list(request).stream()
@@ -130,18 +128,15 @@ public final class GroupsResource {
 
     @GET
     @Path("/{group}")
-    public Group get(@PathParam("group") String name, @Context UriInfo uri) {
-        new Parameters(uri.getQueryParameters());
+    public Group get(@PathParam("group") String name) {
         Description group = groups.ask(new DescribeGroup(name));
         return GroupViews.group(group, groups.coordinator(name), null);
     }
 
     @DELETE
     @Path("/{group}")
-    public Response delete(@PathParam("group") String name, @Context UriInfo uri) {
-        boolean dryRun = new Parameters(uri.getQueryParameters(), "dryRun")
-                .flag("dryRun")
-                .orElse(false);
+    public Response delete(
+            @PathParam("group") String name, @QueryParam("dryRun") @DefaultValue("false") boolean dryRun) {
         if (dryRun) {
             int members = groups.ask(new DescribeGroup(name)).members().size();
             if (members > 0) {
@@ -155,23 +150,24 @@ public final class GroupsResource {
 
     @GET
     @Path("/{group}/lag")
-    public GroupLag lag(@PathParam("group") String name, @Context UriInfo uri) {
-        new Parameters(uri.getQueryParameters());
+    public GroupLag lag(@PathParam("group") String name) {
         return lags.of(name);
     }
 
     @GET
     @Path("/{group}/lag/history")
-    public LagHistory lagHistory(@PathParam("group") String name, @Context UriInfo uri) {
-        new Parameters(uri.getQueryParameters());
+    public LagHistory lagHistory(@PathParam("group") String name) {
         Description group = groups.ask(new DescribeGroup(name));
         return new LagHistory(group.group(), figures.lags(name));
     }
 
     @GET
     @Path("/{group}/members")
-    public MemberPage members(@PathParam("group") String name, @Context UriInfo uri) {
-        Paging paging = Paging.of(new Parameters(uri.getQueryParameters(), "limit", "pageToken"));
+    public MemberPage members(
+            @PathParam("group") String name,
+            @QueryParam("limit") @DefaultValue("100") int limit,
+            @QueryParam("pageToken") @Nullable String pageToken) {
+        Paging paging = Paging.of(limit, pageToken);
         List<MemberDescription> all = groups.ask(new DescribeGroup(name)).members().stream()
                 .sorted(Comparator.comparing(MemberDescription::member))
                 .toList();
@@ -181,8 +177,7 @@ public final class GroupsResource {
 
     @GET
     @Path("/{group}/members/{member}")
-    public Member member(@PathParam("group") String name, @PathParam("member") String member, @Context UriInfo uri) {
-        new Parameters(uri.getQueryParameters());
+    public Member member(@PathParam("group") String name, @PathParam("member") String member) {
         return groups.ask(new DescribeGroup(name)).members().stream()
                 .filter(candidate -> candidate.member().equals(member))
                 .findFirst()

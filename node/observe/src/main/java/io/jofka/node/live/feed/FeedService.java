@@ -37,23 +37,21 @@ public final class FeedService implements HttpService {
     private final Feed feed;
     private final FeedStreams streams;
     private final Beginning beginning;
-    private final String[] parameters;
 
-    private FeedService(Feed feed, FeedStreams streams, Beginning beginning, String... parameters) {
+    private FeedService(Feed feed, FeedStreams streams, Beginning beginning) {
         this.feed = feed;
         this.streams = streams;
         this.beginning = beginning;
-        this.parameters = parameters;
     }
 
     /** A feed of samples: requests without an id get the latest. */
     public static FeedService samples(Feed feed, FeedStreams streams) {
-        return new FeedService(feed, streams, Beginning.NEWEST, "limit", "after");
+        return new FeedService(feed, streams, Beginning.NEWEST);
     }
 
     /** A feed of events, which readers filter by type. */
     public static FeedService events(Feed feed, FeedStreams streams) {
-        return new FeedService(feed, streams, Beginning.OLDEST, "limit", "after", "typePrefix");
+        return new FeedService(feed, streams, Beginning.OLDEST);
     }
 
     @Override
@@ -62,7 +60,7 @@ public final class FeedService implements HttpService {
     }
 
     private void get(ServerRequest request, ServerResponse response) {
-        Parameters given = Parameters.of(request.query(), parameters);
+        Parameters given = Parameters.of(request);
         int limit = given.whole("limit", 1, Paging.MAX_LIMIT, DEFAULT_LIMIT);
         Optional<Long> after =
                 Optional.of(given.whole("after", 0L, Long.MAX_VALUE, -1L)).filter(id -> id >= 0);

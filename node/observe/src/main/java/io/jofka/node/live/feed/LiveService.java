@@ -27,7 +27,7 @@ public record LiveService(List<Feed> feeds, List<String> names, FeedStreams stre
     }
 
     private void get(ServerRequest request, ServerResponse response) {
-        List<String> included = Parameters.of(request.query(), "include")
+        List<String> included = Parameters.of(request)
                 .text("include", MAX_INCLUDE)
                 .map(text -> Arrays.asList(text.split(",", -1)))
                 .orElse(names);

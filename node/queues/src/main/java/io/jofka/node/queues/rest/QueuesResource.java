@@ -40,23 +40,24 @@ import io.jofka.node.queues.push.Destinations;
 import io.jofka.node.records.read.OffsetSpec;
 import io.jofka.node.rest.CallerAccess;
 import io.jofka.node.rest.Paging;
-import io.jofka.node.rest.Parameters;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.TopicLookup;
 import io.jofka.node.rest.body.BodyFields;
 import io.jofka.node.server.Platform;
+import jakarta.inject.Inject;
+import jakarta.inject.Singleton;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.DELETE;
+import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.PUT;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.UriInfo;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.EnumSet;
@@ -69,8 +70,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Creates, describes and administers queues. */
+@Singleton
 @Path("/queues")
 @Produces(MediaType.APPLICATION_JSON)
 public final class QueuesResource {
@@ -83,7 +86,8 @@ public final class QueuesResource {
     private final QueueViews views;
     private final PushChanges pushes;
 
-    public QueuesResource(Platform platform, QueueAdmin admin, Destinations destinations) {
+    @Inject
+    QueuesResource(Platform platform, QueueAdmin admin, Destinations destinations) {
         this.platform = platform;
         this.admin = admin;
         this.queues = admin.queues();
@@ -92,12 +96,12 @@ public final class QueuesResource {
     }
 
     @GET
-    public QueuePage list(@Context UriInfo uri) {
-        Parameters parameters =
-                new Parameters(uri.getQueryParameters(), "limit", "pageToken", "namePrefix", "complete");
-        Paging paging = Paging.of(parameters);
-        String prefix = parameters.text("namePrefix", QueueAdmin.MAX_NAME).orElse("");
-        boolean complete = parameters.flag("complete").orElse(false);
+    public QueuePage list(
+            @QueryParam("limit") @DefaultValue("100") int limit,
+            @QueryParam("pageToken") @Nullable String pageToken,
+            @QueryParam("namePrefix") @DefaultValue("") String prefix,
+            @QueryParam("complete") @DefaultValue("false") boolean complete) {
+        Paging paging = Paging.of(limit, pageToken);
         CallerAccess access = CallerAccess.current();
         access.requireLoginForList(AclOperation.DESCRIBE, ResourceType.GROUP);
         Paging.Slice<QueueRef> slice = paging.byText(
@@ -119,16 +123,14 @@ public final class QueuesResource {
 
     @GET
     @Path("/{queue}")
-    public QueueInfo get(@PathParam("queue") String name, @Context UriInfo uri) {
-        new Parameters(uri.getQueryParameters());
+    public QueueInfo get(@PathParam("queue") String name) {
         return views.describe(queues.catalog().get(name));
     }
 
     @PUT
     @Path("/{queue}")
     @Consumes(MediaType.APPLICATION_JSON)
-    public Response put(@PathParam("queue") String name, QueueSpec spec, @Context UriInfo uri) {
-        new Parameters(uri.getQueryParameters());
+    public Response put(@PathParam("queue") String name, QueueSpec spec) {
         Optional<QueueRef> before = queues.catalog().find(name);
         QueueInfo queue = views.describe(new QueueChanges(platform, admin).put(name, before, spec));
         return Response.status(before.isEmpty() ? Response.Status.CREATED : Response.Status.OK)
@@ -138,8 +140,7 @@ public final class QueuesResource {
 
     @DELETE
     @Path("/{queue}")
-    public Response delete(@PathParam("queue") String name, @Context UriInfo uri) {
-        new Parameters(uri.getQueryParameters());
+    public Response delete(@PathParam("queue") String name) {
         var _ = QueueCoordination.value(
                 admin.delete(name, queues.catalog().ownConfigs(name).keySet()).join());
         return Response.noContent().build();
@@ -148,21 +149,26 @@ public final class QueuesResource {
     @POST
     @Path("/{queue}/redrive")
     @Consumes(MediaType.APPLICATION_JSON)
-    public RecordCount redrive(@PathParam("queue") String name, DeadRecords dead, @Context UriInfo uri) {
-        return change("redriveRecords", name, dead, Redrive.newBuilder(), uri);
+    public RecordCount redrive(
+            @PathParam("queue") String name,
+            DeadRecords dead,
+            @QueryParam("dryRun") @DefaultValue("false") boolean dryRun) {
+        return change("redriveRecords", name, dead, Redrive.newBuilder(), dryRun);
     }
 
     @POST
     @Path("/{queue}/discard")
     @Consumes(MediaType.APPLICATION_JSON)
-    public RecordCount discard(@PathParam("queue") String name, DeadRecords dead, @Context UriInfo uri) {
-        return change("discardRecords", name, dead, Redrive.newBuilder().setDiscards(true), uri);
+    public RecordCount discard(
+            @PathParam("queue") String name,
+            DeadRecords dead,
+            @QueryParam("dryRun") @DefaultValue("false") boolean dryRun) {
+        return change("discardRecords", name, dead, Redrive.newBuilder().setDiscards(true), dryRun);
     }
 
-    private RecordCount change(String operation, String name, DeadRecords dead, Redrive.Builder change, UriInfo uri) {
-        change.setDryRun(new Parameters(uri.getQueryParameters(), "dryRun")
-                .flag("dryRun")
-                .orElse(false));
+    private RecordCount change(
+            String operation, String name, DeadRecords dead, Redrive.Builder change, boolean dryRun) {
+        change.setDryRun(dryRun);
         QueueRef queue = QueueAccess.readable(queues.catalog(), name);
         change.setAll(Boolean.TRUE.equals(dead.all()))
                 .addAllRecords(offsets(queue, "records", BodyFields.list("records", dead.records(), MAX_LISTED)));
@@ -210,9 +216,7 @@ public final class QueuesResource {
             @PathParam("queue") String name,
             @PathParam("topic") String topic,
             @PathParam("partition") String partition,
-            @PathParam("offset") String offset,
-            @Context UriInfo uri) {
-        new Parameters(uri.getQueryParameters());
+            @PathParam("offset") String offset) {
         QueueRef queue = QueueAccess.readable(queues.catalog(), name);
         if (!partition.matches("\\d{1,9}")
                 || !offset.matches("\\d{1,18}")
@@ -248,8 +252,7 @@ public final class QueuesResource {
     @POST
     @Path("/{queue}/reset")
     @Consumes(MediaType.APPLICATION_JSON)
-    public QueueInfo reset(@PathParam("queue") String name, QueueReset reset, @Context UriInfo uri) {
-        new Parameters(uri.getQueryParameters());
+    public QueueInfo reset(@PathParam("queue") String name, QueueReset reset) {
         QueueRef queue = QueueAccess.readable(queues.catalog(), name);
         String to = reset.to();
         if ((to == null) == (reset.offsets() == null)) {
@@ -292,8 +295,7 @@ public final class QueuesResource {
     @POST
     @Path("/{queue}/open-records")
     @Consumes(MediaType.APPLICATION_JSON)
-    public Response restoreOpenRecords(@PathParam("queue") String name, OpenRecordsPage page, @Context UriInfo uri) {
-        new Parameters(uri.getQueryParameters());
+    public Response restoreOpenRecords(@PathParam("queue") String name, OpenRecordsPage page) {
         QueueRef queue = QueueAccess.readable(queues.catalog(), name);
         Offset first = offsets(queue, "topic", List.of(new RecordAddress(page.topic(), page.partition(), 0)))
                 .getFirst();
@@ -315,8 +317,7 @@ public final class QueuesResource {
     @PUT
     @Path("/{queue}/push")
     @Consumes(MediaType.APPLICATION_JSON)
-    public Push setPush(@PathParam("queue") String name, PushSpec spec, @Context UriInfo uri) {
-        new Parameters(uri.getQueryParameters());
+    public Push setPush(@PathParam("queue") String name, PushSpec spec) {
         QueueRef queue = QueueAccess.readable(queues.catalog(), name);
         CallerAccess.current().require(AclOperation.READ, ResourceType.GROUP, name);
         return pushes.put(queue, spec);
@@ -324,16 +325,14 @@ public final class QueuesResource {
 
     @DELETE
     @Path("/{queue}/push")
-    public Response deletePush(@PathParam("queue") String name, @Context UriInfo uri) {
-        new Parameters(uri.getQueryParameters());
+    public Response deletePush(@PathParam("queue") String name) {
         pushes.delete(queues.catalog().get(name));
         return Response.noContent().build();
     }
 
     @GET
     @Path("/{queue}/push/attempts")
-    public PushAttemptList attempts(@PathParam("queue") String name, @Context UriInfo uri) {
-        new Parameters(uri.getQueryParameters());
+    public PushAttemptList attempts(@PathParam("queue") String name) {
         QueueRef queue = QueueAccess.readable(queues.catalog(), name);
         PushChanges.requirePush(queue);
         return new PushAttemptList(queues
@@ -348,15 +347,13 @@ public final class QueuesResource {
 
     @POST
     @Path("/{queue}/push/test")
-    public PushAttempt testPush(@PathParam("queue") String name, @Context UriInfo uri) {
-        new Parameters(uri.getQueryParameters());
+    public PushAttempt testPush(@PathParam("queue") String name) {
         return views.attempt(pushes.test(queues.catalog().get(name)));
     }
 
     @GET
     @Path("/{queue}/schedules")
-    public ScheduleList schedules(@PathParam("queue") String name, @Context UriInfo uri) {
-        new Parameters(uri.getQueryParameters());
+    public ScheduleList schedules(@PathParam("queue") String name) {
         return new ScheduleList(
                 new ScheduleChanges(platform, admin).list(QueueAccess.readable(queues.catalog(), name)));
     }
@@ -365,19 +362,13 @@ public final class QueuesResource {
     @Path("/{queue}/schedules/{schedule}")
     @Consumes(MediaType.APPLICATION_JSON)
     public ScheduleInfo setSchedule(
-            @PathParam("queue") String name,
-            @PathParam("schedule") String schedule,
-            ScheduleSpec spec,
-            @Context UriInfo uri) {
-        new Parameters(uri.getQueryParameters());
+            @PathParam("queue") String name, @PathParam("schedule") String schedule, ScheduleSpec spec) {
         return new ScheduleChanges(platform, admin).put(queues.catalog().get(name), schedule, spec);
     }
 
     @DELETE
     @Path("/{queue}/schedules/{schedule}")
-    public Response deleteSchedule(
-            @PathParam("queue") String name, @PathParam("schedule") String schedule, @Context UriInfo uri) {
-        new Parameters(uri.getQueryParameters());
+    public Response deleteSchedule(@PathParam("queue") String name, @PathParam("schedule") String schedule) {
         new ScheduleChanges(platform, admin).delete(queues.catalog().get(name), schedule);
         return Response.noContent().build();
     }

@@ -35,8 +35,6 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Lists the records of a queue that are in one state, without locking them. Thread-safe. */
 public record RecordListing(Platform platform, QueueCoordination queues) {
@@ -44,13 +42,10 @@ public record RecordListing(Platform platform, QueueCoordination queues) {
     private static final int TOKEN_BYTES = 40;
     private static final int DEFAULT_LIMIT = 100;
     private static final int MAX_READS = 20;
-    private static final Set<String> PARAMETERS = Stream.concat(
-                    RecordFormat.PARAMETERS.stream(), Stream.of("state", "key", "limit", "pageToken"))
-            .collect(Collectors.toUnmodifiableSet());
 
     public void serve(ServerRequest request, ServerResponse response, DataAddress address) {
         MediaTypes.ofResponse(request.headers(), List.of(MediaTypes.JSON));
-        Parameters parameters = Parameters.of(request.query(), PARAMETERS);
+        Parameters parameters = Parameters.of(request);
         String state = parameters.choice("state", "ready", "ready", "locked", "delayed", "dying", "dead");
         int limit = parameters.whole("limit", 1, Paging.MAX_LIMIT, DEFAULT_LIMIT);
         RecordFormat format = RecordFormat.of(parameters, false);
@@ -59,7 +54,7 @@ public record RecordListing(Platform platform, QueueCoordination queues) {
                 .text("key", KeyMatcher.MAX_KEY)
                 .<UnaryOperator<List<Range>>>map(key -> new KeyMatcher(platform, queues, key)::select)
                 .orElse(UnaryOperator.identity());
-        QueueRef queue = QueueAccess.readable(queues.catalog(), address.get("{queue}"));
+        QueueRef queue = QueueAccess.readable(queues.catalog(), address.get("queue"));
         int maxBytes = QueueAccess.paceRead();
         DataContext context = platform.data();
         context.admission().requests().admit(() -> {

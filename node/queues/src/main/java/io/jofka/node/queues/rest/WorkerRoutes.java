@@ -89,7 +89,7 @@ public final class WorkerRoutes {
                 .setMaxRecords(BodyFields.whole("maxRecords", body.maxRecords, 1, MAX_RECORDS, 1))
                 .setWaitMs(BodyFields.whole("waitMs", body.waitMs, 0, MAX_WAIT_MS, 0))
                 .setLockMs(BodyFields.whole("lockMs", body.lockMs, AckInput.MIN_LOCK_MS, AckInput.MAX_LOCK_MS, 0));
-        QueueRef queue = QueueAccess.readable(queues.catalog(), address.get("{queue}"));
+        QueueRef queue = QueueAccess.readable(queues.catalog(), address.get("queue"));
         wanted.addAllAcks(AckInput.parse(body.acks, queue, partition -> retentionMs(queue, partition)));
         List<AckResult> results = new ArrayList<>();
         if (wanted.getAcksCount() > 0 && CallerAccess.current().delayNanos(QuotaKey.CONSUMER_BYTE_RATE) > 0) {
@@ -168,7 +168,7 @@ public final class WorkerRoutes {
 
     public void acknowledge(ServerRequest request, ServerResponse response, DataAddress address) {
         AcknowledgeBody body = body(request, AcknowledgeBody.class);
-        QueueRef queue = QueueAccess.readable(queues.catalog(), address.get("{queue}"));
+        QueueRef queue = QueueAccess.readable(queues.catalog(), address.get("queue"));
         List<Ack> acks = AckInput.parse(body.acks, queue, partition -> retentionMs(queue, partition));
         context.admission().requests().admit(() -> {
             JsonOut out = new JsonOut(64).raw('{');
@@ -190,7 +190,7 @@ public final class WorkerRoutes {
     }
 
     private <T extends Record> T body(ServerRequest request, Class<T> type) {
-        Parameters.of(request.query());
+        Parameters.of(request);
         MediaTypes.ofResponse(request.headers(), JSON);
         MediaTypes.ofBody(request.headers(), JSON);
         return RequestBody.json(request, MAX_BODY_BYTES, context.admission().bodies(), type);

@@ -96,7 +96,7 @@ public record ConversionRoutes(DataContext context, MetadataImages images) {
             ServerRequest request, ServerResponse response, String topic, List<String> members, Conversion conversion) {
         MediaTypes.ofResponse(request.headers(), JSON_ONLY);
         MediaTypes.ofBody(request.headers(), JSON_ONLY);
-        Parameters.of(request.query());
+        Parameters.of(request);
         TopicLookup.find(images, topic);
         context.admission().requests().admit(() -> {
             AdmissionLimit memory = context.admission().expansion();

@@ -56,8 +56,6 @@ public record CopyRoute(
             .filter(name -> !name.equals("order"))
             .sorted()
             .toList();
-    private static final List<String> PARAMETERS =
-            Stream.concat(FILTERS.stream(), Stream.of("cursor", "dryRun")).toList();
 
     /** Where the next page starts. */
     private record Rest(
@@ -66,7 +64,7 @@ public record CopyRoute(
     public void serve(ServerRequest request, ServerResponse response, String topic) {
         MediaTypes.ofResponse(request.headers(), List.of(MediaTypes.JSON));
         MediaTypes.ofBody(request.headers(), List.of(MediaTypes.JSON));
-        Parameters params = Parameters.of(request.query(), PARAMETERS);
+        Parameters params = Parameters.of(request);
         boolean dryRun = params.flag("dryRun").orElse(false);
         CopySpec spec =
                 RequestBody.json(request, MAX_BODY_BYTES, context.admission().bodies(), CopySpec.class);

@@ -22,14 +22,10 @@ import io.jofka.node.rest.data.exchange.RequestBody;
 import io.jofka.node.rest.data.json.JsonOut;
 import java.nio.ByteBuffer;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import java.util.function.Consumer;
 
 /** Handles requests that write. Each method answers the request or throws a problem. Thread-safe. */
 public final class ProduceRoutes {
-    private static final Set<String> RECORD_PARAMETERS =
-            Set.of("acks", "timeoutMs", "coerce", "dryRun", "keyVersion", "valueVersion");
     private static final List<String> JSON_ONLY = List.of(MediaTypes.JSON);
     private static final List<String> NDJSON_ONLY = List.of(MediaTypes.NDJSON);
     private static final List<String> RECORD_BODIES =
@@ -90,7 +86,7 @@ public final class ProduceRoutes {
     public void records(ServerRequest request, ServerResponse response, String topic, int partition) {
         String type = MediaTypes.ofBody(request.headers(), RECORD_BODIES);
         MediaTypes.ofResponse(request.headers(), type.equals(MediaTypes.NDJSON) ? NDJSON_ONLY : JSON_ONLY);
-        Parameters params = Parameters.of(request.query(), RECORD_PARAMETERS);
+        Parameters params = Parameters.of(request);
         TopicTarget target = topics.find(topic);
         ProduceCall call = traced(ProduceCall.of(context, request, response, target, partition, params, true));
         if (params.flag("dryRun").orElse(false)) {
@@ -126,7 +122,7 @@ public final class ProduceRoutes {
     /** Stores a body of any type as the value of one record. */
     public void raw(ServerRequest request, ServerResponse response, String topic) {
         MediaTypes.ofResponse(request.headers(), JSON_ONLY);
-        Parameters params = Parameters.of(request.query(), RawRecord.PARAMETERS);
+        Parameters params = Parameters.of(request);
         TopicTarget target = topics.find(topic);
         ProduceCall call =
                 traced(ProduceCall.of(context, request, response, target, RawRecord.partition(params), params, true));
@@ -146,7 +142,7 @@ public final class ProduceRoutes {
     public void batches(ServerRequest request, ServerResponse response, String topic, int partition) {
         MediaTypes.ofResponse(request.headers(), JSON_ONLY);
         MediaTypes.ofBody(request.headers(), BATCH_BODIES);
-        Parameters params = Parameters.of(request.query(), "acks", "timeoutMs", "gaps");
+        Parameters params = Parameters.of(request);
         boolean hasGaps = params.flag("gaps").orElse(false);
         if (hasGaps) {
             CallerAccess.current().require(AclOperation.ALTER, ResourceType.TOPIC, topic);
@@ -163,7 +159,7 @@ public final class ProduceRoutes {
             TopicTarget target,
             List<CopiedRecord> copies,
             boolean dryRun) {
-        ProduceCall call = ProduceCall.of(context, request, response, target, -1, new Parameters(Map.of()), true);
+        ProduceCall call = ProduceCall.of(context, request, response, target, -1, Parameters.NONE, true);
         if (TransactionalProduce.isAsked(call)) {
             throw new ProblemException(Fault.INVALID_PARAMETER, "A copy cannot be part of a transaction.");
         }

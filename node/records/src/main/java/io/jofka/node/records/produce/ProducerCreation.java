@@ -12,7 +12,6 @@ import io.jofka.node.rest.data.exchange.MediaTypes;
 import io.jofka.node.rest.data.exchange.ResponseSender;
 import io.jofka.node.rest.data.json.JsonOut;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -24,7 +23,7 @@ record ProducerCreation(ProducerIds producerIds, ResponseSender answers) {
 
     void serve(ServerRequest request, ServerResponse response) {
         MediaTypes.ofResponse(request.headers(), List.of(MediaTypes.JSON));
-        Parameters.of(request.query(), Set.of());
+        Parameters.of(request);
         CompletableFuture<Outcome<Long>> next = producerIds.next();
         switch (await(next)) {
             case Outcome.Ok<Long>(Long id) ->

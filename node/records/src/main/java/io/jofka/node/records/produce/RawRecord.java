@@ -15,7 +15,6 @@ import io.jofka.node.rest.data.json.JsonScanner;
 import io.jofka.node.rest.data.schema.RecordEncoder;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.util.Set;
 
 /**
  * Serves {@code POST .../records/raw}: the body, of any type, becomes the value of one record. {@code Content-Type} is
@@ -23,8 +22,6 @@ import java.util.Set;
  * name}. With {@code ce-*} headers, the record is a CloudEvent in binary mode. One instance per request.
  */
 record RawRecord(DataLimits limits, ServerRequestHeaders headers, Parameters params) implements RecordSource {
-    static final Set<String> PARAMETERS =
-            Set.of("acks", "timeoutMs", "key", "partition", "timestampMs", "valueSchemaId", "valueMessage");
 
     static final String PREFIX = "jofka-header-";
 

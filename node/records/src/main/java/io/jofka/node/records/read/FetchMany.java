@@ -34,7 +34,7 @@ record FetchMany(
     void serve(ServerRequest request, ServerResponse response) {
         String type = MediaTypes.ofResponse(request.headers(), List.of(MediaTypes.JSON, MediaTypes.PARTITION_BATCHES));
         MediaTypes.ofBody(request.headers(), List.of(MediaTypes.JSON));
-        Parameters.of(request.query());
+        Parameters.of(request);
         FetchBody requested =
                 RequestBody.json(request, MAX_BODY_BYTES, context.admission().bodies(), FetchBody.class);
         List<OffsetAt> starts = OffsetAt.list(

@@ -19,15 +19,13 @@ import io.jofka.node.rest.data.exchange.ResponseSender;
 import io.jofka.node.rest.data.json.JsonOut;
 import io.jofka.node.storage.Log.TimestampedOffset;
 import java.util.List;
-import java.util.Set;
 
 /** Serves {@code GET /topics/{t}/offsets?at=}: one offset per partition. Thread-safe. */
 record OffsetLookup(OffsetService offsets, ResponseSender answers, Clock clock) {
-    private static final Set<String> PARAMETERS = Set.of("at", "isolation");
 
     void serve(ServerRequest request, ServerResponse response, TopicImage topic) {
         MediaTypes.ofResponse(request.headers(), List.of(MediaTypes.JSON));
-        Parameters params = Parameters.of(request.query(), PARAMETERS);
+        Parameters params = Parameters.of(request);
         String at = params.text("at").orElse("latest");
         Query query = switch (at) {
             case "earliest" -> new Query.Earliest();

@@ -18,7 +18,6 @@ import io.jofka.node.rest.data.exchange.MediaTypes;
 import io.jofka.node.rest.data.json.JsonOut;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /**
  * Serves {@code GET /topics/{t}/partitions/{p}/records}: a page of one partition, from an offset or a time.
@@ -26,11 +25,10 @@ import java.util.Set;
  */
 record PartitionRead(
         DataContext context, FetchService log, PageReader pages, OffsetService offsets, Searches searches) {
-    private static final Set<String> PARAMETERS = ReadOptions.parametersAnd("offset", "at");
 
     void serve(ServerRequest request, ServerResponse response, TopicImage topic, TopicPartition partition) {
         MediaTypes.ofResponse(request.headers(), List.of(MediaTypes.JSON));
-        Parameters params = Parameters.of(request.query(), PARAMETERS);
+        Parameters params = Parameters.of(request);
         ReadOptions options = ReadOptions.of(params, context.limits());
         RecordFormat format = RecordFormat.of(params, false);
         AdmissionLimit limit = context.admission().reads(options.waitMs());

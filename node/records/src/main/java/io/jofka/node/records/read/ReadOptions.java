@@ -3,10 +3,6 @@ package io.jofka.node.records.read;
 import io.jofka.node.broker.FetchService.Isolation;
 import io.jofka.node.rest.Parameters;
 import io.jofka.node.rest.data.exchange.DataLimits;
-import java.util.HashSet;
-import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * How much to read, and which records.
@@ -19,16 +15,6 @@ public record ReadOptions(int maxRecords, int maxBytes, int waitMs, Isolation is
     static final int DEFAULT_RECORDS = 500;
     static final int DEFAULT_BYTES = 4 << 20;
     public static final int MAX_WAIT_MS = 60_000;
-
-    /** Parameters accepted by all reads. */
-    static final Set<String> PARAMETERS = parameters();
-
-    private static Set<String> parameters() {
-        Set<String> names = new HashSet<>(Set.of("maxRecords", "maxBytes", "waitMs", "isolation"));
-        names.addAll(RecordFormat.PARAMETERS);
-        names.addAll(Searches.PARAMETERS);
-        return Set.copyOf(names);
-    }
 
     public static ReadOptions of(Parameters params, DataLimits limits) {
         return new ReadOptions(
@@ -54,10 +40,5 @@ public record ReadOptions(int maxRecords, int maxBytes, int waitMs, Isolation is
 
     ReadOptions withRecords(int records) {
         return new ReadOptions(records, maxBytes, waitMs, isolation, group);
-    }
-
-    /** The query parameters of an operation that has more than those of all reads. */
-    static Set<String> parametersAnd(String... more) {
-        return Stream.concat(PARAMETERS.stream(), Stream.of(more)).collect(Collectors.toUnmodifiableSet());
     }
 }

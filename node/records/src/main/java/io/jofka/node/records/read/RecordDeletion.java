@@ -24,7 +24,6 @@ import io.jofka.node.rest.data.exchange.RequestBody;
 import io.jofka.node.rest.data.json.JsonOut;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -43,7 +42,7 @@ record RecordDeletion(DataContext context, OffsetService offsets, MetadataImages
     void serve(ServerRequest request, ServerResponse response, TopicImage topic, TopicPartition partition) {
         MediaTypes.ofResponse(request.headers(), List.of(MediaTypes.JSON));
         MediaTypes.ofBody(request.headers(), List.of(MediaTypes.JSON));
-        Parameters params = Parameters.of(request.query(), Set.of("dryRun"));
+        Parameters params = Parameters.of(request);
         boolean dryRun = params.flag("dryRun").orElse(false);
         long beforeOffset = RequestBody.json(
                         request, MAX_BODY_BYTES, context.admission().bodies(), TruncateBody.class)
@@ -73,8 +72,7 @@ record RecordDeletion(DataContext context, OffsetService offsets, MetadataImages
     /** Deletes nothing unless every partition answers. */
     void empty(ServerRequest request, ServerResponse response, TopicImage topic) {
         MediaTypes.ofResponse(request.headers(), List.of(MediaTypes.JSON));
-        boolean dryRun =
-                Parameters.of(request.query(), Set.of("dryRun")).flag("dryRun").orElse(false);
+        boolean dryRun = Parameters.of(request).flag("dryRun").orElse(false);
         if (topic.internal()) {
             throw new ProblemException(
                     Fault.INVALID_TOPIC, "Topic '" + topic.name() + "' is internal and cannot be emptied.");

@@ -3,7 +3,6 @@ package io.jofka.node.records.read;
 import io.jofka.node.rest.Parameters;
 import io.jofka.node.rest.data.schema.JsonView;
 import io.jofka.node.rest.data.schema.VersionPin;
-import java.util.Set;
 
 /**
  * How keys and values are represented. Bytes that do not match the requested format are returned as text if they are
@@ -14,9 +13,6 @@ import java.util.Set;
  * @param oneLine whether JSON values are written without line breaks, for NDJSON and event streams
  */
 public record RecordFormat(Style key, Style value, JsonView view, int maxValueBytes, boolean oneLine) {
-    /** Parameters read by {@link #of}. */
-    public static final Set<String> PARAMETERS =
-            Set.of("format", "keyFormat", "valueFormat", "longs", "readerVersion", "maxValueBytes");
 
     /** Representations of bytes. */
     public enum Style {

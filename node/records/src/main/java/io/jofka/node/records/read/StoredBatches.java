@@ -26,7 +26,6 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.util.List;
-import java.util.Set;
 
 /**
  * Serves {@code GET .../partitions/{p}/batches}: complete record batches as stored. The first batch may start before
@@ -34,7 +33,6 @@ import java.util.Set;
  * included, as in Kafka's protocol. Thread-safe.
  */
 record StoredBatches(DataContext context, FetchService log, OffsetService offsets) {
-    private static final Set<String> PARAMETERS = Set.of("offset", "at", "maxBytes", "waitMs", "isolation");
     private static final Header TYPE = HeaderValues.createCached(HeaderNames.CONTENT_TYPE, MediaTypes.BATCHES);
     private static final HeaderName NEXT_OFFSET = HeaderNames.create("Jofka-Next-Offset");
     private static final HeaderName HIGH_WATERMARK = HeaderNames.create("Jofka-High-Watermark");
@@ -43,7 +41,7 @@ record StoredBatches(DataContext context, FetchService log, OffsetService offset
 
     void serve(ServerRequest request, ServerResponse response, TopicPartition partition) {
         MediaTypes.ofResponse(request.headers(), List.of(MediaTypes.BATCHES));
-        Parameters params = Parameters.of(request.query(), PARAMETERS);
+        Parameters params = Parameters.of(request);
         int maxBytes = params.whole("maxBytes", 1, context.limits().maxReadBytes(), ReadOptions.DEFAULT_BYTES);
         int waitMs = params.whole("waitMs", 0, ReadOptions.MAX_WAIT_MS, 0);
         Isolation isolation =

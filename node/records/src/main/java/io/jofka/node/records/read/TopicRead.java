@@ -14,7 +14,6 @@ import io.jofka.node.rest.data.exchange.AdmissionLimit;
 import io.jofka.node.rest.data.exchange.DataContext;
 import io.jofka.node.rest.data.exchange.MediaTypes;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Supplier;
 
 /**
@@ -30,14 +29,13 @@ record TopicRead(
         LiveTail tails,
         OpenTransactions transactions,
         Searches searches) {
-    private static final Set<String> PARAMETERS = ReadOptions.parametersAnd("cursor", "from", "progress");
     private static final List<String> ANSWERS =
             List.of(MediaTypes.JSON, MediaTypes.NDJSON, MediaTypes.SSE, MediaTypes.TEXT);
     private static final HeaderName LAST_EVENT_ID = HeaderNames.create("Last-Event-ID");
 
     void serve(ServerRequest request, ServerResponse response, TopicImage topic) {
         String type = MediaTypes.ofResponse(request.headers(), ANSWERS);
-        Parameters params = Parameters.of(request.query(), PARAMETERS);
+        Parameters params = Parameters.of(request);
         ReadOptions options = ReadOptions.of(params, context.limits());
         RecordFormat format = RecordFormat.of(params, !type.equals(MediaTypes.JSON));
         long maxRecords = params.has("maxRecords") ? options.maxRecords() : -1;

@@ -9,7 +9,6 @@ import io.jofka.node.common.TopicPartition;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.records.read.OffsetSpec;
 import io.jofka.node.records.read.Position;
-import io.jofka.node.records.read.RecordFormat;
 import io.jofka.node.rest.Parameters;
 import io.jofka.node.rest.Problem;
 import io.jofka.node.rest.ProblemException;
@@ -26,7 +25,6 @@ import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
@@ -40,9 +38,6 @@ import org.jspecify.annotations.Nullable;
  * removed the record that the first pass would have found. Serves one request; not thread-safe.
  */
 final class KeyLookup {
-    static final Set<String> PARAMETERS = Stream.concat(
-                    RecordFormat.PARAMETERS.stream(), Stream.of("key", "keyBase64", "partition", "cursor", "timeoutMs"))
-            .collect(Collectors.toUnmodifiableSet());
     private static final int TIMEOUT_MS = 15_000;
     private static final int MAX_KEY = 4_096;
     /** How far the first group reads a partition that the second group reads in full. */

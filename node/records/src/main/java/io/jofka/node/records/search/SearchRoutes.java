@@ -169,7 +169,7 @@ public record SearchRoutes(SearchContext node) implements Searches {
     public void latest(ServerRequest request, ServerResponse response, String topic) {
         TopicImage image = TopicLookup.find(node.images(), topic);
         MediaTypes.ofResponse(request.headers(), List.of(MediaTypes.JSON));
-        Parameters params = Parameters.of(request.query(), KeyLookup.PARAMETERS);
+        Parameters params = Parameters.of(request);
         JsonOut out = new JsonOut(1_024);
         RecordWriter writer = new RecordWriter(node.data(), out, RecordFormat.of(params, false), false);
         try (SearchBudget budget = new SearchBudget(node, request)) {

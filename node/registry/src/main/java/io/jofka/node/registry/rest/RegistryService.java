@@ -19,6 +19,7 @@ import io.jofka.node.registry.catalog.SchemaParsing;
 import io.jofka.node.registry.format.ParsedSchema;
 import io.jofka.node.registry.machine.RegistryError;
 import io.jofka.node.rest.OpenApiContract;
+import io.jofka.node.rest.OperationMatch;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.RegistryProtocol;
 import io.jofka.node.rest.data.exchange.AdmissionLimit;
@@ -29,13 +30,11 @@ import io.jofka.node.rest.data.exchange.RequestBody;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Routes the registry's requests, reads their bodies and sends the responses. Thread-safe. */
@@ -45,7 +44,6 @@ public final class RegistryService {
     /** While it is handled, a schema also exists as a string, as a command and as a response. */
     private static final int COPIES = 4;
 
-    private static final Set<String> NO_NAMES = Set.of("", ".", "..");
     private static final List<String> TEXT_TYPES = Stream.concat(
                     RegistryProtocol.MEDIA_TYPES.stream(), Stream.of("text/plain"))
             .toList();
@@ -59,23 +57,10 @@ public final class RegistryService {
             .build();
 
     private final DataContext data;
-    private final List<Route> routes = new ArrayList<>();
+    private final Map<String, Route> routes = new HashMap<>();
 
     /** @param handler returns a text, an iterator that is streamed, or a value for JSON */
-    private record Route(
-            String method,
-            List<String> template,
-            DataMetrics.Requests requests,
-            Function<RegistryCall, Object> handler) {
-        /** Agrees with {@link io.jofka.node.rest.OpenApiContract}, by which the rights were checked. */
-        boolean matches(String[] segments) {
-            return segments.length == template.size()
-                    && IntStream.range(0, segments.length)
-                            .allMatch(i -> template.get(i).startsWith("{")
-                                    ? !NO_NAMES.contains(segments[i])
-                                    : template.get(i).equals(segments[i]));
-        }
-    }
+    private record Route(DataMetrics.Requests requests, Function<RegistryCall, Object> handler) {}
 
     public RegistryService(
             DataContext data,
@@ -89,38 +74,37 @@ public final class RegistryService {
         new SettingRoutes(reads, changes).addTo(this);
     }
 
-    /** @param operation its id in the OpenAPI document */
-    void add(String method, String path, String operation, Function<RegistryCall, Object> handler) {
-        routes.add(
-                new Route(method, List.of(path.split("/", -1)), data.metrics().requests(operation), handler));
+    void add(String operationId, Function<RegistryCall, Object> handler) {
+        routes.put(operationId, new Route(data.metrics().requests(operationId), handler));
     }
 
     public void serve(ServerRequest request, ServerResponse response) {
-        String[] segments = request.prologue().uriPath().rawPath().split("/", -1);
-        for (Route route : routes) {
-            if (route.method().equals(request.prologue().method().text()) && route.matches(segments)) {
-                try {
-                    answer(route, OpenApiContract.names(route.template(), segments), request, response);
-                } catch (RegistryError refusal) {
-                    RegistryProtocol.refuse(
-                            request, response, refusal.status(), refusal.code(), String.valueOf(refusal.getMessage()));
-                } catch (ProblemException refusal) {
-                    data.metrics().refused(refusal.problem().fault());
-                    data.answers().refuse(request, response, refusal);
-                }
-                route.requests().answered(response.status().code());
-                return;
-            }
+        OperationMatch match = OperationMatch.of(request);
+        Route route =
+                match.operation().map(operation -> routes.get(operation.id())).orElse(null);
+        if (route == null) {
+            response.next();
+            return;
         }
-        response.next();
+        try {
+            answer(route, match, request, response);
+        } catch (RegistryError refusal) {
+            RegistryProtocol.refuse(
+                    request, response, refusal.status(), refusal.code(), String.valueOf(refusal.getMessage()));
+        } catch (ProblemException refusal) {
+            data.metrics().refused(refusal.problem().fault());
+            data.answers().refuse(request, response, refusal);
+        }
+        route.requests().answered(response.status().code());
     }
 
-    private void answer(Route route, Map<String, String> names, ServerRequest request, ServerResponse response) {
+    private void answer(Route route, OperationMatch match, ServerRequest request, ServerResponse response) {
+        OpenApiContract.Operation operation = match.operation().orElseThrow();
         String type = MediaTypes.ofResponse(
-                request.headers(),
-                route.template().getLast().equals("schema") ? TEXT_TYPES : RegistryProtocol.MEDIA_TYPES);
-        Function<JsonNode, Object> handler = body -> route.handler().apply(new RegistryCall(request, names, body));
-        Object answer = route.method().equals("POST") || route.method().equals("PUT")
+                request.headers(), operation.path().endsWith("/schema") ? TEXT_TYPES : RegistryProtocol.MEDIA_TYPES);
+        Function<JsonNode, Object> handler =
+                body -> route.handler().apply(new RegistryCall(request, match.pathParameters(), body));
+        Object answer = operation.method().equals("POST") || operation.method().equals("PUT")
                 ? withBody(request, handler)
                 : handler.apply(JSON.missingNode());
         response.header(HeaderNames.CONTENT_TYPE, type.equals("text/plain") ? "text/plain; charset=utf-8" : type);
@@ -135,7 +119,7 @@ public final class RegistryService {
                     : JSON.writeValueAsBytes(answer);
             AdmissionLimit memory = data.admission().bodies();
             // a change is already made, and must be answered
-            if (route.method().equals("GET")) {
+            if (operation.method().equals("GET")) {
                 memory.enter(bytes.length);
             } else {
                 memory.force(bytes.length);

@@ -20,37 +20,24 @@ import java.util.stream.Stream;
 /** The operations below {@code /schemas}, and the lists that are the same in every cluster. */
 record SchemaRoutes(RegistryReads reads, SchemaParsing parsing, RegistryChanges changes) {
     void addTo(RegistryService service) {
-        String id = "/schemas/ids/{id}";
-        service.add("GET", id, "getSchemaById", this::byId);
+        service.add("getSchemaById", this::byId);
+        service.add("getSchemaText", call -> String.valueOf(byId(call).get("schema")));
         service.add(
-                "GET",
-                id + "/schema",
-                "getSchemaText",
-                call -> String.valueOf(byId(call).get("schema")));
-        service.add(
-                "GET",
-                id + "/subjects",
                 "listSchemaSubjects",
                 call -> call.page(usages(call).map(RegistryState.Usage::subject).distinct()));
         service.add(
-                "GET",
-                id + "/versions",
                 "listSchemaUsages",
                 call -> call.page(usages(call)
                         .map(usage -> SchemaViews.subjectVersion(
                                 usage.subject(), usage.version().getNumber()))));
-        service.add("GET", "/schemas/guids/{guid}", "getSchemaByGuid", this::byGuid);
-        service.add("GET", "/schemas", "listSchemas", this::list);
-        service.add("GET", "/schemas/max-id", "getMaxSchemaId", this::maxId);
-        service.add("PUT", "/schemas/max-id", "raiseMaxSchemaId", this::raiseMaxId);
-        service.add(
-                "GET",
-                "/schemas/types",
-                "listSchemaTypes",
-                _ -> List.of(SchemaType.values()).reversed());
-        service.add("GET", "/contexts", "listSchemaContexts", call -> call.page(Stream.of(".")));
-        service.add("GET", "/associations/resources/{resource}", "listAssociationsById", _ -> List.of());
-        service.add("GET", "/associations/resources/{resource}/{name}", "listAssociationsByName", _ -> List.of());
+        service.add("getSchemaByGuid", this::byGuid);
+        service.add("listSchemas", this::list);
+        service.add("getMaxSchemaId", this::maxId);
+        service.add("raiseMaxSchemaId", this::raiseMaxId);
+        service.add("listSchemaTypes", _ -> List.of(SchemaType.values()).reversed());
+        service.add("listSchemaContexts", call -> call.page(Stream.of(".")));
+        service.add("listAssociationsById", _ -> List.of());
+        service.add("listAssociationsByName", _ -> List.of());
     }
 
     private Map<String, Object> byId(RegistryCall call) {

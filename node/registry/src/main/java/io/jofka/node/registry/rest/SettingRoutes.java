@@ -32,13 +32,13 @@ record SettingRoutes(RegistryReads reads, RegistryChanges changes) {
     private static final String SHOWN_LEVEL = "compatibilityLevel";
 
     void addTo(RegistryService service) {
-        Map.of("Registry", "", "Subject", "/{subject}").forEach((scope, path) -> {
-            service.add("GET", "/config" + path, "get" + scope + "Config", this::config);
-            service.add("PUT", "/config" + path, "update" + scope + "Config", this::updateConfig);
-            service.add("DELETE", "/config" + path, "reset" + scope + "Config", this::resetConfig);
-            service.add("GET", "/mode" + path, "get" + scope + "Mode", this::mode);
-            service.add("PUT", "/mode" + path, "update" + scope + "Mode", this::updateMode);
-            service.add("DELETE", "/mode" + path, "reset" + scope + "Mode", this::resetMode);
+        List.of("Registry", "Subject").forEach(scope -> {
+            service.add("get" + scope + "Config", this::config);
+            service.add("update" + scope + "Config", this::updateConfig);
+            service.add("reset" + scope + "Config", this::resetConfig);
+            service.add("get" + scope + "Mode", this::mode);
+            service.add("update" + scope + "Mode", this::updateMode);
+            service.add("reset" + scope + "Mode", this::resetMode);
         });
     }
 

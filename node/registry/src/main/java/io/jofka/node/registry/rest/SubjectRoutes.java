@@ -26,28 +26,18 @@ import java.util.stream.IntStream;
 /** The operations below {@code /subjects} and {@code /compatibility}. */
 record SubjectRoutes(RegistryReads reads, SchemaParsing parsing, RegistryChanges changes, RegistrationRights rights) {
     void addTo(RegistryService service) {
-        String versions = "/subjects/{subject}/versions";
-        String version = versions + "/{version}";
-        service.add("GET", "/subjects", "listSubjects", this::list);
-        service.add("POST", "/subjects/{subject}", "lookUpSchema", this::lookUp);
-        service.add("DELETE", "/subjects/{subject}", "deleteSubject", call -> delete(call, 0));
-        service.add("GET", "/subjects/{subject}/metadata", "findSchemaByMetadata", this::byMetadata);
-        service.add("GET", versions, "listSchemaVersions", this::versions);
-        service.add("POST", versions, "registerSchema", this::register);
-        service.add("GET", version, "getSchemaVersion", this::version);
-        service.add(
-                "DELETE",
-                version,
-                "deleteSchemaVersion",
-                call -> delete(call, call.version()).getFirst());
-        service.add(
-                "GET",
-                version + "/schema",
-                "getSchemaVersionText",
-                call -> String.valueOf(version(call).get("schema")));
-        service.add("GET", version + "/referencedby", "listSchemaReferrers", this::referrers);
-        service.add("POST", "/compatibility" + versions, "checkCompatibility", this::check);
-        service.add("POST", "/compatibility" + version, "checkCompatibilityWithVersion", this::check);
+        service.add("listSubjects", this::list);
+        service.add("lookUpSchema", this::lookUp);
+        service.add("deleteSubject", call -> delete(call, 0));
+        service.add("findSchemaByMetadata", this::byMetadata);
+        service.add("listSchemaVersions", this::versions);
+        service.add("registerSchema", this::register);
+        service.add("getSchemaVersion", this::version);
+        service.add("deleteSchemaVersion", call -> delete(call, call.version()).getFirst());
+        service.add("getSchemaVersionText", call -> String.valueOf(version(call).get("schema")));
+        service.add("listSchemaReferrers", this::referrers);
+        service.add("checkCompatibility", this::check);
+        service.add("checkCompatibilityWithVersion", this::check);
     }
 
     private List<String> list(RegistryCall call) {

@@ -23,7 +23,7 @@ record TopicSchemasRoute(SchemaLookup lookup, ResponseSender answers) implements
     @Override
     public void serve(ServerRequest request, ServerResponse response, DataAddress address) {
         MediaTypes.ofResponse(request.headers(), List.of(MediaTypes.JSON));
-        var _ = Parameters.of(request.query());
+        var _ = Parameters.of(request);
         boolean isCurrent = lookup.catchUp();
         TopicImage topic = TopicLookup.find(lookup.images, address.topic());
         JsonOut out = new JsonOut(512);

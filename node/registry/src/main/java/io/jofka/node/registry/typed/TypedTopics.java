@@ -1,6 +1,5 @@
 package io.jofka.node.registry.typed;
 
-import io.helidon.http.Method;
 import io.jofka.node.broker.RecordCheck;
 import io.jofka.node.common.NodeContext;
 import io.jofka.node.common.TopicPartition;
@@ -38,8 +37,6 @@ public final class TypedTopics implements TopicSchemas, RecordCheck.Source {
         context.extensions()
                 .routes()
                 .add(
-                        Method.GET,
-                        "topics/{topic}/schemas",
                         "getTopicSchemas",
                         new TopicSchemasRoute(topics.lookup, platform.data().answers()));
     }

@@ -10,6 +10,7 @@ import io.helidon.webserver.http.HttpService;
 import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
 import io.jofka.api.fault.Fault;
+import io.jofka.node.rest.OperationMatch;
 import io.jofka.node.rest.Problem;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.data.RouteTable.Route;
@@ -17,7 +18,6 @@ import io.jofka.node.rest.data.exchange.DataContext;
 import io.jofka.node.rest.data.exchange.DataMetrics;
 import io.jofka.node.rest.data.exchange.ResponseSender;
 import java.io.UncheckedIOException;
-import java.util.Optional;
 
 /**
  * The REST data path: produce, read and live tails. Register it at {@code /api/v1}, before JAX-RS; requests for other
@@ -47,22 +47,21 @@ public final class DataService implements HttpService {
         Method method = request.prologue().method();
         DataMetrics.Requests operation = unrouted;
         try {
-            RouteTable.Match match =
-                    routes.find(request.prologue().uriPath().rawPath()).orElse(null);
-            if (match == null || method.equals(Method.OPTIONS)) {
-                response.next();
-                return;
-            }
-            Optional<Route> route = match.address().byMethod().get(method.text());
+            OperationMatch match = OperationMatch.of(request);
+            Route route = match.operation().flatMap(routes::find).orElse(null);
             if (route == null) {
-                throw notAllowed(match.address(), response);
-            }
-            if (route.isEmpty()) {
+                if (match.operation().isEmpty()
+                        && !method.equals(Method.OPTIONS)
+                        && match.operationsOfPath().stream()
+                                .anyMatch(other -> routes.find(other).isPresent())) {
+                    throw notAllowed(match, response);
+                }
                 response.next();
                 return;
             }
-            operation = route.get().requests();
-            route.get().handler().serve(request, response, match.parameters());
+            DataAddress address = DataAddress.of(match.pathParameters());
+            operation = route.requests();
+            route.handler().serve(request, response, address);
             operation.answered(response.status().code());
         } catch (ProblemException refusal) {
             metrics.refused(refusal.problem().fault());
@@ -80,8 +79,8 @@ public final class DataService implements HttpService {
         }
     }
 
-    private ProblemException notAllowed(RouteTable.Address address, ServerResponse response) {
-        String methods = String.join(", ", address.byMethod().keySet());
+    private ProblemException notAllowed(OperationMatch match, ServerResponse response) {
+        String methods = String.join(", ", match.methods());
         response.header(HeaderNames.ALLOW, methods);
         return new ProblemException(Problem.of(Fault.METHOD_NOT_ALLOWED, "This path supports " + methods + "."));
     }

@@ -22,10 +22,7 @@ import java.util.Objects;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
 
-/**
- * Serves the OpenAPI document as written, or as JSON. Replaces Helidon's own service, whose JSON contains YAML tags
- * where an example is null or a fraction, which JSON parsers reject. Thread-safe; reads the document for each request.
- */
+/** Serves the OpenAPI document of an embedded node, which has no MicroProfile OpenAPI. Thread-safe; reads the document for each request. */
 public final class DocumentService implements HttpService {
     private static final MediaType YAML = MediaTypes.create("application/vnd.oai.openapi");
     private static final int MAX_FORMAT = 8;
@@ -35,8 +32,14 @@ public final class DocumentService implements HttpService {
         rules.get("/", this::document);
     }
 
-    private void document(ServerRequest request, ServerResponse response) {
-        String format = Parameters.of(request.query(), "format")
+    /** Rejects a request with a problem, or passes it on to the service that has the document. */
+    public static void requireKnownFormat(ServerRequest request, ServerResponse response) {
+        var _ = wantsJson(request);
+        response.next();
+    }
+
+    private static boolean wantsJson(ServerRequest request) {
+        String format = Parameters.of(request)
                 .text("format", MAX_FORMAT)
                 .map(text -> text.toLowerCase(Locale.ROOT))
                 .orElseGet(() -> accepted(request));
@@ -44,6 +47,11 @@ public final class DocumentService implements HttpService {
         if (!json && !format.equals("yaml")) {
             throw ProblemException.parameter("format", "'format' must be json or yaml.");
         }
+        return json;
+    }
+
+    private void document(ServerRequest request, ServerResponse response) {
+        boolean json = wantsJson(request);
         response.header(HeaderNames.CONTENT_TYPE, json ? MediaTypes.APPLICATION_JSON.text() : YAML.text());
         response.send(json ? json() : yaml());
     }

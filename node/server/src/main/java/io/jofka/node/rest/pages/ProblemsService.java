@@ -53,7 +53,7 @@ public final class ProblemsService implements HttpService {
     }
 
     private void list(ServerRequest request, ServerResponse response) {
-        Parameters.of(request.query());
+        Parameters.of(request);
         List<ProblemType> all = catalogue();
         if (!HtmlPage.isWanted(request)) {
             send(response, new ProblemTypePage(all, all.size()));
@@ -74,7 +74,7 @@ public final class ProblemsService implements HttpService {
     }
 
     private void get(ServerRequest request, ServerResponse response) {
-        Parameters.of(request.query());
+        Parameters.of(request);
         String slug = request.path().pathParameters().get("slug");
         ProblemType one = catalogue().stream()
                 .filter(p -> p.slug().equals(slug))

@@ -9,6 +9,7 @@ import io.jofka.node.rest.FaultHandlers;
 import io.jofka.node.rest.HttpStatusFaults;
 import io.jofka.node.rest.LoginChallenge;
 import io.jofka.node.rest.OpenApiContract;
+import io.jofka.node.rest.OperationMatch;
 import io.jofka.node.rest.Problem;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.ProblemWriter;
@@ -37,7 +38,6 @@ public final class FaultMapper implements ExceptionMapper<Throwable> {
 
     private final ProblemWriter problems;
     private final RequestIds requestIds;
-    private final OpenApiContract contract;
 
     @Context
     @SuppressWarnings({"NullAway.Init", "unused"})
@@ -47,10 +47,9 @@ public final class FaultMapper implements ExceptionMapper<Throwable> {
     @SuppressWarnings({"NullAway.Init", "unused"})
     private Request request;
 
-    public FaultMapper(ProblemWriter problems, RequestIds requestIds, OpenApiContract contract) {
+    public FaultMapper(ProblemWriter problems, RequestIds requestIds) {
         this.problems = problems;
         this.requestIds = requestIds;
-        this.contract = contract;
     }
 
     @Override
@@ -82,40 +81,40 @@ public final class FaultMapper implements ExceptionMapper<Throwable> {
 
     private Response ofJaxRs(WebApplicationException e) {
         Fault fault = HttpStatusFaults.ofStatus(e.getResponse().getStatus());
-        String path = uri.getRequestUri().getRawPath();
+        OperationMatch match = OperationMatch.of(CurrentRequest.get());
         String method = request.getMethod();
         return switch (e.getResponse().getStatus()) {
             case 405 -> {
-                if (contract.find(method, path).isPresent()) {
+                if (match.operation().isPresent()) {
                     // A planned method at an implemented address: pass it on to the handler that answers 501.
                     yield Response.status(Response.Status.NOT_FOUND).build();
                 }
-                List<String> methods = contract.methods(path);
+                List<String> methods = match.methods();
                 String allowed = FaultHandlers.allow(methods);
                 yield answer(Problem.of(fault, "This path supports " + allowed + ", not " + method + "."))
                         .header(HttpHeaders.ALLOW, allowed)
                         .build();
             }
-            case 406 -> supported(fault, "This operation produces", produced(path, method));
-            case 415 -> supported(fault, "This operation accepts", consumed(path, method));
+            case 406 ->
+                supported(
+                        fault,
+                        "This operation produces",
+                        match.operation()
+                                .map(OpenApiContract.Operation::produces)
+                                .orElse(List.of()));
+            case 415 ->
+                supported(
+                        fault,
+                        "This operation accepts",
+                        match.operation()
+                                .map(OpenApiContract.Operation::consumes)
+                                .orElse(List.of()));
             case 500 -> {
                 LOG.log(System.Logger.Level.ERROR, "Request " + requestId(requestIds::inLog) + " failed", e);
                 yield answer(Problem.of(fault)).build();
             }
             default -> answer(Problem.of(fault)).build();
         };
-    }
-
-    private List<String> produced(String path, String method) {
-        return contract.find(method, path)
-                .map(OpenApiContract.Operation::produces)
-                .orElse(List.of());
-    }
-
-    private List<String> consumed(String path, String method) {
-        return contract.find(method, path)
-                .map(OpenApiContract.Operation::consumes)
-                .orElse(List.of());
     }
 
     private Response supported(Fault fault, String what, List<String> types) {

@@ -3,7 +3,6 @@ package io.jofka.node.rest.resource;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.controller.TopicAdmin.Answer;
-import io.jofka.node.rest.Parameters;
 import io.jofka.node.rest.Problem;
 import io.jofka.node.rest.ProblemException;
 import java.util.concurrent.CompletableFuture;
@@ -13,18 +12,12 @@ import java.util.concurrent.TimeoutException;
 
 /** Waits for metadata changes and turns rejections and timeouts into problems. Thread-safe. */
 public final class MetadataChanges {
-    private static final int DEFAULT_TIMEOUT_MS = 15_000;
-    private static final int MAX_TIMEOUT_MS = 60_000;
 
     /** Waited beyond the timeout of a change, before its outcome is reported as unknown. */
     private static final int SLACK_MS = 2_000;
 
     /** The result of a change and the metadata index that contains it. */
     public record Done<T>(T value, long index) {}
-
-    public static int timeoutMs(Parameters parameters) {
-        return parameters.whole("timeoutMs", 1, MAX_TIMEOUT_MS, DEFAULT_TIMEOUT_MS);
-    }
 
     /** Waits for a change of a single item. {@code prefix} is prepended to the JSON pointer of a rejection. */
     public <T> Done<T> await(CompletableFuture<Answer<T>> change, int timeoutMs, String prefix) {

@@ -6,24 +6,24 @@ import io.jofka.api.model.Principal;
 import io.jofka.node.access.AuthenticationFailure;
 import io.jofka.node.access.Login;
 import io.jofka.node.rest.LoginProblems;
-import io.jofka.node.rest.Parameters;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.SessionCookies;
 import io.jofka.node.rest.TrustedProxies;
 import io.jofka.node.security.Authenticator;
 import io.jofka.node.security.Sessions;
+import jakarta.inject.Inject;
+import jakarta.inject.Singleton;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.UriInfo;
 
 /** Logs browsers in and out. */
+@Singleton
 @Path("/session")
 @Produces(MediaType.APPLICATION_JSON)
 public final class SessionResource {
@@ -31,7 +31,8 @@ public final class SessionResource {
     private final Sessions sessions;
     private final SessionCookies cookies;
 
-    public SessionResource(Authenticator authenticator, Sessions sessions, SessionCookies cookies) {
+    @Inject
+    SessionResource(Authenticator authenticator, Sessions sessions, SessionCookies cookies) {
         this.authenticator = authenticator;
         this.sessions = sessions;
         this.cookies = cookies;
@@ -39,8 +40,7 @@ public final class SessionResource {
 
     @POST
     @Consumes(MediaType.APPLICATION_JSON)
-    public Response create(Credentials credentials, @Context UriInfo uri) {
-        new Parameters(uri.getQueryParameters());
+    public Response create(Credentials credentials) {
         ServerRequest request = CurrentRequest.get();
         String address = TrustedProxies.clientAddress(request);
         try {
@@ -56,8 +56,7 @@ public final class SessionResource {
 
     /** Succeeds without a session, too. */
     @DELETE
-    public Response delete(@Context UriInfo uri) {
-        new Parameters(uri.getQueryParameters());
+    public Response delete() {
         return Response.noContent()
                 .header(HttpHeaders.SET_COOKIE, cookies.removing(CurrentRequest.get()))
                 .build();

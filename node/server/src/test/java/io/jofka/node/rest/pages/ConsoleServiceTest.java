@@ -11,6 +11,7 @@ import static org.hamcrest.Matchers.startsWith;
 
 import io.jofka.node.rest.RestNode;
 import java.net.http.HttpResponse;
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -22,7 +23,7 @@ class ConsoleServiceTest {
 
     @BeforeAll
     static void start() {
-        node = new RestNode(false).with(_ -> {});
+        node = new RestNode(false).with(List.of(), _ -> {});
     }
 
     @AfterAll

@@ -14,7 +14,6 @@ import io.helidon.webserver.http.ServerResponse;
 import io.jofka.node.kafka.TestNode;
 import io.jofka.node.rest.CorsFilter;
 import io.jofka.node.rest.FaultHandlers;
-import io.jofka.node.rest.OpenApiContract;
 import io.jofka.node.rest.ProblemWriter;
 import io.jofka.node.rest.RequestIds;
 import io.jofka.node.rest.TransportFaults;
@@ -92,7 +91,7 @@ class LimitsTest {
                     admitted.release();
                     response.send(request.content().as(byte[].class));
                 });
-        new FaultHandlers(problems, ids, new OpenApiContract()).register(routing);
+        new FaultHandlers(problems, ids).register(routing);
         WebServerConfig.Builder builder = WebServer.builder()
                 .address(InetAddress.getLoopbackAddress())
                 .port(0)

@@ -13,7 +13,6 @@ import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.groups.rest.GroupCalls;
 import io.jofka.node.rest.ApiNames;
 import io.jofka.node.rest.CallerAccess;
-import io.jofka.node.rest.Parameters;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.body.BodyFields;
 import io.jofka.node.rest.data.exchange.TransactionCursor;
@@ -30,6 +29,8 @@ import io.jofka.node.transactions.machine.TransactionRequest.Describe;
 import io.jofka.node.transactions.machine.TransactionRequest.End;
 import io.jofka.node.transactions.machine.TransactionRequest.Init;
 import io.jofka.node.transactions.machine.TransactionState;
+import jakarta.inject.Inject;
+import jakarta.inject.Singleton;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
@@ -37,18 +38,19 @@ import jakarta.ws.rs.PUT;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.UriInfo;
 import java.io.InputStream;
 import java.util.Optional;
 import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The transactions of one transactional id. Its owner sends a cursor with each request; no node keeps anything for it.
  * Records join the transaction on the data path.
  */
+@Singleton
 @Path("/transactions/{transaction}")
 @Produces(MediaType.APPLICATION_JSON)
 public final class TransactionResource {
@@ -60,7 +62,8 @@ public final class TransactionResource {
     private final MetadataImages images;
     private final BodyReader bodies = new BodyReader();
 
-    public TransactionResource(Platform platform, ClusterCoordinators coordinators) {
+    @Inject
+    TransactionResource(Platform platform, ClusterCoordinators coordinators) {
         this.transactions = coordinators.transactions();
         this.images = platform.images();
         this.views = new TransactionViews(transactions, images);
@@ -72,15 +75,13 @@ public final class TransactionResource {
     }
 
     @GET
-    public Transaction get(@PathParam("transaction") String id, @Context UriInfo uri) {
-        new Parameters(uri.getQueryParameters());
+    public Transaction get(@PathParam("transaction") String id) {
         return views.transaction(GroupCalls.value(outcome(new Describe(id))));
     }
 
     /** Takes over the transactional id. */
     @PUT
-    public Transaction own(@PathParam("transaction") String id, @Context UriInfo uri, InputStream entity) {
-        new Parameters(uri.getQueryParameters());
+    public Transaction own(@PathParam("transaction") String id, InputStream entity) {
         if (id.length() > TransactionsResource.MAX_ID) {
             // Kafka clients may use longer ones, but the id is part of every cursor
             throw ProblemException.parameter(
@@ -102,8 +103,7 @@ public final class TransactionResource {
     @POST
     @Path("/offsets")
     @Consumes(MediaType.APPLICATION_JSON)
-    public Response offsets(@PathParam("transaction") String id, TransactionOffsets body, @Context UriInfo uri) {
-        new Parameters(uri.getQueryParameters());
+    public Response offsets(@PathParam("transaction") String id, TransactionOffsets body) {
         offsets.add(TransactionCursor.ofBody(body.cursor(), id), body);
         return Response.noContent().build();
     }
@@ -111,8 +111,7 @@ public final class TransactionResource {
     @POST
     @Path("/commit")
     @Consumes(MediaType.APPLICATION_JSON)
-    public Transaction commit(@PathParam("transaction") String id, TransactionEnd body, @Context UriInfo uri) {
-        new Parameters(uri.getQueryParameters());
+    public Transaction commit(@PathParam("transaction") String id, TransactionEnd body) {
         TransactionCursor cursor = TransactionCursor.ofBody(body.cursor(), id);
         boolean mayBeEmpty = cursor.sequences().isEmpty();
         Outcome<Owner> outcome = outcome(new End(id, producer(cursor), true, true, OptionalLong.empty(), mayBeEmpty));
@@ -134,17 +133,16 @@ public final class TransactionResource {
     /** Aborts the transaction of the caller or, without a cursor, that of a producer that is gone. */
     @POST
     @Path("/abort")
-    public Transaction abort(@PathParam("transaction") String id, @Context UriInfo uri, InputStream entity) {
-        Parameters parameters = new Parameters(uri.getQueryParameters(), "dryRun");
+    public Transaction abort(
+            @PathParam("transaction") String id, @QueryParam("dryRun") @Nullable Boolean dryRun, InputStream entity) {
         CallerAccess access = CallerAccess.current();
         Optional<TransactionEnd> body = bodies.readOptional(TransactionEnd.class, entity);
         if (body.isEmpty() || body.get().cursor() == null) {
             access.require(AclOperation.ALTER, ResourceType.CLUSTER, Resource.CLUSTER.name());
-            boolean dryRun = parameters.flag("dryRun").orElse(false);
-            return views.transaction(GroupCalls.value(outcome(new Abort(id, dryRun))));
+            return views.transaction(GroupCalls.value(outcome(new Abort(id, Boolean.TRUE.equals(dryRun)))));
         }
         access.require(AclOperation.WRITE, ResourceType.TRANSACTIONAL_ID, id);
-        if (parameters.has("dryRun")) {
+        if (dryRun != null) {
             throw ProblemException.parameter("dryRun", "'dryRun' is only for transactions of other producers.");
         }
         TransactionCursor cursor = TransactionCursor.ofBody(body.get().cursor(), id);

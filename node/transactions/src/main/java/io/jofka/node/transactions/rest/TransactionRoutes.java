@@ -68,8 +68,7 @@ public final class TransactionRoutes {
     public void produce(ServerRequest request, ServerResponse response) {
         MediaTypes.ofBody(request.headers(), JSON_ONLY);
         MediaTypes.ofResponse(request.headers(), JSON_ONLY);
-        int timeoutMs =
-                Parameters.of(request.query(), "timeoutMs").whole("timeoutMs", 1, MAX_TIMEOUT_MS, DEFAULT_TIMEOUT_MS);
+        int timeoutMs = Parameters.of(request).whole("timeoutMs", 1, MAX_TIMEOUT_MS, DEFAULT_TIMEOUT_MS);
         CallerAccess.current().requireQuota(QuotaKey.PRODUCER_BYTE_RATE);
         requests.admit(() -> {
             try (RequestBody body = RequestBody.records(request, context);

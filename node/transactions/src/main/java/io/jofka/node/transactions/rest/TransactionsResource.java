@@ -8,52 +8,55 @@ import io.jofka.node.groups.rest.GroupCalls;
 import io.jofka.node.rest.ApiNames;
 import io.jofka.node.rest.CallerAccess;
 import io.jofka.node.rest.Paging;
-import io.jofka.node.rest.Parameters;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.server.Platform;
 import io.jofka.node.transactions.coordinator.ClusterTransactions;
 import io.jofka.node.transactions.machine.TransactionFilter;
 import io.jofka.node.transactions.machine.TransactionRecord.Head;
 import io.jofka.node.transactions.machine.TransactionState;
+import jakarta.inject.Inject;
+import jakarta.inject.Singleton;
+import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
-import jakarta.ws.rs.core.UriInfo;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** The transactional ids of all producers. */
+@Singleton
 @Path("/transactions")
 @Produces(MediaType.APPLICATION_JSON)
 public final class TransactionsResource {
     static final int MAX_ID = 1_000;
-    private static final long LONGEST_MS = Long.MAX_VALUE / 4;
 
     private final ClusterTransactions transactions;
     private final TransactionViews views;
     private final Clock clock;
 
-    public TransactionsResource(Platform platform, ClusterTransactions transactions) {
+    @Inject
+    TransactionsResource(Platform platform, ClusterTransactions transactions) {
         this.transactions = transactions;
         this.views = new TransactionViews(transactions, platform.images());
         this.clock = platform.clock();
     }
 
     @GET
-    public TransactionPage list(@Context UriInfo uri) {
-        Parameters parameters =
-                new Parameters(uri.getQueryParameters(), "limit", "pageToken", "state", "idPrefix", "olderThanMs");
-        Paging paging = Paging.of(parameters);
-        long olderThanMs = parameters.whole("olderThanMs", 0, LONGEST_MS, -1);
+    public TransactionPage list(
+            @QueryParam("limit") @DefaultValue("100") int limit,
+            @QueryParam("pageToken") @Nullable String pageToken,
+            @QueryParam("state") @DefaultValue("") String state,
+            @QueryParam("idPrefix") @DefaultValue("") String idPrefix,
+            @QueryParam("olderThanMs") @Nullable Long olderThanMs) {
+        Paging paging = Paging.of(limit, pageToken);
         TransactionFilter filter = new TransactionFilter(
-                states(parameters.text("state").orElse("")),
-                parameters.text("idPrefix", MAX_ID).orElse(""),
-                olderThanMs < 0 ? Long.MAX_VALUE : clock.wallMs() - olderThanMs);
+                states(state), idPrefix, olderThanMs == null ? Long.MAX_VALUE : clock.wallMs() - olderThanMs);
         CallerAccess access = CallerAccess.current();
         access.requireLoginForList(AclOperation.DESCRIBE, ResourceType.TRANSACTIONAL_ID);
         List<Head> all =

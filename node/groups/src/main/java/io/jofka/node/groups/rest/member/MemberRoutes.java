@@ -38,9 +38,6 @@ import io.jofka.node.rest.data.exchange.ResponseSender;
 import io.jofka.node.rest.data.json.JsonOut;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Handles requests to a group member's addresses. Each method answers the request or throws a problem. Thread-safe. */
@@ -50,9 +47,6 @@ public final class MemberRoutes {
     private static final String CURSOR_NEEDED =
             "Send the cursor of the last response. A PUT of the member returns the first one.";
     private static final HeaderName LAST_EVENT_ID = HeaderNames.create("Last-Event-ID");
-    private static final Set<String> TAIL_PARAMETERS = Stream.concat(
-                    RecordFormat.PARAMETERS.stream(), Stream.of("cursor", "isolation"))
-            .collect(Collectors.toUnmodifiableSet());
 
     private final MetadataImages images;
     private final GroupCalls groups;
@@ -84,7 +78,7 @@ public final class MemberRoutes {
     }
 
     public void join(ServerRequest request, ServerResponse response, MemberId memberId) {
-        Parameters parameters = Parameters.of(request.query(), "waitMs");
+        Parameters parameters = Parameters.of(request);
         int waitMs = parameters.whole("waitMs", 0, ReadOptions.MAX_WAIT_MS, JOIN_MS);
         Subscription subscription = body(request, JoinBody.class).subscription();
         subscription
@@ -103,7 +97,7 @@ public final class MemberRoutes {
     }
 
     public void leave(ServerRequest request, ServerResponse response, MemberId memberId) {
-        Parameters.of(request.query());
+        Parameters.of(request);
         Optional<Fault> fault = groups.ask(
                         new LeaveGroup(memberId.group(), List.of(new Leaver(memberId.member(), Optional.empty()))))
                 .results()
@@ -115,7 +109,7 @@ public final class MemberRoutes {
     }
 
     public void poll(ServerRequest request, ServerResponse response, MemberId memberId) {
-        Parameters.of(request.query());
+        Parameters.of(request);
         PollBody body = body(request, PollBody.class);
         Poll poll = new Poll(
                 body.isAck(),
@@ -127,7 +121,7 @@ public final class MemberRoutes {
     }
 
     public void heartbeat(ServerRequest request, ServerResponse response, MemberId memberId) {
-        Parameters.of(request.query());
+        Parameters.of(request);
         HeartbeatBody body = body(request, HeartbeatBody.class);
         int waitMs = BodyFields.whole("waitMs", body.waitMs(), 0, ReadOptions.MAX_WAIT_MS, 0);
         MemberSession session = session(memberId, body.cursor());
@@ -140,7 +134,7 @@ public final class MemberRoutes {
     }
 
     public void commit(ServerRequest request, ServerResponse response, MemberId memberId) {
-        Parameters.of(request.query());
+        Parameters.of(request);
         CommitBody body = body(request, CommitBody.class);
         List<OffsetAt> offsets = offsets(body.offsets());
         MemberSession session = session(memberId, body.cursor());
@@ -155,7 +149,7 @@ public final class MemberRoutes {
     }
 
     public void seek(ServerRequest request, ServerResponse response, MemberId memberId) {
-        Parameters.of(request.query());
+        Parameters.of(request);
         SeekBody body = body(request, SeekBody.class);
         OffsetSpec to = body.target(calls.clock().wallMs());
         List<TopicPartitions> partitions = body.checkedPartitions(limits.maxFetchPositions());
@@ -173,7 +167,7 @@ public final class MemberRoutes {
 
     public void tail(ServerRequest request, ServerResponse response, MemberId memberId) {
         MediaTypes.ofResponse(request.headers(), List.of(MediaTypes.SSE));
-        Parameters parameters = Parameters.of(request.query(), TAIL_PARAMETERS);
+        Parameters parameters = Parameters.of(request);
         boolean resumed = request.headers().contains(LAST_EVENT_ID);
         String cursor = resumed
                 ? request.headers().get(LAST_EVENT_ID).get()
