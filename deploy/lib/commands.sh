@@ -56,17 +56,7 @@ share of the memory such as 40%), JOFKA_CACHE_DIR (folder for the JVM's startup 
 TXT
 }
 
-# Fails unless all arguments are settings.
-require_settings() {
-  for argument in "$@"; do
-    case $argument in
-      [!-=]*=*) ;;
-      *) usage >&2; die "'$argument' is not of the form key=value" ;;
-    esac
-  done
-}
-
-# Runs the class $1 of the node's jar with the JVM options in $2, one per line; the rest are its arguments.
+# Replaces the shell with the class $1 of the node's jar with the JVM options in $2, one per line; the rest are its arguments.
 run_tool() {
   name_files_in_utf8
   class=$1 properties=$2
@@ -77,54 +67,30 @@ run_tool() {
   set -- $(collector '') -XX:TieredStopAtLevel=1 $properties -cp "$dist/jofka-node.jar" "io.jofka.node.$class" "$@"
   unset IFS
   set +f
-  "$JAVA_HOME/bin/java" "$@"
+  exec "$JAVA_HOME/bin/java" "$@"
 }
 
-# Sets $options to what a single node gets as system properties: those of JOFKA_OPTS, and the arguments.
+options=''
+run_launcher() { run_tool boot.launcher.Launcher "$options" "$self" "$me" "$cluster" "$@"; }
+
+# Sets $options to what a single node gets as system properties: those of JOFKA_OPTS, and the arguments from $2 on.
+# For the argument --secure, the command $1 of run_launcher adds its own.
 settings_options() {
-  options=$(
-    set -f
-    for option in ${JOFKA_OPTS:-}; do case $option in -D*) printf '%s\n' "$option" ;; esac; done
-    for argument in "$@"; do printf -- '-D%s\n' "$argument"; done
-  )
-}
-
-up() {
-  require_settings "$@"
-  [ -z "$named_cluster" ] || die "--dir is for a cluster: add --nodes N. A single node takes jofka.data-dir=FOLDER"
-  prepare one
-  note_other_variables
-  settings_options "$@"
-  [ -z "$secure" ] || secure_node
-  set -f
-  IFS=$newline
-  # shellcheck disable=SC2086
-  set -- $options
-  unset IFS
-  set +f
-  exec_node '' '' "$@"
-}
-
-check_config() {
-  case " $* " in *' --help '*|*' -h '*) usage; exit ;; esac
-  secure=
+  secure_command=$1 secure=''
+  shift
+  options=$(set -f; for option in ${JOFKA_OPTS:-}; do case $option in -D*) printf '%s\n' "$option" ;; esac; done)
   for argument in "$@"; do
-    shift
-    if [ "$argument" = --secure ]; then secure=yes; else set -- "$@" "$argument"; fi
+    case $secure_command:$argument in
+      secure-node:--secure|secure-options:--secure) secure=yes ;;
+      "$secure_command":[!-=]*=*) options=$options$newline-D$argument ;;
+      *) usage >&2; die "'$argument' is not of the form key=value" ;;
+    esac
   done
-  require_settings "$@"
   find_java
-  [ -f "$home/VERSION" ] || prepare one
+  if [ "$secure_command" = secure-node ] || [ ! -f "$home/VERSION" ]; then prepare one; fi
   note_other_variables
-  jvm_options >/dev/null
-  settings_options "$@"
-  if [ -n "$secure" ]; then
-    [ -d security ] || die "--secure needs the folder security; create it with $me certs security 1 --admin"
-    safe=$PWD/security
-    node=$(run_tool boot.ConfigCheckCommand "$options" --values server.node-id)
-    options=$options$newline$(security_options "$node")
-  fi
-  run_tool boot.ConfigCheckCommand "$options"
+  heap_size >/dev/null
+  [ -z "$secure" ] || options=$options$newline$(run_launcher "$secure_command")
 }
 
 recover_quorum() {
@@ -148,14 +114,9 @@ TXT
       *) set -- "$@" "$argument" ;;
     esac
   done
-  require_settings "$@"
-  find_java
-  [ -f "$home/VERSION" ] || prepare one
-  settings_options "$@"
+  settings_options '' "$@"
   run_tool boot.RecoverCommand "--sun-misc-unsafe-memory-access=allow$newline$options" ${accept:+"$accept"} ${attempt:+"$attempt"}
 }
-
-certificates() { run_tool boot.CertificateCommand '' "$@"; }
 
 is_cli_command() {
   case $1 in
@@ -166,55 +127,36 @@ is_cli_command() {
 
 run_command() {
   case "${1:-} ${2:-}" in
-    'certs '*) shift; prepare one; certificates "$@"; exit ;;
-    'import kafka') shift; prepare one; run_tool kafka.migration.ImportCommand '' "$@"; exit ;;
-    'config check') shift 2; check_config "$@"; exit ;;
-    'raft recover') shift 2; recover_quorum "$@"; exit ;;
+    'certs '*) shift; prepare one; run_tool boot.CertificateCommand '' "$@" ;;
+    'import kafka') shift; prepare one; run_tool kafka.migration.ImportCommand '' "$@" ;;
+    'config check') shift 2; set -- config-check "$@" ;;
+    'raft recover') shift 2; recover_quorum "$@" ;;
     '--version '|'-V ') set -- version ;;
     '--dir '*) if [ $# -gt 2 ]; then first=$2 command=$3; shift 3; set -- "$command" --dir "$first" "$@"; fi ;;
     # options of the command line may come before its command
     -*) for argument in "$@"; do ! is_cli_command "$argument" || run_cli "$@"; done ;;
   esac
   ! is_cli_command "${1:-}" || run_cli "$@"
-  command=${1:-help}
+  command=${1:-help} scope=node
   [ $# -eq 0 ] || shift
-
-  # --dir FOLDER and --secure may appear anywhere after the command
-  secure='' named_cluster=''
-  count=$#
-  while [ "$count" -gt 0 ]; do
-    case $1 in --*=*) first=$1; shift; set -- "${first%%=*}" "${first#*=}" "$@"; count=$((count + 1)) ;; esac
-    if [ "$1" = --dir ]; then
-      if [ "$count" -eq 1 ] || [ -z "$2" ]; then die "--dir needs a folder"; fi
-      [ -z "$named_cluster" ] || die "--dir is given twice"
-      named_cluster=yes
-      mkdir -p "$(dirname "$2")"
-      cluster=$(cd "$(dirname "$2")" && pwd)/$(basename "$2")
-      shift 2
-      count=$((count - 2))
-    elif [ "$command $1" = 'up --secure' ]; then
-      secure=yes
-      shift
-      count=$((count - 1))
-    else
-      set -- "$@" "$1"
-      shift
-      count=$((count - 1))
-    fi
+  for argument in "$@"; do
+    case $argument in --help|-h) command=help ;; --secure) ;; --*) scope=cluster ;; esac
   done
-  case " $* " in *' --help '*|*' -h '*) command=help ;; esac
-  case $command in options|version) [ $# -eq 0 ] || die "$command takes no arguments" ;; esac
-  case $command in
-    up)
-      case " $*" in
-        *' --'*) up_cluster "$@" ;;
-        *) up "$@" ;;
-      esac ;;
-    start|restart) prepare; JOFKA_HEAP=${JOFKA_HEAP:-512m}; cluster_command "$command" "$@" ;;
-    status|stop|kill|pause|resume|down) cluster_command "$command" "$@" ;;
-    options) find_java; find_cache; JOFKA_HEAP=${JOFKA_HEAP:-512m}; run_options ;;
-    version) find_java; "$JAVA_HOME/bin/java" -version; print_version ;;
-    help|-h|--help) usage ;;
+  case $command/$#/${1:-} in */0/|*/2/--dir|*/1/--dir=*) ;; options/*|version/*) die "$command takes no arguments" ;; esac
+  case $command/$scope in
+    up/node) settings_options secure-node "$@"; exec_node "$options" ;;
+    config-check/*) settings_options secure-options "$@"; run_tool boot.ConfigCheckCommand "$options" ;;
+    up/*|start/*|restart/*) heap_size >/dev/null; prepare; note_other_variables; run_launcher "$command" "$@" ;;
+    # these work even if the sources of a checkout do not compile now
+    status/*|stop/*|kill/*|pause/*|resume/*|down/*)
+      find_java
+      grep -qs boot/launcher/Launcher "$dist/jofka-node.jar" || prepare
+      run_launcher "$command" "$@" ;;
+    # run_launcher starts each node of a cluster this way
+    run-node/*) find_java; find_cache; JOFKA_HEAP=${JOFKA_HEAP:-512m}; exec_node "$(cat "$1")" ;;
+    options/*) find_java; find_cache; JOFKA_HEAP=${JOFKA_HEAP:-512m}; run_options ;;
+    version/*) find_java; "$JAVA_HOME/bin/java" -version; print_version ;;
+    help/*|-h/*|--help/*) usage ;;
     *) usage >&2; die "unknown command '$command'" ;;
   esac
 }

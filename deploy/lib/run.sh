@@ -215,26 +215,15 @@ name_files_in_utf8() {
   esac
 }
 
-# Replaces the shell with a node. $1 is a wrapper command or empty, $2 a file with one JVM option per line or empty; the
-# rest are further JVM options. Options may contain spaces.
+# Replaces the shell with a node. $1 has further JVM options, one per line; they may contain spaces.
 exec_node() {
   name_files_in_utf8
-  heap_size >/dev/null
-  wrapper=$1 file=$2
-  shift 2
   set -f
-  IFS=$newline
-  # shellcheck disable=SC2046
-  [ -z "$file" ] || set -- $(cat "$file") "$@"
-  unset IFS
   # shellcheck disable=SC2086
-  set -- ${JOFKA_OPTS:-} "$@"
-  IFS=$newline
-  # shellcheck disable=SC2046
-  set -- $(run_options) "$@"
-  unset IFS
+  all=$(run_options; printf '%s\n' ${JOFKA_OPTS:-} "$1")
   # the launcher's own variable is no setting of a node
   unset JOFKA_CACHE_DIR
+  IFS=$newline
   # shellcheck disable=SC2086
-  exec $wrapper "$JAVA_HOME/bin/java" "$@" -jar "$dist/jofka-node.jar"
+  exec "$JAVA_HOME/bin/java" $all -jar "$dist/jofka-node.jar"
 }

@@ -59,7 +59,7 @@ public final class CertificateCommand {
         System.exit(run(List.of(args), System.out, System.err));
     }
 
-    static int run(List<String> arguments, PrintStream out, PrintStream err) {
+    public static int run(List<String> arguments, PrintStream out, PrintStream err) {
         if (arguments.contains("--help") || arguments.contains("-h")) {
             out.print(USAGE);
             return 0;

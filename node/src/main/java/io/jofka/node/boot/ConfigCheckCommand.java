@@ -7,33 +7,40 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.logging.Level;
 import java.util.logging.Logger;
-import java.util.stream.Stream;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.ConfigProvider;
 
 /**
  * {@code jofka config check}: prints the settings that a node would have, with their sources and the warnings. Exit
- * codes: 0, or 1 if the node would not start. With {@code --values KEY...} it prints only these values, for scripts.
+ * codes: 0, or 1 if the node would not start. With {@code --quiet} it prints only warnings and errors.
  */
 public final class ConfigCheckCommand {
     private ConfigCheckCommand() {}
 
     public static void main(String[] args) {
+        Settings settings = settingsOrExit();
+        if (!List.of(args).contains("--quiet")) {
+            print(ConfigProvider.getConfig(), settings);
+        }
+        orExit(() -> check(settings)).forEach(warning -> System.err.println("warning: " + VisibleText.of(warning)));
+    }
+
+    /** The settings that a node would have with the options and the environment of this process. */
+    public static Settings settingsOrExit() {
         Logger.getLogger("").setLevel(Level.OFF);
+        return orExit(() -> SettingsSources.read(ConfigProvider.getConfig()));
+    }
+
+    private static <T> T orExit(Supplier<T> step) {
         try {
-            Config config = ConfigProvider.getConfig();
-            Settings settings = SettingsSources.read(config);
-            if (args.length > 0) {
-                Stream.of(args).skip(1).map(settings::shown).forEach(System.out::println);
-                return;
-            }
-            print(config, settings);
-            check(settings).forEach(warning -> System.err.println("warning: " + VisibleText.of(warning)));
+            return step.get();
         } catch (RuntimeException | ExceptionInInitializerError failure) {
             System.err.println("jofka: the node would not start. " + StartFailure.reason(failure));
             System.exit(1);
+            throw failure;
         }
     }
 

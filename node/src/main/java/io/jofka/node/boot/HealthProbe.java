@@ -2,12 +2,11 @@ package io.jofka.node.boot;
 
 import io.jofka.node.settings.Settings;
 import java.io.IOException;
-import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
-import java.util.Arrays;
 import javax.net.SocketFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
@@ -22,25 +21,44 @@ import org.eclipse.microprofile.config.ConfigProvider;
  */
 public final class HealthProbe {
     private static final int TIMEOUT_MS = 3_000;
+    private static final int MAX_RESPONSE_BYTES = 64 << 10;
 
     private HealthProbe() {}
 
     /** @param arguments {@code ready} or {@code live} */
-    public static void main(String[] arguments) throws IOException, GeneralSecurityException {
+    public static void main(String[] arguments) throws IOException {
         Settings settings = SettingsSources.read(ConfigProvider.getConfig());
-        SSLContext context = SSLContext.getInstance("TLS");
-        context.init(null, new TrustManager[] {new AnyCertificate()}, null);
-        SocketFactory sockets =
-                settings.text("jofka.tls.dir").isEmpty() ? SocketFactory.getDefault() : context.getSocketFactory();
-        try (Socket socket = sockets.createSocket(
-                InetAddress.getByName(NodeConfigFactory.ownHost(settings)), settings.integer("server.port"))) {
-            socket.setSoTimeout(TIMEOUT_MS);
-            String request =
-                    "GET /health/" + arguments[0] + " HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n";
+        String response = get(
+                NodeConfigFactory.ownHost(settings),
+                settings.integer("server.port"),
+                !settings.text("jofka.tls.dir").isEmpty(),
+                arguments[0],
+                TIMEOUT_MS);
+        System.exit(isUp(response) ? 0 : 1);
+    }
+
+    /** Returns the whole HTTP response of a health check. */
+    public static String get(String host, int port, boolean hasTls, String check, int timeoutMs) throws IOException {
+        try (Socket socket = (hasTls ? tlsSockets() : SocketFactory.getDefault()).createSocket()) {
+            socket.setSoTimeout(timeoutMs);
+            socket.connect(new InetSocketAddress(host, port), timeoutMs);
+            String request = "GET /health/" + check + " HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n";
             socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
-            byte[] expected = "HTTP/1.1 200 ".getBytes(StandardCharsets.US_ASCII);
-            byte[] status = socket.getInputStream().readNBytes(expected.length);
-            System.exit(Arrays.equals(status, expected) ? 0 : 1);
+            return new String(socket.getInputStream().readNBytes(MAX_RESPONSE_BYTES), StandardCharsets.UTF_8);
+        }
+    }
+
+    public static boolean isUp(String response) {
+        return response.startsWith("HTTP/1.1 200 ");
+    }
+
+    private static SocketFactory tlsSockets() throws IOException {
+        try {
+            SSLContext context = SSLContext.getInstance("TLS");
+            context.init(null, new TrustManager[] {new AnyCertificate()}, null);
+            return context.getSocketFactory();
+        } catch (GeneralSecurityException e) {
+            throw new IOException("This Java has no TLS", e);
         }
     }
 

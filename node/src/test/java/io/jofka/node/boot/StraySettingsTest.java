@@ -5,15 +5,16 @@ import static org.hamcrest.Matchers.allOf;
 import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.empty;
-import static org.hamcrest.Matchers.hasItems;
+import static org.hamcrest.Matchers.everyItem;
 import static org.hamcrest.Matchers.is;
+import static org.hamcrest.Matchers.matchesPattern;
 import static org.hamcrest.Matchers.startsWith;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.jofka.node.boot.launcher.NodeVariables;
 import io.jofka.node.metadata.config.ConfigKey;
 import io.jofka.node.metadata.config.NodeConfigKeys;
 import io.jofka.node.settings.Setting;
-import java.io.BufferedReader;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -82,10 +83,6 @@ final class StraySettingsTest {
                 .filter(key -> SettingKeyCheck.isCritical(key) && !key.equals("jofka.data-dir"))
                 .map(SettingKeyCheck::environmentName)
                 .toList();
-        ProcessBuilder shell = new ProcessBuilder("sh", "-c", ". ../deploy/lib/cluster-files.sh; critical_variables");
-        variables.forEach(name -> shell.environment().put(name, "x"));
-        try (BufferedReader printed = shell.start().inputReader()) {
-            assertThat(printed.lines().toList(), hasItems(variables.toArray(String[]::new)));
-        }
+        assertThat(variables, everyItem(matchesPattern(NodeVariables.CRITICAL)));
     }
 }

@@ -103,39 +103,6 @@ class ConfigCheckIT {
         assertThat(sh("LOG_RETENTON_MS=-1 ./jofka config check").err(), containsString("LOG_RETENTION_MS"));
     }
 
-    /** Each row: stored option, variables of the first start, those of the second, its new option, the missing name. */
-    @ParameterizedTest
-    @CsvSource({
-        "'', JOFKA_CONFIG=a.yaml, '', '', JOFKA_CONFIG",
-        "'', JOFKA_IDEMPOTENCY_RETENTION=7d, '', '', JOFKA_IDEMPOTENCY_RETENTION",
-        "'', JOFKA_GROUPS_OFFSET_RETENTION_FILE=a, '', '', JOFKA_GROUPS_OFFSET_RETENTION_FILE",
-        "'', DELETE_TOPIC_ENABLE=false, '', '', DELETE_TOPIC_ENABLE",
-        "'', JOFKA_REST_TRUSTED_PROXIES=10.0.0.1, '', '', JOFKA_REST_TRUSTED_PROXIES",
-        "'', LOG_CLEANER_MIN_COMPACTION_LAG_MS=30d, '', '', LOG_CLEANER_MIN_COMPACTION_LAG_MS",
-        "'', JAVA_TOOL_OPTIONS=-Dlog.retention.ms=-1, '', '', LOG_RETENTION_MS",
-        "'', JOFKA_OPTS=-Djofka.security.mode=enforce, JOFKA_OPTS=-Dlog.retention.ms=1, '', JOFKA_SECURITY_MODE",
-        "'', JOFKA_SECURITY_MODE=enforce, JOFKA_OPTS=-Djofka.security.mode=enforce, '', ''",
-        "'', JOFKA_SECURITY_MODE=enforce, '', -Djofka.security.mode=enforce, ''",
-        "-Dlog.retention.ms=${KEEP:7d}, KEEP=1d, '', '', KEEP",
-        "-Dlog.retention.ms=${KEEP:7d}, KEEP=1d, KEEP=2d, '', ''",
-        "-Dlog.retention.ms=${KEEP:7d}, KEEP=1d, '', -Dlog.retention.ms=1d, ''",
-        "-Dlog.retention.ms=${KEEP:7d}, JOFKA_OPTS=-DKEEP=1d, '', '', KEEP",
-        "'', KEEP=1d LOG_RETENTION_MS=\\${KEEP:1h}, LOG_RETENTION_MS=\\${KEEP:1h}, '', KEEP",
-        "'', JOFKA_OPTS=@kept.args, '', '', JOFKA_SECURITY_MODE",
-        "-Djofka.config=kept.yaml, KEEP=1d, '', '', KEEP",
-        "-Djofka.config=kept.yaml, COMMENTED=1d, '', '', ''"
-    })
-    void aNodeNeedsTheVariablesThatProtectItAgain(
-            String stored, String first, String second, String added, String missing) {
-        String script = """
-                . deploy/lib/cluster-files.sh; die() { echo "$1"; }; cluster=kept; mkdir -p kept/node-1
-                echo 'log.retention.ms: ${KEEP:7d} # ${COMMENTED}' >kept.yaml
-                echo '-Xss1m -Djofka.security.mode=enforce' >kept.args; echo '%s' >kept/node-1/settings
-                (export A=1 %s; remember_variables 1); export A=1 %s; require_same_variables 1 '%s'
-                """.formatted(stored, first, second, added);
-        assertThat(sh(script).orFail(), missing.isEmpty() ? is("") : containsString("variable " + missing + ","));
-    }
-
     @Test
     void aRunningNodeKeepsItsProtectionAndGetsNoneThatItLacks() {
         String up = "./jofka up --nodes 1 --dir c --rest-port " + Ports.pairsTenApart(1) + " --kafka-port "
@@ -151,21 +118,5 @@ class ConfigCheckIT {
         } finally {
             sh("./jofka down --dir c");
         }
-    }
-
-    @ParameterizedTest
-    @CsvSource({
-        "'{} 200', 0, ready",
-        "' 000', 7, starting",
-        "'{} 503', 0, starting",
-        "' 000', 28, no-answer",
-        "'\"name\":\"quorum\",\"status\":\"DOWN\" 503', 0, no-quorum"
-    })
-    void theStateOfANodeIsWhatItAnswers(String answer, int exit, String state) {
-        String script = """
-    . deploy/lib/cluster.sh
-    curl() { [ "$1" = -skf ] || printf %%s '%s'; return %d; }; reported_state node
-    """.formatted(answer, exit);
-        assertThat(sh(script).orFail(), is(state + "\n"));
     }
 }

@@ -4,7 +4,6 @@ import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.not;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.jofka.tests.harness.Await;
 import io.jofka.tests.harness.Background;
@@ -43,7 +42,6 @@ class LauncherIT {
 
     @BeforeEach
     void choosePorts() {
-        assumeTrue(Commands.find("curl").isPresent(), "the launcher needs curl to see whether a node is ready");
         rest = Ports.pairsTenApart(MAX_NODES);
         kafka = Ports.pairsTenApart(MAX_NODES);
         peer = Ports.pairsTenApart(MAX_NODES);

@@ -1,0 +1,189 @@
+package io.jofka.node.boot.launcher;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** A node of a local cluster. Its folder has the files {@code settings}, {@code variables}, {@code pid}, {@code node.log} and {@code data}. */
+record LocalNode(int id, Path folder, Script script) {
+    private static final int STOP_TIMEOUT_S = 45;
+    private static final int LOG_TAIL_BYTES = 4 << 20;
+
+    record Running(long pid, boolean isPaused, String startTime) {}
+
+    /** The JVM options in the file {@code settings}, one a line. */
+    List<String> options() throws IOException {
+        return LauncherFiles.read(folder.resolve("settings"))
+                .lines()
+                .filter(line -> !line.isEmpty())
+                .toList();
+    }
+
+    /** The stored options, in which these settings replace those of the same keys. */
+    List<String> optionsWith(Map<String, String> settings) throws IOException {
+        List<String> options = new ArrayList<>(options());
+        settings.forEach((key, value) -> {
+            options.removeIf(option -> option.startsWith("-D" + key + "="));
+            options.add("-D" + key + "=" + value);
+        });
+        return options;
+    }
+
+    void change(Map<String, String> settings) throws IOException {
+        LauncherFiles.write(folder.resolve("settings"), String.join("\n", optionsWith(settings)) + "\n");
+    }
+
+    /** Empty if the setting is not stored. */
+    String setting(String key) throws IOException {
+        String value = "";
+        for (String option : options()) {
+            if (option.startsWith("-D" + key + "=")
+                    || (value.isEmpty() && option.startsWith("-D" + SecurityFolder.DEFAULT + key + "="))) {
+                value = option.substring(option.indexOf('=') + 1);
+            }
+        }
+        return value;
+    }
+
+    int port(String key) throws IOException {
+        String port = setting(key);
+        if (!port.matches("[0-9]{1,5}") || Integer.parseInt(port) > 65_535) {
+            throw new LauncherFailure(key + " of node " + id + " is not a port; see " + folder.resolve("settings"));
+        }
+        return Integer.parseInt(port);
+    }
+
+    URI rest() throws IOException {
+        // a settings file may have turned on TLS
+        boolean hasTls = isSet("jofka.tls.dir")
+                || (isSet("jofka.config") && lastReadyLine().startsWith("ready rest=https"));
+        return URI.create((hasTls ? "https" : "http") + "://127.0.0.1:" + port("server.port"));
+    }
+
+    boolean isSet(String key) throws IOException {
+        return !setting(key).isEmpty()
+                || !System.getenv().getOrDefault(NodeVariables.nameOf(key), "").isEmpty();
+    }
+
+    Path log() {
+        return folder.resolve("node.log");
+    }
+
+    private String lastReadyLine() throws IOException {
+        if (!Files.exists(log())) {
+            return "";
+        }
+        try (Stream<String> lines = Files.lines(log(), StandardCharsets.ISO_8859_1)) {
+            return lines.filter(line -> line.startsWith("ready rest=")).reduce("", (_, last) -> last);
+        }
+    }
+
+    List<String> recentLog() throws IOException {
+        if (!Files.exists(log())) {
+            return List.of();
+        }
+        try (InputStream in = Files.newInputStream(log())) {
+            in.skipNBytes(Math.max(0, Files.size(log()) - LOG_TAIL_BYTES));
+            return new String(in.readAllBytes(), UTF_8).lines().toList();
+        }
+    }
+
+    /** The pid file also has the start time, so that a reused pid is never signalled. */
+    Optional<Running> process() throws IOException {
+        Matcher noted = Pattern.compile("([0-9]{1,18}) (\\S+?)_?")
+                .matcher(LauncherFiles.read(folder.resolve("pid")).strip());
+        return noted.matches()
+                ? find(Long.parseLong(noted.group(1)))
+                        .filter(found -> found.startTime().equals(noted.group(2)))
+                : Optional.empty();
+    }
+
+    boolean isRunning() throws IOException {
+        return process().isPresent();
+    }
+
+    /** Java cannot tell whether a process is suspended, or has exited and waits for its parent. */
+    private static Optional<Running> find(long pid) throws IOException {
+        Script.Result listed =
+                Script.run(new ProcessBuilder("ps", "-o", "stat=", "-o", "lstart=", "-p", Long.toString(pid)));
+        String[] fields = listed.output().split("\\s+", 2);
+        return !listed.succeeded() || fields.length < 2 || fields[0].startsWith("Z")
+                ? Optional.empty()
+                : Optional.of(new Running(pid, fields[0].startsWith("T"), fields[1].replaceAll("\\s+", "_")));
+    }
+
+    /** A command in the folder of the node, with its environment. */
+    ProcessBuilder command(List<String> words) {
+        ProcessBuilder command = new ProcessBuilder(words).directory(folder.toFile());
+        command.environment().computeIfPresent("JOFKA_CONFIG", (_, file) -> Arguments.absolute(file));
+        command.environment().computeIfPresent("JOFKA_CACHE_DIR", (_, cache) -> Arguments.absolute(cache));
+        return command;
+    }
+
+    /** The node gets its own session, so that it outlives the terminal. */
+    void start() throws IOException {
+        new NodeVariables(this, System.getenv()).remember();
+        Process process = command(List.of("setsid", "nohup", "sh", script.file().toString(), "run-node", "settings"))
+                .redirectInput(Path.of("/dev/null").toFile())
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(log().toFile()))
+                .redirectErrorStream(true)
+                .start();
+        try {
+            LauncherFiles.write(
+                    folder.resolve("pid"),
+                    process.pid() + " "
+                            + find(process.pid()).map(Running::startTime).orElse("") + "\n");
+        } catch (IOException e) {
+            // no later command could find it
+            process.destroyForcibly();
+            throw e;
+        }
+    }
+
+    void signal(String name) throws IOException {
+        long pid = process()
+                .orElseThrow(() -> new LauncherFailure("node " + id + " does not run"))
+                .pid();
+        if (!send(name, pid)) {
+            throw new LauncherFailure("node " + id + " (pid " + pid + ") cannot be signalled");
+        }
+    }
+
+    private static boolean send(String signal, long pid) throws IOException {
+        return Script.run(new ProcessBuilder("sh", "-c", "kill -" + signal + " " + pid))
+                .succeeded();
+    }
+
+    /** Asks the node to stop, if it runs. */
+    void terminate() throws IOException {
+        Optional<Running> running = process();
+        if (running.isPresent() && send("CONT", running.get().pid())) {
+            var _ = send("TERM", running.get().pid());
+        }
+    }
+
+    void awaitExit() throws IOException {
+        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(STOP_TIMEOUT_S);
+        for (Optional<Running> running = process(); running.isPresent(); running = process()) {
+            if (System.nanoTime() - deadline > 0) {
+                throw new LauncherFailure(
+                        "node " + id + " (pid " + running.get().pid() + ") does not stop; kill it with " + script.name()
+                                + " kill " + id + ", which loses no acknowledged records");
+            }
+            Script.pause();
+        }
+    }
+}
