@@ -136,6 +136,7 @@ final class NodeCore implements AutoCloseable {
         live = new LivePlane(nodeId, clock, NodeConfigFactory.live(settings));
         EventLog events = live.events();
         node = new NodeContext(nodeId, clock, random, events, metrics);
+        node.memory().registerMetrics(metrics);
         connections = new ConnectionGuard(NodeConfigFactory.transport(settings), clock);
         requestIds = new RequestIds(random);
         problems = new ProblemWriter(nodeId, requestIds);
@@ -179,7 +180,7 @@ final class NodeCore implements AutoCloseable {
     private PeerNetwork peerNetwork(ClusterSettings cluster, Consumer<Component> opened) {
         Supplier<Optional<ClusterImage>> image =
                 () -> Optional.ofNullable(images).map(MetadataImages::current);
-        PeerNetwork network = PeerNetworkFactory.of(settings, cluster, cluster.id(), image, tls.forPeers());
+        PeerNetwork network = PeerNetworkFactory.of(settings, cluster, cluster.id(), image, tls.forPeers(), node);
         opened.accept(new Component("internal network", network::close));
         return network;
     }
@@ -287,7 +288,8 @@ final class NodeCore implements AutoCloseable {
                         node.clock(),
                         new ResponseSender(problems, requestIds),
                         new DataMetrics(metrics, live.traffic()),
-                        settings.flag("jofka.rest.trace-headers")),
+                        settings.flag("jofka.rest.trace-headers"),
+                        node.memory()),
                 live.traffic(),
                 live.figures());
     }
@@ -324,7 +326,8 @@ final class NodeCore implements AutoCloseable {
                     node.clock(),
                     metrics,
                     () -> tls.forClients().orElseThrow().serverEngine(),
-                    access.control());
+                    access.control(),
+                    node.memory());
         } catch (IOException e) {
             throw new StartFailure("The Kafka listener cannot be created: " + e.getMessage(), e);
         }

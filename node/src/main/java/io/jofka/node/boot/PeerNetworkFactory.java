@@ -1,5 +1,6 @@
 package io.jofka.node.boot;
 
+import io.jofka.node.common.NodeContext;
 import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.NodeImage.Endpoint;
 import io.jofka.node.peer.PeerAddress;
@@ -30,11 +31,17 @@ final class PeerNetworkFactory {
             ClusterSettings cluster,
             String clusterId,
             Supplier<Optional<ClusterImage>> image,
-            Optional<ReloadableKeys> keys) {
+            Optional<ReloadableKeys> keys,
+            NodeContext context) {
         int port = settings.integer("jofka.peer.port");
         PeerConfig config = PeerConfig.defaults(
                 settings.integer("server.node-id"), clusterId, settings.text("server.address"), port, bulkPort(port));
-        return new PeerNetwork(config, node -> address(cluster, image.get(), node), tls(settings, clusterId, keys));
+        return new PeerNetwork(
+                config,
+                node -> address(cluster, image.get(), node),
+                tls(settings, clusterId, keys),
+                context.clock(),
+                context.memory());
     }
 
     static Optional<PeerTls> tls(Settings settings, String clusterId, Optional<ReloadableKeys> keys) {

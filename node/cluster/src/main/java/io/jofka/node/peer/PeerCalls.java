@@ -7,6 +7,7 @@ import io.grpc.ServerServiceDefinition;
 import io.grpc.protobuf.ProtoUtils;
 import io.grpc.stub.ServerCalls;
 import io.grpc.stub.StreamObserver;
+import io.jofka.node.common.MemoryBudget;
 import io.jofka.node.common.Network;
 import io.jofka.node.peer.proto.PeerRequest;
 import io.jofka.node.peer.proto.PeerResponse;
@@ -58,12 +59,12 @@ final class PeerCalls {
 
     private record Served(Network.Call call, Network.Handler handler) {}
 
-    PeerCalls(PeerConfig config, ScheduledExecutorService timers) {
+    PeerCalls(PeerConfig config, ScheduledExecutorService timers, MemoryBudget.Account memory) {
         this.config = config;
         this.timers = timers;
-        this.controlLimits = new ServingLimits(config.maxServing(), config.maxServingBytes());
-        this.bulkLimits = new ServingLimits(config.maxServing(), config.maxServingBytes());
-        this.waitingLimits = new ServingLimits(config.maxAsking(), config.maxServingBytes());
+        this.controlLimits = new ServingLimits(config.maxServing(), config.maxServingBytes(), memory);
+        this.bulkLimits = new ServingLimits(config.maxServing(), config.maxServingBytes(), memory);
+        this.waitingLimits = new ServingLimits(config.maxAsking(), config.maxServingBytes(), memory);
     }
 
     void register(Network.Call call, Network.Handler handler) {

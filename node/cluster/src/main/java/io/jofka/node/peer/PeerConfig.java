@@ -33,7 +33,6 @@ public record PeerConfig(
      */
     private static final int MAX_ASKING = 8_000;
 
-    private static final long MIN_SERVING_BYTES = 64L << 20;
     private static final long MAX_SERVING_BYTES = 512L << 20;
 
     public PeerConfig {
@@ -54,8 +53,7 @@ public record PeerConfig(
 
     /** Requests on one port may use a quarter of the heap, but at least 64 MiB and at most 512 MiB. */
     public static PeerConfig defaults(int nodeId, String clusterId, String host, int port, int bulkPort) {
-        long servingBytes = Math.clamp(Runtime.getRuntime().maxMemory() / 4, MIN_SERVING_BYTES, MAX_SERVING_BYTES);
         return new PeerConfig(
-                nodeId, clusterId, host, port, bulkPort, 32 << 20, 64 << 20, 512, servingBytes, MAX_ASKING, 1_024);
+                nodeId, clusterId, host, port, bulkPort, 32 << 20, 64 << 20, 512, MAX_SERVING_BYTES, MAX_ASKING, 1_024);
     }
 }

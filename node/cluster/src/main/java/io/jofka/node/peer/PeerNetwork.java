@@ -8,6 +8,7 @@ import io.helidon.webserver.WebServerConfig;
 import io.helidon.webserver.grpc.GrpcConfig;
 import io.helidon.webserver.grpc.GrpcRouting;
 import io.jofka.node.common.Clock;
+import io.jofka.node.common.MemoryBudget;
 import io.jofka.node.common.Network;
 import io.jofka.node.common.SystemClock;
 import io.jofka.node.tls.PeerTls;
@@ -82,25 +83,26 @@ public final class PeerNetwork implements Network, AutoCloseable {
 
     /** Without encryption. */
     public PeerNetwork(PeerConfig config, IntFunction<Optional<PeerAddress>> addresses) {
-        this(config, addresses, Optional.empty());
+        this(config, addresses, Optional.empty(), new SystemClock(), MemoryBudget.ofHeap());
     }
 
     /**
      * @param addresses where a node listens; looked up for every call, so it may change
      * @param tls present if this node can encrypt its connections to others
+     * @param clock decides when connections are made anew; the timeouts of calls pass in real time
      */
-    public PeerNetwork(PeerConfig config, IntFunction<Optional<PeerAddress>> addresses, Optional<PeerTls> tls) {
-        this(config, addresses, tls, new SystemClock());
-    }
-
-    /** @param clock decides when connections are made anew; the timeouts of calls pass in real time */
-    PeerNetwork(PeerConfig config, IntFunction<Optional<PeerAddress>> addresses, Optional<PeerTls> tls, Clock clock) {
+    public PeerNetwork(
+            PeerConfig config,
+            IntFunction<Optional<PeerAddress>> addresses,
+            Optional<PeerTls> tls,
+            Clock clock,
+            MemoryBudget memory) {
         this.config = config;
         this.clock = clock;
         this.encryption = tls.map(PeerEncryption::new);
         this.addresses = addresses;
         this.timers.setRemoveOnCancelPolicy(true);
-        this.calls = new PeerCalls(config, timers);
+        this.calls = new PeerCalls(config, timers, memory.account(MemoryBudget.Part.PEER_REQUESTS));
         if (CHANNELS.getLevel() == null) {
             // it warns about every failed lookup of a host name, ten times a second
             CHANNELS.setLevel(Level.SEVERE);

@@ -1,5 +1,6 @@
 package io.jofka.node.peer;
 
+import io.jofka.node.common.MemoryBudget;
 import io.jofka.node.common.Network;
 import java.util.Map;
 import java.util.Optional;
@@ -11,6 +12,10 @@ import java.util.concurrent.atomic.AtomicLong;
  * another, and request bytes in total. Thread-safe; has entries only for callers being served.
  */
 final class ServingLimits {
+    /** Votes, heartbeats and fetches are smaller. The cluster must not depend on free memory for them. */
+    private static final int UNBUDGETED_BYTES = 64 << 10;
+
+    private final MemoryBudget.Account memory;
     private final int maxCalls;
     private final long maxBytes;
     private final Map<Caller, Integer> calls = new ConcurrentHashMap<>();
@@ -18,14 +23,15 @@ final class ServingLimits {
 
     private record Caller(int node, Network.Call call) {}
 
-    ServingLimits(int maxCalls, long maxBytes) {
+    ServingLimits(int maxCalls, long maxBytes, MemoryBudget.Account memory) {
+        this.memory = memory;
         this.maxCalls = maxCalls;
         this.maxBytes = maxBytes;
     }
 
     /** Takes a slot for a call, which {@link #leave} releases. Returns the reason if there is none. */
     Optional<String> enter(int node, Network.Call call, int sizeBytes) {
-        if (bytes.addAndGet(sizeBytes) > maxBytes) {
+        if (bytes.addAndGet(sizeBytes) > maxBytes || (sizeBytes > UNBUDGETED_BYTES && !memory.tryReserve(sizeBytes))) {
             bytes.addAndGet(-sizeBytes);
             return Optional.of("overloaded: too many bytes of requests are in progress");
         }
@@ -36,14 +42,21 @@ final class ServingLimits {
             return entered[0] ? now + 1 : count;
         });
         if (!entered[0]) {
-            bytes.addAndGet(-sizeBytes);
+            release(sizeBytes);
             return Optional.of("overloaded: too many calls of type " + call + " in progress from node " + node);
         }
         return Optional.empty();
     }
 
-    void leave(int node, Network.Call call, int sizeBytes) {
+    private void release(int sizeBytes) {
         bytes.addAndGet(-sizeBytes);
+        if (sizeBytes > UNBUDGETED_BYTES) {
+            memory.release(sizeBytes);
+        }
+    }
+
+    void leave(int node, Network.Call call, int sizeBytes) {
+        release(sizeBytes);
         calls.computeIfPresent(new Caller(node, call), (_, count) -> count == 1 ? null : count - 1);
     }
 

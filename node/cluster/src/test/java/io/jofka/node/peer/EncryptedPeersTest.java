@@ -7,7 +7,9 @@ import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.lessThanOrEqualTo;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.jofka.node.common.MemoryBudget;
 import io.jofka.node.common.Network;
+import io.jofka.node.common.SystemClock;
 import io.jofka.node.security.TestKeys;
 import io.jofka.node.tls.BadKeys;
 import io.jofka.node.tls.CertificateIssuer.Issued;
@@ -55,7 +57,11 @@ final class EncryptedPeersTest {
 
     private PeerNetwork node(int id, Optional<PeerTls> tls) throws IOException {
         PeerNetwork net = new PeerNetwork(
-                PeerConfig.defaults(id, "c", HOST, 0, 0), node -> Optional.ofNullable(book.get(node)), tls);
+                PeerConfig.defaults(id, "c", HOST, 0, 0),
+                node -> Optional.ofNullable(book.get(node)),
+                tls,
+                new SystemClock(),
+                MemoryBudget.ofHeap());
         opened.add(net);
         for (Network.Call call : List.of(Network.Call.COMMAND, Network.Call.FETCH)) {
             net.serve(

@@ -8,6 +8,7 @@ import static org.hamcrest.Matchers.is;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.sun.management.HotSpotDiagnosticMXBean;
+import io.jofka.node.common.MemoryBudget;
 import io.jofka.node.common.Network;
 import io.jofka.node.sim.SimulatedClock;
 import java.io.IOException;
@@ -79,7 +80,8 @@ final class PeerNetworkTest {
                         4),
                 node -> Optional.ofNullable(book.get(node)),
                 Optional.empty(),
-                clock);
+                clock,
+                MemoryBudget.ofHeap());
         opened.add(net);
         for (Network.Call call : List.of(Network.Call.COMMAND, Network.Call.FETCH, WAITING)) {
             net.serve(call, (from, bytes) -> answer(from, bytes));
@@ -408,7 +410,8 @@ final class PeerNetworkTest {
 
     @Test
     void oneNodeDoesNotTakeThePlaceOfAnother() {
-        ServingLimits limits = new ServingLimits(2, 100);
+        ServingLimits limits =
+                new ServingLimits(2, 100, MemoryBudget.ofHeap().account(MemoryBudget.Part.PEER_REQUESTS));
         assertThat(limits.enter(1, Network.Call.FETCH, 10), is(Optional.empty()));
         assertThat(limits.enter(1, Network.Call.FETCH, 10), is(Optional.empty()));
         assertThat(limits.enter(1, Network.Call.FETCH, 10).orElse(""), containsString("too many calls of type FETCH"));

@@ -1,6 +1,7 @@
 package io.jofka.node.records;
 
 import io.jofka.node.broker.PartitionServices;
+import io.jofka.node.common.MemoryBudget;
 import io.jofka.node.records.convert.ConversionRoutes;
 import io.jofka.node.records.copy.CopyRoute;
 import io.jofka.node.records.idempotency.IdempotencyConfig;
@@ -47,7 +48,11 @@ public final class Records implements NodeFeature {
     private final StickyPartitions sticky;
 
     private Records(FeatureContext node) {
-        this(node.platform(), node.extensions(), keyConfig(node.settings()), node.broker()::appendedBatches);
+        this(
+                node.platform(),
+                node.extensions(),
+                keyConfig(node.settings(), node.platform().node().memory().account(MemoryBudget.Part.IDEMPOTENCY_KEYS)),
+                node.broker()::appendedBatches);
     }
 
     public Records(Platform platform, Extensions extensions, IdempotencyConfig keys, LongSupplier appendedBatches) {
@@ -58,7 +63,7 @@ public final class Records implements NodeFeature {
                 platform.internalProduce(),
                 log.fetch(),
                 platform.producerIds(),
-                platform.clock(),
+                platform.node(),
                 keys);
         this.sticky = new StickyPartitions(platform.node().random());
         TopicTargets targets =
@@ -113,9 +118,9 @@ public final class Records implements NodeFeature {
                 .add("fetchRecords", (in, out, _) -> read.fetch(in, out));
     }
 
-    private static IdempotencyConfig keyConfig(Settings settings) {
+    private static IdempotencyConfig keyConfig(Settings settings, MemoryBudget.Account memory) {
         IdempotencyConfig base = IdempotencyConfig.defaults();
-        long fitting = Runtime.getRuntime().maxMemory() / 4 / IdempotencyConfig.KEY_BYTES;
+        long fitting = memory.maxBytes() / IdempotencyConfig.KEY_BYTES;
         return new IdempotencyConfig(
                 base.shards(),
                 Math.min(settings.number("jofka.idempotency.max-keys"), fitting),

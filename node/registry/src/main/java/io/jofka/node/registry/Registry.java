@@ -1,6 +1,7 @@
 package io.jofka.node.registry;
 
 import com.google.common.base.Suppliers;
+import io.jofka.node.common.MemoryBudget;
 import io.jofka.node.registry.catalog.BatchCommitter;
 import io.jofka.node.registry.catalog.CommandForwarding;
 import io.jofka.node.registry.catalog.ImageCatalog;
@@ -26,7 +27,6 @@ import java.util.function.Supplier;
 public final class Registry implements NodeFeature {
     private static final String MAX_BYTES = "jofka.registry.max-bytes";
     private static final String PROTECT = "jofka.registry.protect-typed-topics";
-    private static final int HEAP_PER_CACHE = 8;
 
     public static final FeatureType TYPE = new FeatureType(
             List.of(
@@ -57,8 +57,8 @@ public final class Registry implements NodeFeature {
     public static SchemaCatalog serve(
             Platform platform, Extensions extensions, long maxBytes, boolean protectsTypedTopics) {
         RegistryReads reads = new RegistryReads(platform.images(), platform.clock());
-        Supplier<SchemaParsing> parsing =
-                Suppliers.memoize(() -> new SchemaParsing(Runtime.getRuntime().maxMemory() / HEAP_PER_CACHE));
+        Supplier<SchemaParsing> parsing = Suppliers.memoize(
+                () -> new SchemaParsing(platform.node().memory().account(MemoryBudget.Part.SCHEMA_CACHE)));
         Supplier<BatchCommitter> committer = Suppliers.memoize(() -> new BatchCommitter(
                 reads,
                 platform.metadata().tables(),

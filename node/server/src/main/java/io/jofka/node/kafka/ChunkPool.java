@@ -1,12 +1,14 @@
 package io.jofka.node.kafka;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.jofka.node.common.MemoryBudget;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +26,9 @@ final class ChunkPool {
     private static final int[] SIZES = {SMALLEST, 32 << 10, 128 << 10, 512 << 10, LARGEST};
     private static final int UNIT = 4 << 10;
 
+    private static final long HEAP_RETRY_MS = 10;
+
+    private final MemoryBudget.Account heap;
     private final int units;
     private final Semaphore freeUnits;
     private final AtomicLong heldIdle = new AtomicLong();
@@ -36,7 +41,8 @@ final class ChunkPool {
     @GuardedBy("lock")
     private long idleBytes;
 
-    ChunkPool(long limitBytes) {
+    ChunkPool(long limitBytes, MemoryBudget.Account heap) {
+        this.heap = heap;
         this.units = (int) Math.min(Integer.MAX_VALUE, limitBytes / UNIT);
         this.freeUnits = new Semaphore(units, true);
     }
@@ -52,7 +58,7 @@ final class ChunkPool {
         if (wanted > 0 && !freeUnits.tryAcquire(wanted, waitMs, TimeUnit.MILLISECONDS)) {
             return null;
         }
-        ByteBuffer bytes = take(size);
+        ByteBuffer bytes = size <= LARGEST || reserveHeap(size, waitMs) ? take(size) : null;
         if (bytes == null) {
             freeUnits.release(wanted);
             return null;
@@ -87,6 +93,16 @@ final class ChunkPool {
         return freeUnits.getQueueLength();
     }
 
+    private boolean reserveHeap(int size, long waitMs) {
+        for (long leftMs = waitMs; !heap.tryReserve(size); leftMs -= HEAP_RETRY_MS) {
+            if (leftMs <= 0 || Thread.currentThread().isInterrupted()) {
+                return false;
+            }
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(HEAP_RETRY_MS));
+        }
+        return true;
+    }
+
     private @Nullable ByteBuffer take(int size) {
         if (size > LARGEST) {
             return ByteBuffer.allocate(size);
@@ -119,6 +135,8 @@ final class ChunkPool {
             } finally {
                 lock.unlock();
             }
+        } else {
+            heap.release(size);
         }
         freeUnits.release(unitsOf(size));
     }

@@ -1,6 +1,7 @@
 package io.jofka.node.kafka;
 
 import io.jofka.node.common.Clock;
+import io.jofka.node.common.MemoryBudget;
 import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.metadata.EffectiveConfigs;
 import io.jofka.node.metadata.config.OtherBrokerKeys;
@@ -73,7 +74,8 @@ public final class KafkaListener {
             Clock clock,
             MeterRegistry registry,
             Supplier<SSLEngine> engines,
-            AccessControl access)
+            AccessControl access,
+            MemoryBudget budget)
             throws IOException {
         this.config = config;
         this.engines = engines;
@@ -82,7 +84,8 @@ public final class KafkaListener {
         this.log = new ReasonLog(clock);
         KafkaLimits limits = config.limits();
         this.maxConnections = limits::maxConnections;
-        ListenerContext.Memory memory = ListenerContext.Memory.of(limits);
+        ListenerContext.Memory memory =
+                ListenerContext.Memory.of(limits, budget.account(MemoryBudget.Part.KAFKA_REQUESTS));
         ChunkPool requests = memory.requests();
         this.shared = new ListenerContext(
                 apis, limits, clock, memory, new ListenerContext.Reports(metrics, log), access, this::ended);

@@ -1,6 +1,7 @@
 package io.jofka.node.kafka;
 
 import io.jofka.node.common.Clock;
+import io.jofka.node.common.MemoryBudget;
 import io.jofka.node.security.AccessControl;
 import java.util.function.Consumer;
 
@@ -18,8 +19,8 @@ record ListenerContext(
 
     /** Limits the memory of all connections together. */
     record Memory(ChunkPool requests, ChunkPool responses) {
-        static Memory of(KafkaLimits limits) {
-            return new Memory(new ChunkPool(limits.requestBytes()), new ChunkPool(limits.responseBytes()));
+        static Memory of(KafkaLimits limits, MemoryBudget.Account heap) {
+            return new Memory(new ChunkPool(limits.requestBytes(), heap), new ChunkPool(limits.responseBytes(), heap));
         }
     }
 

@@ -1,6 +1,7 @@
 package io.jofka.node.kafka;
 
 import io.jofka.node.broker.PartitionServices;
+import io.jofka.node.common.MemoryBudget;
 import io.jofka.node.controller.TestMetadata;
 import io.jofka.node.metadata.config.ConfigKey.ValueType;
 import io.jofka.node.security.AccessDenial;
@@ -76,7 +77,8 @@ public class TestNode implements AutoCloseable {
                 clock,
                 registry,
                 TestKeys.NODE::engine,
-                platform.security().control());
+                platform.security().control(),
+                MemoryBudget.ofHeap());
         listener.bind();
         cluster.advertise(KafkaConfig.LISTENER, "127.0.0.1", port());
         listener.start();

@@ -6,6 +6,7 @@ import io.helidon.webserver.http.HttpRouting;
 import io.jofka.node.broker.PartitionServices;
 import io.jofka.node.broker.ProducerIds;
 import io.jofka.node.common.Clock;
+import io.jofka.node.common.MemoryBudget;
 import io.jofka.node.common.NoNetwork;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.common.SecureRandomSource;
@@ -92,7 +93,8 @@ public final class TestPlatform {
                 clock,
                 new ResponseSender(problems, requestIds),
                 new DataMetrics(registry, TrafficListener.UNWATCHED),
-                true);
+                true,
+                MemoryBudget.ofHeap());
         return new Platform(
                 SimulatedContext.of(node, new SystemClock()),
                 "1.0-test",

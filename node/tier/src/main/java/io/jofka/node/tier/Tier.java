@@ -1,6 +1,7 @@
 package io.jofka.node.tier;
 
 import io.jofka.node.broker.replica.BrokerConfig;
+import io.jofka.node.common.MemoryBudget;
 import io.jofka.node.common.NodeContext;
 import io.jofka.node.common.PeriodicThread;
 import io.jofka.node.groups.Groups;
@@ -113,7 +114,13 @@ public final class Tier implements NodeFeature {
         Sources sources = sources(context.settings(), unchecked);
         copies = new SourceCopies(leased, cluster, sources);
         Executor readers = work -> Thread.ofVirtual().name("jofka-tier-read").start(work);
-        reads = new StoreReads(copies, node, readers, settings.cacheBytes());
+        reads = new StoreReads(
+                copies,
+                node,
+                readers,
+                Math.min(
+                        settings.cacheBytes(),
+                        node.memory().account(MemoryBudget.Part.REMOTE_CACHE).maxBytes()));
         reads.rebuildWith(new RebuiltManifests(unchecked, readers));
         context.broker().tiering(reads, platform.metadata().remoteCommits());
         Uploader uploader = uploader(context, new RetainingStore(copies, cluster, readers));

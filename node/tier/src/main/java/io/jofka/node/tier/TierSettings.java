@@ -152,7 +152,7 @@ public record TierSettings(
                 settings.text(URL),
                 store(settings),
                 settings.number(INTERVAL),
-                Math.min(settings.number(CACHE), Runtime.getRuntime().maxMemory() / 6),
+                settings.number(CACHE),
                 settings.number(UPLOAD_RATE),
                 settings.number(DELETE_DELAY));
     }

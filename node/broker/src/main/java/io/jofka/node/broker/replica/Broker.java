@@ -133,7 +133,7 @@ public final class Broker {
                 metrics);
         this.markers = new LocalTransactionMarkers(partitions, clock);
         this.openTransactions = new LocalOpenTransactions(partitions, this::leaders, clock);
-        LocalFetchService led = new LocalFetchService(partitions, context, metrics);
+        LocalFetchService led = new LocalFetchService(partitions, context, metrics, node.memory());
         this.fetch = new ReplicaReads(nodeId, led, partitions, followers, images, clock, metrics);
         this.offsets = new LocalOffsetService(partitions, context);
         this.replicas = new LocalReplicaDescriptions(partitions, leaders, followers, store, clock);

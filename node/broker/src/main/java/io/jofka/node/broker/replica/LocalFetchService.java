@@ -4,6 +4,7 @@ import io.jofka.api.fault.Fault;
 import io.jofka.node.broker.FetchService;
 import io.jofka.node.broker.PartitionOffsets;
 import io.jofka.node.common.Clock;
+import io.jofka.node.common.MemoryBudget;
 import io.jofka.node.storage.DamagedRecords;
 import io.jofka.node.storage.Log;
 import io.jofka.node.storage.Log.AbortedTransaction;
@@ -19,7 +20,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,9 +36,11 @@ final class LocalFetchService implements FetchService {
     /** One permit per waiting fetch; a fetch without a permit returns the data available. */
     private final Semaphore waiting;
     /** Memory for remote records in responses. */
-    private final AtomicLong remoteBytes = new AtomicLong(Runtime.getRuntime().maxMemory() / 8);
+    private final MemoryBudget.Account remoteBytes;
 
-    LocalFetchService(PartitionLookup partitions, LeaderReplica.Context context, BrokerMetrics metrics) {
+    LocalFetchService(
+            PartitionLookup partitions, LeaderReplica.Context context, BrokerMetrics metrics, MemoryBudget memory) {
+        this.remoteBytes = memory.account(MemoryBudget.Part.REMOTE_RESPONSES);
         this.partitions = partitions;
         this.context = context;
         this.clock = context.clock();

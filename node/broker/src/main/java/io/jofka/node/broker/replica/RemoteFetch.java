@@ -5,6 +5,7 @@ import io.jofka.node.broker.FetchService.FetchOutcome;
 import io.jofka.node.broker.FetchService.Isolation;
 import io.jofka.node.broker.PartitionOffsets;
 import io.jofka.node.broker.RemoteReads.Batches;
+import io.jofka.node.common.MemoryBudget;
 import io.jofka.node.storage.LogSlice;
 import io.jofka.node.storage.MemorySlice;
 import java.nio.ByteBuffer;
@@ -31,15 +32,15 @@ final class RemoteFetch {
     private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final long MEMORY_RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
-    private final AtomicLong freeBytes;
+    private final MemoryBudget.Account memory;
     private final List<CompletableFuture<?>> loads = new ArrayList<>(0);
     private long takenBytes;
     private long maxWaitNanos = Long.MAX_VALUE;
     private int failures;
 
-    /** @param freeBytes shared by all fetches of the node */
-    RemoteFetch(AtomicLong freeBytes) {
-        this.freeBytes = freeBytes;
+    /** @param memory shared by all fetches of the node */
+    RemoteFetch(MemoryBudget.Account memory) {
+        this.memory = memory;
     }
 
     FetchOutcome read(
@@ -50,7 +51,7 @@ final class RemoteFetch {
             boolean atLeastOne,
             Isolation isolation,
             PartitionOffsets offsets) {
-        int bytes = Math.clamp(freeBytes.get() / SHARES - takenBytes, 0, maxBytes);
+        int bytes = Math.clamp(memory.available() / SHARES - takenBytes, 0, maxBytes);
         if (loads.size() >= MAX_LOADS || (bytes == 0 && !atLeastOne)) {
             return FetchOutcome.loading(offsets);
         }
@@ -62,28 +63,35 @@ final class RemoteFetch {
         int size = cached.sizeBytes();
         if (size == 0) {
             return new FetchOutcome.Data(cached, offsets, List.of());
-        } else if (!fits(size, freeBytes.getAndUpdate(free -> fits(size, free) ? free - size : free))) {
+        } else if (!tryReserve(size)) {
             maxWaitNanos = MEMORY_RETRY_NANOS;
             return FetchOutcome.loading(offsets);
         }
         takenBytes += size;
         return new FetchOutcome.Data(
-                copy(cached, freeBytes),
+                copy(cached, memory),
                 offsets,
                 isolation == Isolation.READ_COMMITTED ? load.resultNow().aborted() : List.of());
     }
 
-    private static boolean fits(int size, long free) {
-        return free > 0 || size <= (free + RESERVE_BYTES) / SHARES;
+    private boolean tryReserve(int size) {
+        synchronized (memory) {
+            long free = memory.available();
+            boolean fits = free > 0 || size <= (free + RESERVE_BYTES) / SHARES;
+            if (fits) {
+                memory.add(size);
+            }
+            return fits;
+        }
     }
 
-    private static LogSlice copy(LogSlice cached, AtomicLong freeBytes) {
+    private static LogSlice copy(LogSlice cached, MemoryBudget.Account memory) {
         AtomicLong held = new AtomicLong(cached.sizeBytes());
         return new MemorySlice(
                 List.of(cached.toBuffer(ByteBuffer.allocate(cached.sizeBytes()))),
                 cached.baseOffset(),
                 cached.nextOffset(),
-                () -> freeBytes.addAndGet(held.getAndSet(0)));
+                () -> memory.release(held.getAndSet(0)));
     }
 
     /** The outcome of a position whose load is running or has failed. */

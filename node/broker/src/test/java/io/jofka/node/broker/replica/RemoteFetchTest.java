@@ -17,6 +17,7 @@ import io.jofka.node.broker.PartitionOffsets;
 import io.jofka.node.broker.PartitionServices;
 import io.jofka.node.broker.RemoteReads;
 import io.jofka.node.broker.forward.ClusterServices;
+import io.jofka.node.common.MemoryBudget;
 import io.jofka.node.common.Network;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
@@ -38,7 +39,6 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -244,7 +244,8 @@ final class RemoteFetchTest {
     void smallBatchesUseTheReserveAndThenWaitForUnsentResponses() {
         store.load.complete(REMOTE);
         long roomForOne = 8L * REMOTE.sizeBytes() - RemoteFetch.RESERVE_BYTES;
-        AtomicLong free = new AtomicLong(roomForOne);
+        MemoryBudget.Account free = MemoryBudget.ofHeap().account(MemoryBudget.Part.REMOTE_RESPONSES);
+        free.add(free.available() - roomForOne);
         Supplier<FetchOutcome> read = () -> new RemoteFetch(free)
                 .read(
                         new RemotePart(store, POINTER),
@@ -256,6 +257,6 @@ final class RemoteFetchTest {
                         PartitionOffsets.UNKNOWN);
         FetchOutcome first = read.get();
         assertThat(shown(List.of(first, first, read.get())), contains("remote", "remote", "loading"));
-        assertThat(free.get(), is(roomForOne));
+        assertThat(free.available(), is(roomForOne));
     }
 }

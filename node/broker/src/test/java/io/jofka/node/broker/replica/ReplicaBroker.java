@@ -15,6 +15,7 @@ import io.jofka.node.broker.replica.proto.ReplicaFetchResponse;
 import io.jofka.node.broker.replica.proto.ReplicaFetchResult;
 import io.jofka.node.broker.replica.proto.ReplicaPosition;
 import io.jofka.node.common.Clock;
+import io.jofka.node.common.MemoryBudget;
 import io.jofka.node.common.NodeContext;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.controller.MetadataImages;
@@ -127,7 +128,7 @@ final class ReplicaBroker implements MetadataImages, Clock, IsrProposals {
                 new BatchValidation(new InflationLimits(1 << 20, 10_000)),
                 this,
                 counters);
-        var led = new LocalFetchService(partitions, context, counters);
+        var led = new LocalFetchService(partitions, context, counters, MemoryBudget.ofHeap());
         reads = new ReplicaReads(node.id, led, partitions, followers, this, this, counters);
         partitions.changed(MetadataImage.empty(), image);
         startBackgroundTasks();

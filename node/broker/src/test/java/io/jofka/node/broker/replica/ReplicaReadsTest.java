@@ -13,6 +13,7 @@ import io.jofka.node.broker.FetchService.FetchPosition;
 import io.jofka.node.broker.FetchService.FetchRequest;
 import io.jofka.node.broker.FetchService.Isolation;
 import io.jofka.node.broker.replica.proto.ReplicaFetchRequest;
+import io.jofka.node.common.MemoryBudget;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.metadata.NodeImage;
 import io.jofka.node.metadata.PartitionImage;
@@ -83,7 +84,13 @@ final class ReplicaReadsTest {
         /** What a consumer in the rack of node 2 gets. */
         String read(long offset, int waitMs) {
             var reads = new ReplicaReads(
-                    id, new LocalFetchService(this, context, metrics), this, followers, images, clock, metrics);
+                    id,
+                    new LocalFetchService(this, context, metrics, MemoryBudget.ofHeap()),
+                    this,
+                    followers,
+                    images,
+                    clock,
+                    metrics);
             var request = new FetchRequest(
                     List.of(new FetchPosition(P, offset, 1_000)), 1, 1_000, waitMs, Isolation.READ_COMMITTED);
             FetchOutcome outcome = reads.fetchNear(request, node -> node == 2).getFirst();

@@ -1,7 +1,7 @@
 package io.jofka.node.queues.coordinator;
 
+import io.jofka.node.common.MemoryBudget;
 import io.jofka.node.queues.machine.QueueLimits;
-import java.util.concurrent.atomic.AtomicLong;
 
 /** The memory that the open records of all queues on this node may use. Thread-safe. */
 final class NodeLimits implements QueueLimits {
@@ -9,11 +9,10 @@ final class NodeLimits implements QueueLimits {
     private static final int RESERVE_SHARE = 32;
 
     private final int maxOpenRecords;
-    private final long maxBytes = Runtime.getRuntime().maxMemory() * 2 / 5;
-    private final long reserveBytes = maxBytes / 8;
-    private final AtomicLong usedBytes = new AtomicLong();
+    private final MemoryBudget.Account memory;
 
-    NodeLimits(int maxOpenRecords) {
+    NodeLimits(int maxOpenRecords, MemoryBudget.Account memory) {
+        this.memory = memory;
         this.maxOpenRecords = maxOpenRecords;
     }
 
@@ -24,17 +23,18 @@ final class NodeLimits implements QueueLimits {
 
     @Override
     public boolean hasMemory(long ownBytes) {
-        long used = usedBytes.get();
-        return used < maxBytes || ownBytes < (maxBytes + reserveBytes - used) / RESERVE_SHARE;
+        long available = memory.available();
+        long reserveBytes = memory.maxBytes() / 8;
+        return available > 0 || ownBytes < (available + reserveBytes) / RESERVE_SHARE;
     }
 
     @Override
     public boolean hasSpareMemory() {
-        return usedBytes.get() < maxBytes / 4;
+        return memory.used() < memory.maxBytes() / 4 && memory.available() > 0;
     }
 
     @Override
     public void use(long bytes) {
-        usedBytes.addAndGet(bytes);
+        memory.add(bytes);
     }
 }

@@ -3,6 +3,7 @@ package io.jofka.node.queues.coordinator;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.broker.FetchService;
 import io.jofka.node.broker.PartitionOffsets;
+import io.jofka.node.common.MemoryBudget;
 import io.jofka.node.common.Meters;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
@@ -86,7 +87,10 @@ public final class QueueCoordination implements AutoCloseable {
                 platform,
                 Meters.counter(
                         platform.node().metrics(), "jofka.schedule.fired", "Records that schedules have produced"));
-        QueueKind kind = new QueueKind(catalog, new NodeLimits(maxOpenRecords), this::carryOut);
+        QueueKind kind = new QueueKind(
+                catalog,
+                new NodeLimits(maxOpenRecords, platform.node().memory().account(MemoryBudget.Part.QUEUES)),
+                this::carryOut);
         this.shards = topic.of(kind);
         this.router = shards.router(new ShardClient<>(platform.nodeId(), platform.net(), kind, this::askHere));
     }

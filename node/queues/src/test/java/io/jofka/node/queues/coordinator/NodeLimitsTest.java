@@ -3,12 +3,13 @@ package io.jofka.node.queues.coordinator;
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.is;
 
+import io.jofka.node.common.MemoryBudget;
 import org.junit.jupiter.api.Test;
 
 class NodeLimitsTest {
     @Test
     void fullQueuesLeaveRoomForOthers() {
-        NodeLimits limits = new NodeLimits(1);
+        NodeLimits limits = new NodeLimits(1, MemoryBudget.ofHeap().account(MemoryBudget.Part.QUEUES));
         for (int queue = 0; queue < 20; queue++) {
             for (long own = 0; limits.hasMemory(own); own += 10_000) {
                 limits.use(10_000);

@@ -9,6 +9,8 @@ import io.jofka.node.broker.ProduceService;
 import io.jofka.node.broker.ProducerIds;
 import io.jofka.node.broker.RecordReplay;
 import io.jofka.node.common.Clock;
+import io.jofka.node.common.MemoryBudget;
+import io.jofka.node.common.NodeContext;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.controller.TopicAdmin;
@@ -54,6 +56,7 @@ public final class IdempotencyService {
     private final RecordReplay log;
     private final ProducerPool producers;
     private final Clock clock;
+    private final MemoryBudget.Account memory;
     private final IdempotencyConfig config;
     private final Map<TopicPartition, KeyShard> shards = new ConcurrentHashMap<>();
 
@@ -63,13 +66,14 @@ public final class IdempotencyService {
             ProduceService produce,
             FetchService fetch,
             ProducerIds producerIds,
-            Clock clock,
+            NodeContext node,
             IdempotencyConfig config) {
         this.images = images;
-        this.topic = new KeyTopic(images, admin, produce, clock, config);
+        this.topic = new KeyTopic(images, admin, produce, node.clock(), config);
         this.log = new RecordReplay(fetch);
         this.producers = new ProducerPool(producerIds, config.timeoutMs());
-        this.clock = clock;
+        this.clock = node.clock();
+        this.memory = node.memory().account(MemoryBudget.Part.IDEMPOTENCY_KEYS);
         this.config = config;
     }
 
@@ -138,14 +142,19 @@ public final class IdempotencyService {
     }
 
     private KeyShard keys(TopicPartition shard, TopicImage found) {
-        shards.keySet().removeIf(known -> !known.topicId().equals(found.id()));
+        shards.forEach((known, keys) -> {
+            if (!known.topicId().equals(found.id()) && shards.remove(known, keys)) {
+                keys.releaseMemory();
+            }
+        });
         return shards.computeIfAbsent(
                 shard,
                 _ -> new KeyShard(
                         shard,
                         log,
                         config,
-                        Math.ceilDiv(config.maxKeys(), found.partitions().size())));
+                        Math.ceilDiv(config.maxKeys(), found.partitions().size()),
+                        memory));
     }
 
     /** The first request with this key, without starting one. Throws a problem if the keys cannot be read. */
@@ -351,7 +360,7 @@ public final class IdempotencyService {
                 new KeyedRequest.Refused(
                         Fault.TOO_MANY_REQUESTS,
                         "This partition of the idempotency keys has its share of at most " + config.maxKeys()
-                                + " keys. Raise jofka.idempotency.max-keys and the heap, or lower jofka.idempotency.retention.");
+                                + " keys, or the node has no memory for more. Raise jofka.idempotency.max-keys and the heap, or lower jofka.idempotency.retention.");
         };
     }
 

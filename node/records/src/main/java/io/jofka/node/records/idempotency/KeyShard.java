@@ -4,6 +4,7 @@ import io.jofka.api.batch.LogRecord;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.broker.RecordReplay;
 import io.jofka.node.broker.RecordReplay.Read;
+import io.jofka.node.common.MemoryBudget;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.records.idempotency.IdempotencyMachine.Decision;
 import java.nio.ByteBuffer;
@@ -12,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +28,8 @@ final class KeyShard {
     private final RecordReplay log;
     private final IdempotencyConfig config;
     private final long maxKeys;
+    private final MemoryBudget.Account memory;
+    private final AtomicLong chargedBytes = new AtomicLong();
     private final ReentrantLock lock = new ReentrantLock(true);
     /** Synchronized on itself, so that a release never waits for a read. */
     private final IdempotencyMachine machine;
@@ -67,13 +71,28 @@ final class KeyShard {
         }
     }
 
-    KeyShard(TopicPartition partition, RecordReplay log, IdempotencyConfig config, long maxKeys) {
+    KeyShard(
+            TopicPartition partition,
+            RecordReplay log,
+            IdempotencyConfig config,
+            long maxKeys,
+            MemoryBudget.Account memory) {
+        this.memory = memory;
         this.partition = partition;
         this.log = log;
         this.config = config;
         this.maxKeys = maxKeys;
         this.machine = new IdempotencyMachine(config.expiryMs());
         this.index = new KeyIndex(config.expiryMs());
+    }
+
+    /** Call it when the shard is no longer used. */
+    void releaseMemory() {
+        charge(0);
+    }
+
+    private void charge(long bytes) {
+        memory.add(bytes - chargedBytes.getAndSet(bytes));
     }
 
     private void lock() throws Unavailable, InterruptedException {
@@ -94,13 +113,14 @@ final class KeyShard {
                 loadedEpoch = epoch;
             }
             index.expire(nowMs);
+            charge((long) IdempotencyConfig.KEY_BYTES * index.keys());
             Optional<KeyEntry> stored = find(key);
             if (stored.isPresent() && !stored.get().done()) {
                 catchUp();
                 stored = find(key);
             }
             synchronized (machine) {
-                return machine.decide(key, digest, stored, nowMs, index.keys() >= maxKeys);
+                return machine.decide(key, digest, stored, nowMs, index.keys() >= maxKeys || memory.available() < 0);
             }
         } finally {
             lock.unlock();

@@ -52,9 +52,9 @@ final class FetchSessions {
         this.random = random;
     }
 
-    /** The number of partitions that fit into one sixteenth of the heap. */
-    static int room(long heapBytes) {
-        return Math.clamp(heapBytes / 4_096, 10_000, 1_000_000);
+    /** The number of partitions that fit into this memory, at 256 bytes each. */
+    static int maxPartitions(long bytes) {
+        return Math.clamp(bytes / 256, 10_000, 1_000_000);
     }
 
     Asked ask(FetchRequestData request, boolean byId) {

@@ -9,6 +9,7 @@ import static io.jofka.node.access.ResourceType.TOPIC;
 import static io.jofka.node.access.ResourceType.TRANSACTIONAL_ID;
 import static io.jofka.node.kafka.ApiRights.needs;
 
+import io.jofka.node.common.MemoryBudget;
 import io.jofka.node.kafka.ServedApi;
 import io.jofka.node.server.Platform;
 import java.util.List;
@@ -27,7 +28,10 @@ public final class RecordApis {
         ProduceHandler produce =
                 new ProduceHandler(platform.partitions().produce(), platform.images(), platform.clock());
         FetchSessions sessions = new FetchSessions(
-                FetchSessions.room(Runtime.getRuntime().maxMemory()),
+                FetchSessions.maxPartitions(platform.node()
+                        .memory()
+                        .account(MemoryBudget.Part.FETCH_SESSIONS)
+                        .maxBytes()),
                 platform.clock(),
                 platform.node().random());
         FetchHandler fetch = new FetchHandler(

@@ -3,6 +3,7 @@ package io.jofka.node.registry.catalog;
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
 import com.google.common.util.concurrent.UncheckedExecutionException;
+import io.jofka.node.common.MemoryBudget;
 import io.jofka.node.registry.avro.AvroSchema;
 import io.jofka.node.registry.format.InvalidSchema;
 import io.jofka.node.registry.format.ParsedSchema;
@@ -16,6 +17,7 @@ import io.jofka.node.registry.proto.StoredSchema;
 import io.jofka.node.registry.protobuf.ProtobufSchema;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -41,7 +43,7 @@ public final class SchemaParsing {
 
     private static final int WEIGHT_PER_SCHEMA = 2_048;
 
-    private final long cacheBytes;
+    private final MemoryBudget.Account memory;
     private final ReentrantLock largeRequest = new ReentrantLock(true);
     private final Cache<Integer, Sized> cache;
     private final ExecutorService large = new ThreadPoolExecutor(
@@ -55,18 +57,28 @@ public final class SchemaParsing {
     /** @param bytes of its text and of all that it references */
     record Sized(ParsedSchema schema, int bytes) {}
 
-    public SchemaParsing(long cacheBytes) {
-        this.cacheBytes = cacheBytes;
+    public SchemaParsing(MemoryBudget.Account memory) {
+        this.memory = memory;
         this.cache = CacheBuilder.newBuilder()
                 .concurrencyLevel(1)
-                .maximumWeight(cacheBytes)
+                .maximumWeight(memory.maxBytes())
                 .weigher((Integer _, Sized parsed) -> weight(parsed))
+                .removalListener(removed -> memory.release(weight(Objects.requireNonNull(removed.getValue()))))
                 .build();
+        memory.onPressure(this::evict);
+    }
+
+    /** Keeps two schemas, since a batch needs those of its keys and its values. */
+    private void evict() {
+        Iterator<Integer> ids = cache.asMap().keySet().iterator();
+        while (memory.available() < 0 && cache.size() > 2 && ids.hasNext()) {
+            cache.invalidate(ids.next());
+        }
     }
 
     /** Even the largest schema must fit, or it would be parsed for every batch. */
     private int weight(Sized parsed) {
-        return (int) Math.min(cacheBytes * 3 / 4, WEIGHT_PER_SCHEMA + (long) WEIGHT_PER_BYTE * parsed.bytes());
+        return (int) Math.min(memory.maxBytes() * 3 / 4, WEIGHT_PER_SCHEMA + (long) WEIGHT_PER_BYTE * parsed.bytes());
     }
 
     public ParsedSchema stored(RegistryState state, int id) {
@@ -75,7 +87,12 @@ public final class SchemaParsing {
 
     Sized sized(RegistryState state, int id) {
         try {
-            return cache.get(id, () -> parse(state, state.requireSchema(id), true));
+            return cache.get(id, () -> {
+                evict();
+                Sized parsed = parse(state, state.requireSchema(id), true);
+                memory.add(weight(parsed));
+                return parsed;
+            });
         } catch (ExecutionException | UncheckedExecutionException e) {
             throw new IllegalStateException("the stored schema " + id + " cannot be parsed", e);
         }

@@ -11,6 +11,7 @@ import io.jofka.api.fault.Fault;
 import io.jofka.api.sim.PinnedSeeds;
 import io.jofka.api.sim.Seeds;
 import io.jofka.node.common.Clock;
+import io.jofka.node.common.MemoryBudget;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.controller.TableAdmin;
@@ -298,7 +299,8 @@ class RegistrySim {
 
         private final class SimNode implements MetadataImages, TableAdmin, Clock {
             final RegistryReads reads = new RegistryReads(this, this);
-            final SchemaParsing parsing = new SchemaParsing(20_000);
+            final SchemaParsing parsing =
+                    new SchemaParsing(new MemoryBudget(160_000).account(MemoryBudget.Part.SCHEMA_CACHE));
             final BatchCommitter committer = new BatchCommitter(reads, this, 1 << 20, work -> pending.add(work));
             private ClusterImage image = MetadataImage.empty();
 

@@ -1,6 +1,7 @@
 package io.jofka.node.storage.log;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.jofka.node.common.MemoryBudget;
 import java.util.ArrayDeque;
 
 /**
@@ -12,6 +13,7 @@ final class IndexCache {
     private record Entry(Segment segment, SparseIndex index) {}
 
     private final long limitBytes;
+    private final MemoryBudget.Account memory;
 
     @GuardedBy("this")
     private final ArrayDeque<Entry> loaded = new ArrayDeque<>();
@@ -19,17 +21,25 @@ final class IndexCache {
     @GuardedBy("this")
     private long bytes;
 
-    IndexCache(long limitBytes) {
+    IndexCache(long limitBytes, MemoryBudget.Account memory) {
         this.limitBytes = limitBytes;
+        this.memory = memory;
+        memory.onPressure(this::evict);
     }
 
     /** Counts an index that the segment has loaded, and evicts older ones. */
     synchronized void admit(Segment segment, SparseIndex index) {
         loaded.addLast(new Entry(segment, index));
         bytes += index.memoryBytes();
-        while (bytes > limitBytes && loaded.size() > 1) {
+        memory.add(index.memoryBytes());
+        evict();
+    }
+
+    private synchronized void evict() {
+        while ((bytes > limitBytes || memory.available() < 0) && loaded.size() > 1) {
             Entry oldest = loaded.removeFirst();
             bytes -= oldest.index.memoryBytes();
+            memory.release(oldest.index.memoryBytes());
             oldest.segment.dropIndex(oldest.index);
         }
     }

@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.jofka.api.batch.BadBatch;
 import io.jofka.api.batch.BatchReader;
 import io.jofka.api.batch.LogRecord;
+import io.jofka.node.common.MemoryBudget;
 import io.jofka.node.storage.LogConfig;
 import io.jofka.node.storage.StorageFailure;
 import io.jofka.node.storage.StorageFailure.Scope;
@@ -152,7 +153,19 @@ final class LogCompaction {
     private long clean(Segment[] segments, long dirtyFrom, long nowMs) throws IOException {
         Map<Long, Long> newest = newestBatches(log.context.config().compactionMapBytes() / PRODUCER_BYTES);
         long dirtyRecords = scanHeaders(log.segments(), dirtyFrom, nowMs, newest);
-        OffsetMap latest = new OffsetMap(dirtyRecords, log.context.config().compactionMapBytes());
+        MemoryBudget.Account memory = log.context.compactionMemory();
+        int maxBytes = log.context.config().compactionMapBytes();
+        OffsetMap latest = new OffsetMap(dirtyRecords, Math.clamp(memory.available(), maxBytes / 64, maxBytes));
+        memory.add(latest.memoryBytes());
+        try {
+            return cleanWith(latest, segments, dirtyFrom, nowMs, newest);
+        } finally {
+            memory.release(latest.memoryBytes());
+        }
+    }
+
+    private long cleanWith(OffsetMap latest, Segment[] segments, long dirtyFrom, long nowMs, Map<Long, Long> newest)
+            throws IOException {
         mapEnd = segments[segments.length - 1].endOffset();
         fill(latest, segments, dirtyFrom, new BatchCleaner(log, latest, mapEnd, nowMs, newest));
         if (mapEnd <= dirtyFrom) {

@@ -4,6 +4,7 @@ import io.jofka.api.batch.InflationLimits;
 import io.jofka.node.common.Clock;
 import io.jofka.node.common.Disk;
 import io.jofka.node.common.EventSink;
+import io.jofka.node.common.MemoryBudget;
 import io.jofka.node.common.NodeContext;
 import io.jofka.node.common.RandomSource;
 import io.jofka.node.storage.StorageConfig;
@@ -22,6 +23,7 @@ final class LogContext {
     private final LogMetrics metrics;
     private final FileCache files;
     private final IndexCache indexes;
+    private final MemoryBudget.Account compactionMemory;
     private final BufferPool reads = new BufferPool(READ_BUFFER_BYTES, 32);
     private final BufferPool scans = new BufferPool(SCAN_BUFFER_BYTES, 4);
     private final InflationLimits inflation;
@@ -39,7 +41,8 @@ final class LogContext {
         this.health = new DirectoryHealth(root, node.events());
         this.metrics = new LogMetrics(node.metrics());
         this.files = new FileCache(disk, health, metrics, config.maxOpenFiles(), background);
-        this.indexes = new IndexCache(config.indexCacheBytes());
+        this.indexes = new IndexCache(config.indexCacheBytes(), node.memory().account(MemoryBudget.Part.INDEX_CACHE));
+        this.compactionMemory = node.memory().account(MemoryBudget.Part.COMPACTION);
         this.inflation = new InflationLimits(config.maxInflatedBytes(), Integer.MAX_VALUE);
         this.background = background;
         this.earlyFlush = new EarlyFlush(clock);
@@ -74,6 +77,10 @@ final class LogContext {
 
     FileCache files() {
         return files;
+    }
+
+    MemoryBudget.Account compactionMemory() {
+        return compactionMemory;
     }
 
     IndexCache indexes() {

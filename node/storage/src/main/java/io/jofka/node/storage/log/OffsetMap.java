@@ -71,4 +71,8 @@ final class OffsetMap {
         }
         return slot;
     }
+
+    long memoryBytes() {
+        return (long) Long.BYTES * slots.length;
+    }
 }

@@ -1,6 +1,7 @@
 package io.jofka.node.tier.read;
 
 import io.jofka.node.common.Clock;
+import io.jofka.node.common.MemoryBudget;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -56,7 +57,8 @@ final class RangeCache<T> {
             Function<Range, CompletableFuture<byte[]>> get,
             BiConsumer<String, Throwable> onFailure,
             Clock clock,
-            Executor executor) {}
+            Executor executor,
+            MemoryBudget.Account memory) {}
 
     private final class Lane {
         final Queue<List<Entry>> queued = new ArrayDeque<>();
@@ -99,6 +101,7 @@ final class RangeCache<T> {
     private final Lane large = new Lane();
     private long loadedBytes;
     private long unreadBytes;
+    private long chargedBytes;
 
     /** @param expansion bytes of heap that a value takes for each stored byte */
     RangeCache(Source source, long capacity, int expansion, Function<T, Cached<T>> keep) {
@@ -106,6 +109,7 @@ final class RangeCache<T> {
         this.capacity = capacity;
         this.expansion = expansion;
         this.keep = keep;
+        source.memory().onPressure(this::evict);
     }
 
     /**
@@ -140,7 +144,7 @@ final class RangeCache<T> {
         while (!unread.isEmpty() && age(unread.getFirst().sinceNanos) > UNREAD_NANOS) {
             touch(unread.getFirst());
         }
-        return normal.queued.isEmpty() ? capacity / 2 - unreadBytes : 0;
+        return normal.queued.isEmpty() ? currentCapacity() / 2 - unreadBytes : 0;
     }
 
     /** Whether the range is loaded, is being loaded, or has just failed. */
@@ -210,7 +214,7 @@ final class RangeCache<T> {
 
     private synchronized @Nullable List<Entry> admit(Lane lane) {
         List<Entry> request = lane.queued.peek();
-        if (request == null || (lane.loadingBytes > 0 && lane.loadingBytes + cost(request) > capacity / 3)) {
+        if (request == null || (lane.loadingBytes > 0 && lane.loadingBytes + cost(request) > currentCapacity() / 3)) {
             return null;
         }
         if (lane.loadingBytes == 0) {
@@ -294,10 +298,18 @@ final class RangeCache<T> {
         }
     }
 
-    private void evict() {
-        while (bytes() > capacity && evictable.size() > MIN_ENTRIES) {
+    /** Less than the capacity while other parts of the node need the memory. */
+    private long currentCapacity() {
+        return Math.clamp(chargedBytes + source.memory().available(), capacity / 8, capacity);
+    }
+
+    private synchronized void evict() {
+        long limit = currentCapacity();
+        while (bytes() > limit && evictable.size() > MIN_ENTRIES) {
             remove(evictable.getFirst());
         }
+        source.memory().add(bytes() - chargedBytes);
+        chargedBytes = bytes();
     }
 
     private void remove(Entry entry) {

@@ -5,6 +5,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import com.google.protobuf.MessageLite;
 import io.jofka.api.batch.BatchHeader;
 import io.jofka.node.broker.RemoteReads;
+import io.jofka.node.common.MemoryBudget;
 import io.jofka.node.common.Meters;
 import io.jofka.node.common.NodeContext;
 import io.jofka.node.metadata.RemoteLog;
@@ -79,7 +80,8 @@ public final class StoreReads implements RemoteReads {
         failures = Meters.counter(
                 node.metrics(), "jofka.tier.read.failures", "Blocks, trailers and manifests that could not be read");
         nextEventNanos = new AtomicLong(node.clock().nanos());
-        RangeCache.Source source = new RangeCache.Source(this::get, this::report, node.clock(), executor);
+        RangeCache.Source source = new RangeCache.Source(
+                this::get, this::report, node.clock(), executor, node.memory().account(MemoryBudget.Part.REMOTE_CACHE));
         indexes = new RangeCache<>(source, cacheBytes / 4, PARSED_FACTOR, message -> () -> message);
         blocks = new RangeCache<>(source, cacheBytes - cacheBytes / 4, 1, new PagePool(cacheBytes / 4)::keep);
         Meters.gauge(

@@ -1,9 +1,11 @@
 package io.jofka.node.rest.data.exchange;
 
 import io.jofka.api.fault.Fault;
+import io.jofka.node.common.MemoryBudget;
 
 /**
- * The limits on concurrent work of the data path. Beyond them, requests are rejected.
+ * The limits on concurrent work of the data path. Beyond them, requests are rejected. All limits in bytes share one part of the
+ * {@link MemoryBudget}.
  *
  * @param requests requests that are answered immediately
  * @param bodies bytes of memory for request bodies and responses
@@ -25,23 +27,27 @@ public record Admission(
         AdmissionLimit searches,
         AdmissionLimit searchBytes,
         AdmissionLimit expansion) {
-    public static Admission of(DataLimits limits) {
-        long heap = Runtime.getRuntime().maxMemory();
-        AdmissionLimit bodies = limit(limits.bodyBudgetBytes(), Fault.OVERLOADED, "bytes of request bodies");
+    public static Admission of(DataLimits limits, MemoryBudget budget) {
+        long heap = budget.heapBytes();
+        MemoryBudget.Account memory = budget.account(MemoryBudget.Part.REST_REQUESTS);
+        AdmissionLimit bodies = limit(limits.bodyBudgetBytes(), Fault.OVERLOADED, "bytes of request bodies")
+                .chargedTo(memory);
         return new Admission(
                 limit(limits.concurrentRequests(), Fault.OVERLOADED, "data requests"),
                 bodies,
                 limit(heap / 3, Fault.OVERLOADED, "bytes for reading records as JSON")
                         .within(bodies),
-                limit(heap * 2 / 5, Fault.OVERLOADED, "bytes for produce requests"),
+                limit(heap * 2 / 5, Fault.OVERLOADED, "bytes for produce requests")
+                        .chargedTo(memory),
                 limit(limits.longPolls(), Fault.TOO_MANY_REQUESTS, "long polls"),
                 limit(limits.sseClients(), Fault.TOO_MANY_REQUESTS, "live tails"),
                 limit(limits.searches(), Fault.TOO_MANY_REQUESTS, "searches"),
-                limit(heap / 4, Fault.TOO_MANY_REQUESTS, "bytes for searches"),
+                limit(heap / 4, Fault.TOO_MANY_REQUESTS, "bytes for searches").chargedTo(memory),
                 limit(
-                        Math.max(limits.maxBodyBytes(), heap / 8),
-                        Fault.OVERLOADED,
-                        "bytes for encoding and decoding records"));
+                                Math.max(limits.maxBodyBytes(), heap / 8),
+                                Fault.OVERLOADED,
+                                "bytes for encoding and decoding records")
+                        .chargedTo(memory));
     }
 
     private static AdmissionLimit limit(long limit, Fault fault, String what) {

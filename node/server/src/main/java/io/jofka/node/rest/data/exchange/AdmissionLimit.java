@@ -1,6 +1,7 @@
 package io.jofka.node.rest.data.exchange;
 
 import io.jofka.api.fault.Fault;
+import io.jofka.node.common.MemoryBudget;
 import io.jofka.node.rest.Problem;
 import io.jofka.node.rest.ProblemException;
 import java.util.concurrent.atomic.AtomicLong;
@@ -9,11 +10,16 @@ import org.jspecify.annotations.Nullable;
 
 /** Limits how much is in use at one time, counted in requests or in bytes. Never waits. Thread-safe. */
 public final class AdmissionLimit {
+    private static final Problem NO_MEMORY = Problem.of(
+            Fault.OVERLOADED,
+            "The node has no memory for this request now. Retry it, make it smaller, or give the node more heap.");
+
     private final AtomicLong taken = new AtomicLong();
     private final LongAdder refusals = new LongAdder();
     private final long limit;
     private final Problem problem;
     private final @Nullable AdmissionLimit parent;
+    private final MemoryBudget.@Nullable Account memory;
 
     /** {@code fault} and {@code detail} describe the problem that clients receive when the limit is reached. */
     public AdmissionLimit(long limit, Fault fault, String detail) {
@@ -22,10 +28,12 @@ public final class AdmissionLimit {
 
     /** @param problem what clients receive when the limit is reached */
     public AdmissionLimit(long limit, Problem problem) {
-        this(limit, problem, null);
+        this(limit, problem, null, null);
     }
 
-    private AdmissionLimit(long limit, Problem problem, @Nullable AdmissionLimit parent) {
+    private AdmissionLimit(
+            long limit, Problem problem, @Nullable AdmissionLimit parent, MemoryBudget.@Nullable Account memory) {
+        this.memory = memory;
         this.limit = limit;
         this.problem = problem;
         this.parent = parent;
@@ -33,7 +41,12 @@ public final class AdmissionLimit {
 
     /** A new limit like this one, whose use also counts against {@code total}. */
     AdmissionLimit within(AdmissionLimit total) {
-        return new AdmissionLimit(limit, problem, total);
+        return new AdmissionLimit(limit, problem, total, null);
+    }
+
+    /** A new limit in bytes like this one, whose use also counts against the memory budget. */
+    AdmissionLimit chargedTo(MemoryBudget.Account account) {
+        return new AdmissionLimit(limit, problem, null, account);
     }
 
     /** Acquires {@code amount}, to be released with {@link #leave}. Throws a problem if the limit would be exceeded. */
@@ -41,24 +54,29 @@ public final class AdmissionLimit {
         if (!tryEnter(amount)) {
             AdmissionLimit full = parent == null || parent.hasRoom(amount) ? this : parent;
             full.refusals.increment();
-            throw new ProblemException(full.problem);
+            throw new ProblemException(
+                    full.memory != null && full.taken() + amount <= full.limit ? NO_MEMORY : full.problem);
         }
     }
 
     /**
      * Acquires {@code more}, or releases {@code held} and throws a problem. This is one step, so that growing requests
-     * cannot all reject each other. Only for a limit that is not within another.
+     * cannot all reject each other.
      */
-    void growOrLeave(long held, long more) {
-        if (taken.getAndUpdate(now -> now + more > limit ? now - held : now + more) + more > limit) {
-            refusals.increment();
-            throw new ProblemException(problem);
+    synchronized void growOrLeave(long held, long more) {
+        try {
+            enter(more);
+        } catch (ProblemException full) {
+            leave(held);
+            throw full;
         }
     }
 
     /** Acquires {@code amount} unless the limit would be exceeded. */
     public boolean tryEnter(long amount) {
-        if (taken.addAndGet(amount) > limit || (parent != null && !parent.tryEnter(amount))) {
+        if (taken.addAndGet(amount) > limit
+                || (parent != null && !parent.tryEnter(amount))
+                || (memory != null && !memory.tryReserve(amount))) {
             taken.addAndGet(-amount);
             return false;
         }
@@ -81,11 +99,16 @@ public final class AdmissionLimit {
         if (parent != null) {
             parent.force(amount);
         }
+        if (memory != null) {
+            memory.add(amount);
+        }
     }
 
     /** A snapshot; the answer may already be outdated. */
     public boolean hasRoom(long amount) {
-        return taken.get() + amount <= limit && (parent == null || parent.hasRoom(amount));
+        return taken.get() + amount <= limit
+                && (parent == null || parent.hasRoom(amount))
+                && (memory == null || amount <= memory.available());
     }
 
     public void leave(long amount) {

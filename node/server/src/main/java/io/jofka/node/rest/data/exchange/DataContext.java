@@ -1,6 +1,7 @@
 package io.jofka.node.rest.data.exchange;
 
 import io.jofka.node.common.Clock;
+import io.jofka.node.common.MemoryBudget;
 import io.jofka.node.rest.data.schema.TopicSchemas;
 import io.jofka.node.rest.stream.StreamGuard;
 import java.util.Objects;
@@ -26,8 +27,13 @@ public record DataContext(
         AtomicReference<Predicate<String>> heldTopics) {
     /** Call {@code streams().start()} before the first request. */
     public static DataContext of(
-            DataLimits limits, Clock clock, ResponseSender answers, DataMetrics metrics, boolean traces) {
-        Admission admission = Admission.of(limits);
+            DataLimits limits,
+            Clock clock,
+            ResponseSender answers,
+            DataMetrics metrics,
+            boolean traces,
+            MemoryBudget memory) {
+        Admission admission = Admission.of(limits, memory);
         metrics.watch(admission);
         return new DataContext(
                 limits,
