@@ -228,7 +228,7 @@ final class LogRecovery {
                     return;
                 }
                 // a truncation removes the seal, which may be all that tells of a compaction since the checkpoint
-                boolean mayBeCompacted = mayHaveGaps(0) || (truncated && (last(bases, i) || trustedTo < next));
+                boolean mayBeCompacted = mayHaveGaps(0) || (truncated && (last(bases, i) || trustedTo <= next));
                 if (!trusted(base, next, (int) size, mayBeCompacted) && !scan(bases, i, file, (int) size)) {
                     return;
                 }

@@ -19,7 +19,7 @@ class LogLifeSim {
     private static final Logger QUIET = Logger.getLogger("io.jofka.node.storage");
 
     /** Seeds that once found a bug. */
-    private static final long[] REGRESSIONS = {4_898, 10_034, 44_639, 48_269, 3_006_812_264L};
+    private static final long[] REGRESSIONS = {4_898, 10_034, 44_639, 48_269, 1_676_295_796, 3_006_812_264L};
 
     @BeforeAll
     static void silence() {
