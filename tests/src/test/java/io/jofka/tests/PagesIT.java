@@ -75,10 +75,10 @@ class PagesIT {
     private static final String WITH_GROUP =
             "./jofka topic create bills\n./jofka group reset billing --topic bills --to earliest\n";
 
-    /** The page that a method runs. */
+    /** The pages that a method runs. Each continues with the nodes and the shell of the one before. */
     @Retention(RetentionPolicy.RUNTIME)
     private @interface Page {
-        String value();
+        String[] value();
     }
 
     private static List<PageCommands.Block> blocks(Path page) {
@@ -93,7 +93,7 @@ class PagesIT {
     void everyPageWithCommandsIsRun() throws IOException {
         List<String> tested = Stream.of(PagesIT.class.getDeclaredMethods())
                 .flatMap(method -> Stream.ofNullable(method.getAnnotation(Page.class)))
-                .map(Page::value)
+                .flatMap(page -> Stream.of(page.value()))
                 .sorted()
                 .toList();
         try (Stream<Path> files = Files.walk(Folders.root().resolve("docs"))) {
@@ -138,13 +138,25 @@ class PagesIT {
     }
 
     @Test
-    @Page("docs/operate/operate.md")
+    @Page({
+        "docs/operate/cluster.md",
+        "docs/operate/replicas.md",
+        "docs/operate/upgrade.md",
+        "docs/operate/failures.md"
+    })
     void operate(TestInfo test, @TempDir Path folder) throws IOException {
         run(test, folder);
     }
 
     @Test
-    @Page("docs/operate/security.md")
+    @Page({
+        "docs/operate/security.md",
+        "docs/operate/logins.md",
+        "docs/operate/acls.md",
+        "docs/operate/securing.md",
+        "docs/operate/quotas.md",
+        "docs/operate/tls.md"
+    })
     void security(TestInfo test, @TempDir Path folder) throws IOException {
         run(test, folder);
     }
@@ -186,9 +198,12 @@ class PagesIT {
     }
 
     private static void run(TestInfo test, Path folder) throws IOException {
-        String page =
+        String[] pages =
                 test.getTestMethod().orElseThrow().getAnnotation(Page.class).value();
-        List<PageCommands.Block> blocks = blocks(Folders.root().resolve(page));
+        String page = String.join(", ", pages);
+        List<PageCommands.Block> blocks = Stream.of(pages)
+                .flatMap(name -> blocks(Folders.root().resolve(name)).stream())
+                .toList();
         Commands.Result result = runInOneShell(blocks, folder);
         StringBuilder printed = new StringBuilder(page + "\n" + result.out());
         for (int i = 0; Files.exists(folder.resolve(i + ".out")); i++) {

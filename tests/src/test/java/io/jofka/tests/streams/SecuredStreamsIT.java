@@ -33,7 +33,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** An application on a node that denies everything that no ACL allows: the rights are those of docs/use/streams.md. */
+/** An application on a node that denies everything that no ACL allows: the rights are those of docs/reference/streams.md. */
 class SecuredStreamsIT {
     private static final Duration DEADLINE = Duration.ofSeconds(60);
     private static final Topic<String, String> EVENTS = Topic.of("events", Serde.text(), Serde.text());
