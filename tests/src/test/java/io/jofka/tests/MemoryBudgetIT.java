@@ -114,7 +114,7 @@ class MemoryBudgetIT {
         api.createTopic(
                 "old",
                 1,
-                Map.of("remote.storage.enable", "true", "local.retention.ms", "1", "segment.bytes", "4000000"));
+                Map.of("remote.storage.enable", "true", "local.retention.ms", "1", "segment.bytes", "10000000"));
         for (int i = 0; i < 5; i++) {
             api.post("/topics/old/records", records(10, LARGE)).orFail();
         }

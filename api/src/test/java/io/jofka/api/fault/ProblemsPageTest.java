@@ -37,25 +37,21 @@ class ProblemsPageTest {
             the Kafka error code, or -1 where Kafka has none. Retriable means that the same request may succeed
             later without changes. This page is generated from the catalogue; do not edit it.
 
-            | slug | status | Kafka | gRPC | retriable | title |
+            | slug | status | Kafka | retriable | meaning | fix |
             |---|---|---|---|---|---|
             """);
+        Map<Fault, Advice> advice = Advice.all();
         for (Fault fault : faults) {
-            page.append("| [%s](#%s) | %d | %d | %s | %s | %s |\n"
+            Advice text = advice.getOrDefault(fault, new Advice("", ""));
+            page.append("| <a id=\"%s\"></a>`%s` | %d | %d | %s | %s | %s |\n"
                     .formatted(
                             fault.slug(),
                             fault.slug(),
                             fault.status(),
                             fault.kafkaCode(),
-                            fault.grpcCode(),
                             fault.retriable() ? "yes" : "no",
-                            fault.title()));
-        }
-        Map<Fault, Advice> advice = Advice.all();
-        for (Fault fault : faults) {
-            Advice text = advice.getOrDefault(fault, new Advice("", ""));
-            page.append("\n## %s\n\n%s\n\n**Cause:** %s\n\n**Fix:** %s\n"
-                    .formatted(fault.slug(), fault.title() + ".", text.cause(), text.cure()));
+                            text.cause(),
+                            text.cure()));
         }
         return page.toString();
     }

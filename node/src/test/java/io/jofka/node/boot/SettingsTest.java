@@ -11,7 +11,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.jofka.api.Units;
 import io.jofka.node.metadata.config.StartKeys;
-import io.jofka.node.settings.Setting;
 import io.jofka.node.settings.Settings;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -213,19 +212,8 @@ final class SettingsTest {
             - **Variables.** `${NAME}` and `${NAME:default}` are replaced in all values; `~` and `$NAME` only in paths.
             - **The file** is UTF-8, or UTF-16 with a byte order mark. Sections of one name are merged, and a list can stand for
               values with commas. Other text is taken literally: the rack `010` does not become 8, and `no` does not become false.
-
-            | key | default | range | meaning |
-            |---|---|---|---|
             """);
-        for (Setting setting : SettingsTable.ALL) {
-            String range = setting.min() == setting.max() ? "" : setting.min() + " to " + setting.max();
-            page.append("| `%s` | %s | %s | %s |\n"
-                    .formatted(
-                            setting.key(),
-                            setting.defaultValue().isEmpty() ? "" : "`" + setting.defaultValue() + "`",
-                            range,
-                            setting.doc()));
-        }
+        page.append(SettingsTables.bySubject());
         page.append(kafkasSettings());
         Path file = Path.of("../docs/reference/config.md");
         if ("update".equals(System.getProperty("golden"))) {

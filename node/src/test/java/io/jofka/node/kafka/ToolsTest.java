@@ -8,8 +8,8 @@ import static org.hamcrest.Matchers.hasSize;
 import static org.hamcrest.Matchers.is;
 
 import io.jofka.node.broker.ReplicaDescriptions.ProducerEntry;
-import io.jofka.node.controller.TopicAdmin.ConfigOp;
-import io.jofka.node.controller.TopicAdmin.ConfigOp.Kind;
+import io.jofka.node.metadata.MetadataCommand.ConfigOp;
+import io.jofka.node.metadata.MetadataCommand.ConfigOp.Kind;
 import io.jofka.node.metadata.PartitionImage;
 import io.jofka.node.records.kafka.PlainData;
 import java.io.IOException;

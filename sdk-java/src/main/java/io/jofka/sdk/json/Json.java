@@ -1,14 +1,38 @@
 package io.jofka.sdk.json;
 
+import io.jofka.api.json.JsonFault;
+import io.jofka.api.json.JsonTreeReader;
 import io.jofka.sdk.error.DataException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Reads and writes the JSON of the REST contract. Thread-safe. */
 public final class Json {
+    private static final JsonTreeReader.Options OPTIONS = new JsonTreeReader.Options(512, false, Json::number);
+
     private Json() {}
+
+    private static <T extends @Nullable Object> T parse(String text, Function<JsonTreeReader, T> read) {
+        byte[] utf8 = text.getBytes(StandardCharsets.UTF_8);
+        try {
+            return read.apply(new JsonTreeReader(utf8, 0, utf8.length, OPTIONS));
+        } catch (JsonFault e) {
+            int before = new String(utf8, 0, e.position(), StandardCharsets.UTF_8).length();
+            throw new DataException("Invalid JSON at character " + (before + 1) + ": " + e.getMessage() + ".", null);
+        }
+    }
+
+    /** Returns a long if the number fits into one, otherwise the nearest double. */
+    private static Number number(String text) {
+        try {
+            return text.indexOf('.') < 0 ? (Number) Long.valueOf(text) : (Number) Double.valueOf(text);
+        } catch (NumberFormatException noLong) {
+            return Double.valueOf(text);
+        }
+    }
 
     /**
      * Reads a record of the contract. Unknown members are ignored.
@@ -25,7 +49,7 @@ public final class Json {
      * @throws io.jofka.sdk.error.DataException if the text is not JSON
      */
     public static @Nullable Object value(String text) {
-        return JsonReader.read(text);
+        return Json.<@Nullable Object>parse(text, JsonTreeReader::read);
     }
 
     /**
@@ -34,12 +58,12 @@ public final class Json {
      * @throws io.jofka.sdk.error.DataException if the text is not JSON
      */
     public static Map<String, String> rawMembers(String text) {
-        return JsonReader.rawMembers(text);
+        return parse(text, JsonTreeReader::rawMembers);
     }
 
     /** Like {@link #rawMembers}, for the items of an array. */
     public static List<String> rawItems(String text) {
-        return JsonReader.rawItems(text);
+        return parse(text, JsonTreeReader::rawItems);
     }
 
     /** Like {@link #read}, for an array of records. */

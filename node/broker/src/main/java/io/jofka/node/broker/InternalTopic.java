@@ -6,10 +6,10 @@ import io.jofka.node.common.Outcome;
 import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.controller.TopicAdmin;
 import io.jofka.node.controller.TopicAdmin.Answer;
-import io.jofka.node.controller.TopicAdmin.Deleted;
-import io.jofka.node.controller.TopicAdmin.TopicRef;
 import io.jofka.node.controller.TopicAdmin.TopicSpec;
 import io.jofka.node.metadata.ClusterImage;
+import io.jofka.node.metadata.MetadataCommand.RemovedTopic;
+import io.jofka.node.metadata.MetadataCommand.TopicKey;
 import io.jofka.node.metadata.NodeImage;
 import io.jofka.node.metadata.TopicImage;
 import java.util.HashMap;
@@ -93,9 +93,9 @@ public final class InternalTopic {
             return false;
         }
         // validates a deletion: the result of validating a creation would depend on the nodes that are online
-        TopicRef ref = new TopicRef(Optional.of(name), Optional.empty(), Optional.empty());
+        TopicKey ref = new TopicKey(Optional.of(name), Optional.empty(), Optional.empty());
         return answered(admin.deleteTopics(List.of(ref), true, timeoutMs), timeoutMs)
-                .filter(outcome -> outcome instanceof Outcome.Refused<Deleted> refused
+                .filter(outcome -> outcome instanceof Outcome.Refused<RemovedTopic> refused
                         && refused.fault() == Fault.UNKNOWN_TOPIC_OR_PARTITION)
                 .isPresent();
     }

@@ -2,6 +2,7 @@ package io.jofka.node.coordinator;
 
 import io.jofka.node.common.Outcome;
 import io.jofka.node.common.RetryRule;
+import io.jofka.node.common.ShardRetries;
 import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.EffectiveConfigs;
 import io.jofka.node.shard.ShardAction;

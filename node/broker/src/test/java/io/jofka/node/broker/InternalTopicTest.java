@@ -11,9 +11,12 @@ import io.jofka.node.metadata.Decision;
 import io.jofka.node.metadata.EffectiveConfigs;
 import io.jofka.node.metadata.ImageReplay;
 import io.jofka.node.metadata.MetadataCommand;
+import io.jofka.node.metadata.MetadataCommand.CreatedTopic;
 import io.jofka.node.metadata.MetadataCommand.FenceNode;
+import io.jofka.node.metadata.MetadataCommand.Growth;
 import io.jofka.node.metadata.MetadataCommand.NewTopic;
 import io.jofka.node.metadata.MetadataCommand.RegisterNode;
+import io.jofka.node.metadata.MetadataCommand.RemovedTopic;
 import io.jofka.node.metadata.MetadataCommand.TopicKey;
 import io.jofka.node.metadata.MetadataImage;
 import io.jofka.node.metadata.MetadataLimits;
@@ -104,7 +107,7 @@ final class InternalTopicTest {
         }
 
         @Override
-        public CompletableFuture<Answer<Created>> createTopics(
+        public CompletableFuture<Answer<CreatedTopic>> createTopics(
                 List<TopicSpec> topics, boolean validateOnly, int timeoutMs) {
             List<NewTopic> asked = topics.stream()
                     .map(spec -> new NewTopic(
@@ -117,17 +120,18 @@ final class InternalTopicTest {
                     .toList();
             return answer(
                     decide(new MetadataCommand.CreateTopics(asked), validateOnly),
-                    new Created(NAME, new UUID(3, 3), 1, 1, Map.of()));
+                    new CreatedTopic(NAME, new UUID(3, 3), 1, 1, Map.of()));
         }
 
         @Override
-        public CompletableFuture<Answer<Deleted>> deleteTopics(
-                List<TopicRef> topics, boolean validateOnly, int timeoutMs) {
+        public CompletableFuture<Answer<RemovedTopic>> deleteTopics(
+                List<TopicKey> topics, boolean validateOnly, int timeoutMs) {
             List<TopicKey> asked = topics.stream()
                     .map(ref -> new TopicKey(ref.name(), ref.id(), ref.expectedChangedIndex()))
                     .toList();
             return answer(
-                    decide(new MetadataCommand.DeleteTopics(asked), validateOnly), new Deleted(NAME, new UUID(3, 3)));
+                    decide(new MetadataCommand.DeleteTopics(asked), validateOnly),
+                    new RemovedTopic(NAME, new UUID(3, 3)));
         }
 
         @Override

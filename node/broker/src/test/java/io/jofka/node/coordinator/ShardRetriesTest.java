@@ -5,6 +5,7 @@ import static org.hamcrest.Matchers.is;
 
 import io.jofka.api.fault.Fault;
 import io.jofka.node.common.Outcome;
+import io.jofka.node.common.ShardRetries;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;

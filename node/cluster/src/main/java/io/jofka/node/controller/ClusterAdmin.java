@@ -2,6 +2,7 @@ package io.jofka.node.controller;
 
 import io.jofka.node.controller.TopicAdmin.Answer;
 import io.jofka.node.metadata.MetadataCommand;
+import io.jofka.node.metadata.MetadataCommand.ElectLeaders.Election;
 import io.jofka.node.metadata.MetadataLevel;
 import java.util.List;
 import java.util.Optional;
@@ -54,19 +55,6 @@ public interface ClusterAdmin {
 
     /** Raises the metadata to this level, which a feature needs and all nodes support. Returns the level. */
     CompletableFuture<Answer<Integer>> raiseLevel(int level, int timeoutMs);
-
-    /** Which replica to elect. */
-    enum Election {
-        /** The first replica, if it is in sync. */
-        PREFERRED,
-        /** The replica named in the ballot, if it is in sync. */
-        DESIGNATED,
-        /**
-         * If no in-sync or eligible replica is online: the online replica named in the ballot, or any other. Records
-         * that exist only on offline replicas are lost.
-         */
-        UNCLEAN
-    }
 
     /** @param node the new leader, or -1 to let the controller choose */
     record Ballot(Place place, int node) {}

@@ -1,10 +1,14 @@
 package io.jofka.node.controller;
 
 import io.jofka.node.common.Outcome;
+import io.jofka.node.metadata.MetadataCommand.ConfigOp;
+import io.jofka.node.metadata.MetadataCommand.CreatedTopic;
+import io.jofka.node.metadata.MetadataCommand.Growth;
+import io.jofka.node.metadata.MetadataCommand.RemovedTopic;
+import io.jofka.node.metadata.MetadataCommand.TopicKey;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -13,9 +17,9 @@ import java.util.concurrent.CompletableFuture;
  * and local partitions are open or removed. Futures never fail: each item has its own outcome, in request order.
  */
 public interface TopicAdmin {
-    CompletableFuture<Answer<Created>> createTopics(List<TopicSpec> topics, boolean validateOnly, int timeoutMs);
+    CompletableFuture<Answer<CreatedTopic>> createTopics(List<TopicSpec> topics, boolean validateOnly, int timeoutMs);
 
-    CompletableFuture<Answer<Deleted>> deleteTopics(List<TopicRef> topics, boolean validateOnly, int timeoutMs);
+    CompletableFuture<Answer<RemovedTopic>> deleteTopics(List<TopicKey> topics, boolean validateOnly, int timeoutMs);
 
     CompletableFuture<Answer<Grown>> createPartitions(List<Growth> growths, boolean validateOnly, int timeoutMs);
 
@@ -33,18 +37,6 @@ public interface TopicAdmin {
             Map<Integer, List<Integer>> assignment,
             Map<String, String> configs) {}
 
-    /**
-     * A topic by name or id. If it has changed since {@code expectedChangedIndex}, the request is rejected with
-     * PRECONDITION_FAILED.
-     */
-    record TopicRef(Optional<String> name, Optional<UUID> id, Optional<Long> expectedChangedIndex) {}
-
-    /**
-     * Increases a topic to {@code totalPartitions}; {@code assignment} has the replicas of the new partitions in order,
-     * or is empty.
-     */
-    record Growth(String topic, int totalPartitions, List<List<Integer>> assignment) {}
-
     /** {@code name} is a topic name or, for {@code NODE}, a node id or empty for the cluster-wide default. */
     record ConfigChange(Resource resource, String name, List<ConfigOp> ops, Optional<Long> expectedChangedIndex) {}
 
@@ -57,22 +49,8 @@ public interface TopicAdmin {
         CLIENT_METRICS
     }
 
-    /** Kafka's incremental operations (KIP-339). DELETE ignores {@code value}. */
-    record ConfigOp(Kind kind, String key, String value) {
-        public enum Kind {
-            SET,
-            DELETE,
-            APPEND,
-            SUBTRACT
-        }
-    }
-
     /** {@code index} is a committed metadata index that includes all successful changes. */
     record Answer<T>(long index, List<Outcome<T>> outcomes) {}
-
-    record Created(String name, UUID id, int partitions, int replicationFactor, Map<String, String> configs) {}
-
-    record Deleted(String name, UUID id) {}
 
     record Grown(String name, int totalPartitions) {}
 

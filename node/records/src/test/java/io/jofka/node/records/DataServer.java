@@ -172,7 +172,10 @@ public class DataServer implements AutoCloseable {
 
     private static void check(HttpRequest request, HttpResponse<String> answer) {
         String address = request.uri().getRawPath();
-        boolean ours = CONTRACT.contract().find(request.method(), address).isPresent()
+        boolean ours = CONTRACT.contract()
+                        .match(request.method(), address)
+                        .operation()
+                        .isPresent()
                 && !answer.headers().firstValue("content-type").orElse("").isEmpty();
         if (ours) {
             assertThat(answer.body(), CONTRACT.faults(request.method(), address, answer), empty());

@@ -2,6 +2,10 @@ package io.jofka.node.records;
 
 import io.jofka.node.common.Outcome;
 import io.jofka.node.controller.TopicAdmin;
+import io.jofka.node.metadata.MetadataCommand.CreatedTopic;
+import io.jofka.node.metadata.MetadataCommand.Growth;
+import io.jofka.node.metadata.MetadataCommand.RemovedTopic;
+import io.jofka.node.metadata.MetadataCommand.TopicKey;
 import io.jofka.node.metadata.TopicImage;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -15,19 +19,21 @@ final class MemoryTopicAdmin implements TopicAdmin {
     }
 
     @Override
-    public CompletableFuture<Answer<Created>> createTopics(
+    public CompletableFuture<Answer<CreatedTopic>> createTopics(
             List<TopicSpec> topics, boolean validateOnly, int timeoutMs) {
-        List<Outcome<Created>> outcomes = topics.stream()
-                .<Outcome<Created>>map(spec -> {
+        List<Outcome<CreatedTopic>> outcomes = topics.stream()
+                .<Outcome<CreatedTopic>>map(spec -> {
                     TopicImage made = images.topic(spec.name(), spec.partitions(), spec.configs());
-                    return new Outcome.Ok<>(new Created(spec.name(), made.id(), spec.partitions(), 1, spec.configs()));
+                    return new Outcome.Ok<>(
+                            new CreatedTopic(spec.name(), made.id(), spec.partitions(), 1, spec.configs()));
                 })
                 .toList();
         return CompletableFuture.completedFuture(new Answer<>(images.current().index(), outcomes));
     }
 
     @Override
-    public CompletableFuture<Answer<Deleted>> deleteTopics(List<TopicRef> topics, boolean validateOnly, int timeoutMs) {
+    public CompletableFuture<Answer<RemovedTopic>> deleteTopics(
+            List<TopicKey> topics, boolean validateOnly, int timeoutMs) {
         throw new UnsupportedOperationException("the data path deletes no topics");
     }
 

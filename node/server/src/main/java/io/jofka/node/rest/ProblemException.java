@@ -1,12 +1,10 @@
 package io.jofka.node.rest;
 
 import io.jofka.api.fault.Fault;
+import io.jofka.node.common.Outcome;
 import java.io.Serial;
 
-/**
- * Ends the handling of a request with a problem from anywhere in the REST edge. Never leaves the edge: error handlers
- * and mappers turn it into the response.
- */
+/** Ends the blocking code that handles a request with a problem. State machines and futures return an {@link Outcome} instead. */
 public final class ProblemException extends RuntimeException {
     @Serial
     private static final long serialVersionUID = 1L;
@@ -37,6 +35,17 @@ public final class ProblemException extends RuntimeException {
     /** For an invalid query parameter. */
     public static ProblemException parameter(String name, String detail) {
         return new ProblemException(Problem.of(Fault.INVALID_PARAMETER, detail).at("?" + name));
+    }
+
+    /** Returns the value of an outcome, or throws its rejection as a problem. */
+    public static <T> T valueOrThrow(Outcome<T> outcome) {
+        return switch (outcome) {
+            case Outcome.Ok<T>(T value) -> value;
+            case Outcome.Refused<T>(Fault fault, String detail, String pointer) -> {
+                Problem problem = Problem.of(fault, detail.isEmpty() || detail.endsWith(".") ? detail : detail + ".");
+                throw new ProblemException(pointer.isEmpty() ? problem : problem.at(pointer));
+            }
+        };
     }
 
     public boolean isClosing() {

@@ -2,8 +2,8 @@ package io.jofka.node.security;
 
 import io.jofka.node.access.QuotaKey;
 import io.jofka.node.access.QuotaTable;
-import io.jofka.node.access.TokenBucket;
 import io.jofka.node.common.Clock;
+import io.jofka.node.common.TokenBucket;
 import io.micrometer.core.instrument.FunctionTimer;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.nio.charset.StandardCharsets;
@@ -20,6 +20,9 @@ import java.util.function.Supplier;
  * Thread-safe.
  */
 public final class ClientQuotas {
+    /** Apache Kafka measures rates over the same time. */
+    private static final int BURST_SECONDS = 10;
+
     private static final int MAX_BUCKETS = 100_000;
     private static final long CLEANUP_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -100,7 +103,7 @@ public final class ClientQuotas {
     public double burst(QuotaKey key, String user, String clientId) {
         return quotas.get()
                 .limit(key, user, clientId)
-                .map(limit -> limit.rate() * TokenBucket.BURST_SECONDS)
+                .map(limit -> limit.rate() * BURST_SECONDS)
                 .orElse(Double.POSITIVE_INFINITY);
     }
 
@@ -149,7 +152,7 @@ public final class ClientQuotas {
             cleanedNanos = now;
             buckets.values().removeIf(bucket -> bucket.tokens().isFull(bucket.rate(), now));
         }
-        TokenBucket tokens = known == null ? new TokenBucket(rate, now) : known.tokens();
+        TokenBucket tokens = known == null ? new TokenBucket(BURST_SECONDS, rate, now) : known.tokens();
         if (known != null || buckets.size() < MAX_BUCKETS) {
             buckets.put(group, new Bucket(tokens, rate));
         }

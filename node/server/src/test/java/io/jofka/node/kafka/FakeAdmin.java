@@ -9,6 +9,11 @@ import io.jofka.node.common.TopicPartition;
 import io.jofka.node.controller.ClusterAdmin;
 import io.jofka.node.controller.TopicAdmin;
 import io.jofka.node.metadata.MetadataCommand;
+import io.jofka.node.metadata.MetadataCommand.CreatedTopic;
+import io.jofka.node.metadata.MetadataCommand.ElectLeaders.Election;
+import io.jofka.node.metadata.MetadataCommand.Growth;
+import io.jofka.node.metadata.MetadataCommand.RemovedTopic;
+import io.jofka.node.metadata.MetadataCommand.TopicKey;
 import io.jofka.node.metadata.TopicImage;
 import java.nio.file.Path;
 import java.util.List;
@@ -44,7 +49,7 @@ public final class FakeAdmin implements TopicAdmin, ClusterAdmin, ProducerIds, R
     }
 
     @Override
-    public CompletableFuture<Answer<Created>> createTopics(
+    public CompletableFuture<Answer<CreatedTopic>> createTopics(
             List<TopicSpec> topics, boolean validateOnly, int timeoutMs) {
         return each(topics, spec -> {
             if (cluster.current().topic(spec.name()).isPresent()) {
@@ -61,12 +66,13 @@ public final class FakeAdmin implements TopicAdmin, ClusterAdmin, ProducerIds, R
             if (validateOnly) {
                 cluster.remove(spec.name());
             }
-            return new Outcome.Ok<>(new Created(spec.name(), made.id(), partitions, 1, spec.configs()));
+            return new Outcome.Ok<>(new CreatedTopic(spec.name(), made.id(), partitions, 1, spec.configs()));
         });
     }
 
     @Override
-    public CompletableFuture<Answer<Deleted>> deleteTopics(List<TopicRef> topics, boolean validateOnly, int timeoutMs) {
+    public CompletableFuture<Answer<RemovedTopic>> deleteTopics(
+            List<TopicKey> topics, boolean validateOnly, int timeoutMs) {
         return each(topics, ref -> {
             Optional<TopicImage> known = ref.name()
                     .flatMap(name -> cluster.current().topic(name))
@@ -75,7 +81,8 @@ public final class FakeAdmin implements TopicAdmin, ClusterAdmin, ProducerIds, R
                 return refused(ref.name().isPresent() ? Fault.UNKNOWN_TOPIC_OR_PARTITION : Fault.UNKNOWN_TOPIC_ID);
             }
             cluster.remove(known.get().name());
-            return new Outcome.Ok<>(new Deleted(known.get().name(), known.get().id()));
+            return new Outcome.Ok<>(
+                    new RemovedTopic(known.get().name(), known.get().id()));
         });
     }
 

@@ -11,6 +11,12 @@ import io.jofka.node.controller.QuorumAdmin;
 import io.jofka.node.controller.TopicAdmin;
 import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.MetadataCommand;
+import io.jofka.node.metadata.MetadataCommand.ConfigOp;
+import io.jofka.node.metadata.MetadataCommand.CreatedTopic;
+import io.jofka.node.metadata.MetadataCommand.ElectLeaders.Election;
+import io.jofka.node.metadata.MetadataCommand.Growth;
+import io.jofka.node.metadata.MetadataCommand.RemovedTopic;
+import io.jofka.node.metadata.MetadataCommand.TopicKey;
 import io.jofka.node.metadata.NodeImage;
 import io.jofka.node.metadata.PartitionImage;
 import io.jofka.node.metadata.TopicImage;
@@ -91,12 +97,12 @@ public final class FakeCluster implements MetadataImages, TopicAdmin, ClusterAdm
     }
 
     @Override
-    public CompletableFuture<Answer<Created>> createTopics(
+    public CompletableFuture<Answer<CreatedTopic>> createTopics(
             List<TopicSpec> topics, boolean validateOnly, int timeoutMs) {
         return each(topics, spec -> create(spec, validateOnly));
     }
 
-    private Outcome<Created> create(TopicSpec spec, boolean validateOnly) {
+    private Outcome<CreatedTopic> create(TopicSpec spec, boolean validateOnly) {
         if (!spec.name().matches("[a-zA-Z0-9._-]{1,249}") || spec.name().matches("\\.{1,2}")) {
             return no(Fault.INVALID_TOPIC, "Not a topic name.", "/name");
         }
@@ -128,7 +134,7 @@ public final class FakeCluster implements MetadataImages, TopicAdmin, ClusterAdm
                     new TopicImage(spec.name(), id, false, partitions(partitions), spec.configs(), index, index));
             commit(byName, image.configs());
         }
-        return new Outcome.Ok<>(new Created(spec.name(), id, partitions, 1, spec.configs()));
+        return new Outcome.Ok<>(new CreatedTopic(spec.name(), id, partitions, 1, spec.configs()));
     }
 
     private static List<PartitionImage> partitions(int count) {
@@ -140,7 +146,8 @@ public final class FakeCluster implements MetadataImages, TopicAdmin, ClusterAdm
     }
 
     @Override
-    public CompletableFuture<Answer<Deleted>> deleteTopics(List<TopicRef> topics, boolean validateOnly, int timeoutMs) {
+    public CompletableFuture<Answer<RemovedTopic>> deleteTopics(
+            List<TopicKey> topics, boolean validateOnly, int timeoutMs) {
         return each(topics, ref -> {
             TopicImage topic = image.topic(ref.name().orElse("")).orElseThrow();
             if (!validateOnly) {
@@ -148,7 +155,7 @@ public final class FakeCluster implements MetadataImages, TopicAdmin, ClusterAdm
                 byName.remove(topic.name());
                 commit(byName, image.configs());
             }
-            return new Outcome.Ok<>(new Deleted(topic.name(), topic.id()));
+            return new Outcome.Ok<>(new RemovedTopic(topic.name(), topic.id()));
         });
     }
 

@@ -1,5 +1,7 @@
 package io.jofka.node.tier;
 
+import static io.jofka.node.rest.ProblemException.valueOrThrow;
+
 import com.google.common.base.Throwables;
 import io.jofka.api.fault.Fault;
 import io.jofka.api.model.BackupChoice;
@@ -15,7 +17,6 @@ import io.jofka.api.model.BackupStatus;
 import io.jofka.api.model.RestoreReport;
 import io.jofka.api.model.UsedOffsets;
 import io.jofka.node.common.Outcome;
-import io.jofka.node.groups.rest.GroupCalls;
 import io.jofka.node.rest.CallerAccess;
 import io.jofka.node.rest.Parameters;
 import io.jofka.node.rest.ProblemException;
@@ -147,13 +148,13 @@ public final class BackupsResource {
     }
 
     private <T> T audited(String operation, String details, Outcome<T> outcome) {
-        return GroupCalls.value(audit.report(
+        return valueOrThrow(audit.report(
                         operation, "cluster", details, CompletableFuture.completedFuture(outcome), ChangeAudit::fault)
                 .join());
     }
 
     static <T> T read(Supplier<T> call) {
-        return GroupCalls.value(attempt(call));
+        return valueOrThrow(attempt(call));
     }
 
     private static <T> Outcome<T> attempt(Supplier<T> call) {

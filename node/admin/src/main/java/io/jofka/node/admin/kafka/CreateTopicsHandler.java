@@ -3,13 +3,13 @@ package io.jofka.node.admin.kafka;
 import io.jofka.node.access.ResourceType;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.controller.MetadataServices;
-import io.jofka.node.controller.TopicAdmin.Created;
 import io.jofka.node.controller.TopicAdmin.TopicSpec;
 import io.jofka.node.kafka.HandlerReply;
 import io.jofka.node.kafka.KafkaLimits;
 import io.jofka.node.kafka.RequestContext;
 import io.jofka.node.kafka.handler.AdminHandling;
 import io.jofka.node.kafka.handler.TopicIds;
+import io.jofka.node.metadata.MetadataCommand.CreatedTopic;
 import io.jofka.node.metadata.TopicNames;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -120,7 +120,7 @@ record CreateTopicsHandler(MetadataServices metadata, KafkaLimits limits, KafkaC
     private HandlerReply answer(
             CreateTopicsResponseData response,
             List<TopicSpec> specs,
-            List<Outcome<Created>> outcomes,
+            List<Outcome<CreatedTopic>> outcomes,
             RequestContext call,
             boolean validateOnly) {
         for (int i = 0; i < specs.size(); i++) {
@@ -141,7 +141,7 @@ record CreateTopicsHandler(MetadataServices metadata, KafkaLimits limits, KafkaC
         return new HandlerReply.Now(response);
     }
 
-    private CreatableTopicResult created(Created created, RequestContext call) {
+    private CreatableTopicResult created(CreatedTopic created, RequestContext call) {
         CreatableTopicResult result = new CreatableTopicResult()
                 .setName(created.name())
                 .setTopicId(TopicIds.of(created.id()))

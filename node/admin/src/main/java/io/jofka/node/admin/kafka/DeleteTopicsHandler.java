@@ -7,14 +7,14 @@ import io.jofka.node.common.Outcome;
 import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.controller.MetadataServices;
 import io.jofka.node.controller.TopicAdmin;
-import io.jofka.node.controller.TopicAdmin.Deleted;
-import io.jofka.node.controller.TopicAdmin.TopicRef;
 import io.jofka.node.kafka.HandlerReply;
 import io.jofka.node.kafka.KafkaLimits;
 import io.jofka.node.kafka.RequestContext;
 import io.jofka.node.kafka.handler.AdminHandling;
 import io.jofka.node.kafka.handler.TopicIds;
 import io.jofka.node.metadata.ClusterImage;
+import io.jofka.node.metadata.MetadataCommand.RemovedTopic;
+import io.jofka.node.metadata.MetadataCommand.TopicKey;
 import io.jofka.node.metadata.TopicImage;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -63,8 +63,8 @@ final class DeleteTopicsHandler {
                 .map(state ->
                         topic(state).map(topic -> topic.partitions().size()).orElse(0))
                 .toList();
-        List<TopicRef> refs = states.stream()
-                .map(state -> new TopicRef(
+        List<TopicKey> refs = states.stream()
+                .map(state -> new TopicKey(
                         Optional.ofNullable(state.name()),
                         state.name() == null ? Optional.of(TopicIds.of(state.topicId())) : Optional.empty(),
                         Optional.empty()))
@@ -73,7 +73,7 @@ final class DeleteTopicsHandler {
         return new HandlerReply.Later(topics.deleteTopics(refs, false, timeoutMs)
                 .thenApply(gone -> {
                     for (int i = 0; i < states.size(); i++) {
-                        if (gone.outcomes().get(i) instanceof Outcome.Ok<Deleted>) {
+                        if (gone.outcomes().get(i) instanceof Outcome.Ok<RemovedTopic>) {
                             call.changedPartitions(partitions.get(i));
                         }
                     }
@@ -145,7 +145,7 @@ final class DeleteTopicsHandler {
     private static HandlerReply answer(
             DeleteTopicsResponseData response,
             List<DeleteTopicState> states,
-            List<Outcome<Deleted>> outcomes,
+            List<Outcome<RemovedTopic>> outcomes,
             RequestContext call) {
         for (int i = 0; i < states.size(); i++) {
             DeleteTopicState state = states.get(i);

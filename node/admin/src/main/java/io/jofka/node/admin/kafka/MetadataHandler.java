@@ -7,7 +7,6 @@ import io.jofka.node.common.Outcome;
 import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.controller.MetadataServices;
 import io.jofka.node.controller.TopicAdmin;
-import io.jofka.node.controller.TopicAdmin.Created;
 import io.jofka.node.controller.TopicAdmin.TopicSpec;
 import io.jofka.node.kafka.HandlerReply;
 import io.jofka.node.kafka.KafkaConfig;
@@ -17,6 +16,7 @@ import io.jofka.node.kafka.handler.BrokerEndpoints;
 import io.jofka.node.kafka.handler.TopicIds;
 import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.EffectiveConfigs;
+import io.jofka.node.metadata.MetadataCommand.CreatedTopic;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.metadata.TopicNames;
 import io.jofka.node.metadata.config.ConfigKey;
@@ -142,11 +142,11 @@ final class MetadataHandler {
     }
 
     /** Counts new partitions for the client's quota, and logs failures, which the response cannot carry. */
-    private void report(List<TopicSpec> asked, List<Outcome<Created>> outcomes, RequestContext call) {
+    private void report(List<TopicSpec> asked, List<Outcome<CreatedTopic>> outcomes, RequestContext call) {
         for (int i = 0; i < asked.size(); i++) {
             switch (outcomes.get(i)) {
-                case Outcome.Ok<Created>(Created created) -> call.changedPartitions(created.partitions());
-                case Outcome.Refused<Created> no -> {
+                case Outcome.Ok<CreatedTopic>(CreatedTopic created) -> call.changedPartitions(created.partitions());
+                case Outcome.Refused<CreatedTopic> no -> {
                     if (no.fault() != Fault.TOPIC_ALREADY_EXISTS) {
                         log.note(
                                 "Topic " + asked.get(i).name() + " cannot be created automatically: " + no.detail(),

@@ -79,11 +79,9 @@ public final class DamageResource {
                 && !found.damaged().isEmpty()) {
             affected.beforeLoss(topic, id);
         }
-        return switch (damage.ask(partition.leader(), id, Action.ACCEPT_LOSS).join()) {
-            case Outcome.Ok<Report> ok -> ok.value().givenUp();
-            case Outcome.Refused<Report> refused ->
-                throw new ProblemException(Problem.of(refused.fault(), refused.detail()));
-        };
+        return ProblemException.valueOrThrow(
+                        damage.ask(partition.leader(), id, Action.ACCEPT_LOSS).join())
+                .givenUp();
     }
 
     private DamageReport report(

@@ -15,6 +15,9 @@ import io.jofka.node.broker.ReplicaDescriptions;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.controller.TopicAdmin;
 import io.jofka.node.metadata.ClusterImage;
+import io.jofka.node.metadata.MetadataCommand.CreatedTopic;
+import io.jofka.node.metadata.MetadataCommand.RemovedTopic;
+import io.jofka.node.metadata.MetadataCommand.TopicKey;
 import io.jofka.node.metadata.OffsetGaps;
 import io.jofka.node.metadata.PartitionImage;
 import io.jofka.node.metadata.TopicImage;
@@ -108,9 +111,9 @@ public final class TopicsResource {
                 orDefault(spec.replicationFactor(), "replicationFactor", Fault.INVALID_REPLICATION_FACTOR),
                 assignment(spec.assignment()),
                 spec.configs() == null ? Map.of() : ConfigText.values(spec.configs()));
-        MetadataChanges.Done<TopicAdmin.Created> done = changes.await(
+        MetadataChanges.Done<CreatedTopic> done = changes.await(
                 platform.metadata().topics().createTopics(List.of(wanted), dryRun, timeoutMs), timeoutMs, "");
-        TopicAdmin.Created created = done.value();
+        CreatedTopic created = done.value();
         if (dryRun) {
             return Response.ok(new TopicPlan(
                             created.name(),
@@ -222,8 +225,8 @@ public final class TopicsResource {
         TopicImage topic = views.find(name);
         Optional<Long> expected = TopicVersions.expected(ifMatch, topic);
         CallerAccess.current().requireQuota(QuotaKey.CONTROLLER_MUTATION_RATE);
-        TopicAdmin.TopicRef ref = new TopicAdmin.TopicRef(Optional.of(name), Optional.empty(), expected);
-        MetadataChanges.Done<TopicAdmin.Deleted> done = changes.await(
+        TopicKey ref = new TopicKey(Optional.of(name), Optional.empty(), expected);
+        MetadataChanges.Done<RemovedTopic> done = changes.await(
                 platform.metadata().topics().deleteTopics(List.of(ref), dryRun, timeoutMs), timeoutMs, "");
         if (dryRun) {
             return Response.ok(loss(topic)).build();

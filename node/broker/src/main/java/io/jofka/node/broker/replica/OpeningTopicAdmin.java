@@ -1,6 +1,10 @@
 package io.jofka.node.broker.replica;
 
 import io.jofka.node.controller.TopicAdmin;
+import io.jofka.node.metadata.MetadataCommand.CreatedTopic;
+import io.jofka.node.metadata.MetadataCommand.Growth;
+import io.jofka.node.metadata.MetadataCommand.RemovedTopic;
+import io.jofka.node.metadata.MetadataCommand.TopicKey;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -14,12 +18,14 @@ public record OpeningTopicAdmin(TopicAdmin topics, Broker broker) implements Top
     }
 
     @Override
-    public CompletableFuture<Answer<Created>> createTopics(List<TopicSpec> specs, boolean validateOnly, int timeoutMs) {
+    public CompletableFuture<Answer<CreatedTopic>> createTopics(
+            List<TopicSpec> specs, boolean validateOnly, int timeoutMs) {
         return opened(topics.createTopics(specs, validateOnly, timeoutMs));
     }
 
     @Override
-    public CompletableFuture<Answer<Deleted>> deleteTopics(List<TopicRef> refs, boolean validateOnly, int timeoutMs) {
+    public CompletableFuture<Answer<RemovedTopic>> deleteTopics(
+            List<TopicKey> refs, boolean validateOnly, int timeoutMs) {
         return topics.deleteTopics(refs, validateOnly, timeoutMs);
     }
 

@@ -1,7 +1,7 @@
 package io.jofka.node.broker.replica;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import java.util.concurrent.TimeUnit;
+import io.jofka.node.common.TokenBucket;
 
 /**
  * Limits the rate at which replicas that are being moved are fetched by this node, or from it. A token bucket: fills at
@@ -11,12 +11,10 @@ import java.util.concurrent.TimeUnit;
  */
 final class ReplicaThrottle {
     static final long UNLIMITED = Long.MAX_VALUE;
-    private static final double NANOS = TimeUnit.SECONDS.toNanos(1);
 
     // guarded by this
     private long bytesPerSecond = UNLIMITED;
-    private double tokens;
-    private long filledNanos;
+    private TokenBucket bucket = new TokenBucket(1, 0, 0);
 
     /**
      * @param rate bytes per second, 1 or more
@@ -28,48 +26,36 @@ final class ReplicaThrottle {
             return false;
         }
         if (bytesPerSecond == UNLIMITED) {
-            tokens = rate;
-            filledNanos = nowNanos;
+            bucket = new TokenBucket(1, (double) rate, nowNanos);
         } else {
-            fill(nowNanos);
+            // the time so far counts at the old rate
+            var _ = tokens(nowNanos);
         }
         bytesPerSecond = rate;
-        tokens = Math.min(tokens, (double) rate);
         return true;
-    }
-
-    private void fill(long nowNanos) {
-        double more = bytesPerSecond * ((nowNanos - filledNanos) / NANOS);
-        tokens = Math.min((double) bytesPerSecond, tokens + Math.max(0, more));
-        filledNanos = nowNanos;
     }
 
     synchronized boolean isLimited() {
         return bytesPerSecond != UNLIMITED;
     }
 
+    private double tokens(long nowNanos) {
+        return bucket.available((double) bytesPerSecond, nowNanos);
+    }
+
     /** Bytes that may be fetched now; 0 while the bucket is overdrawn. */
     synchronized long available(long nowNanos) {
-        if (bytesPerSecond == UNLIMITED) {
-            return UNLIMITED;
-        }
-        fill(nowNanos);
-        return tokens < 1 ? 0 : (long) tokens;
+        return isLimited() ? Math.max(0, (long) tokens(nowNanos)) : UNLIMITED;
     }
 
     synchronized void took(long bytes, long nowNanos) {
-        if (bytesPerSecond != UNLIMITED) {
-            fill(nowNanos);
-            tokens -= bytes;
+        if (isLimited()) {
+            bucket.use((double) bytes, (double) bytesPerSecond, nowNanos);
         }
     }
 
     /** Milliseconds until the next fetch is allowed; 0 if it is allowed now. */
     synchronized long waitMs(long nowNanos) {
-        if (bytesPerSecond == UNLIMITED) {
-            return 0;
-        }
-        fill(nowNanos);
-        return tokens >= 1 ? 0 : (long) Math.ceil((1 - tokens) / bytesPerSecond * 1_000);
+        return isLimited() ? Math.max(0, (long) Math.ceil((1 - tokens(nowNanos)) / bytesPerSecond * 1_000)) : 0;
     }
 }

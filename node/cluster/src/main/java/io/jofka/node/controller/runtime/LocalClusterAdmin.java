@@ -9,6 +9,7 @@ import io.jofka.node.metadata.MetadataCommand;
 import io.jofka.node.metadata.MetadataCommand.DecommissionNode;
 import io.jofka.node.metadata.MetadataCommand.DrainNode;
 import io.jofka.node.metadata.MetadataCommand.ElectLeaders;
+import io.jofka.node.metadata.MetadataCommand.ElectLeaders.Election;
 import io.jofka.node.metadata.MetadataCommand.MoveReplicas;
 import io.jofka.node.metadata.MetadataCommand.RaiseMetadataLevel;
 import io.jofka.node.metadata.MetadataCommand.UnregisterNode;
@@ -28,11 +29,7 @@ record LocalClusterAdmin(ItemCommands commands) implements ClusterAdmin {
     public CompletableFuture<Answer<Integer>> electLeaders(
             Election kind, List<Ballot> ballots, boolean validateOnly, int timeoutMs) {
         ElectLeaders command = new ElectLeaders(
-                switch (kind) {
-                    case PREFERRED -> ElectLeaders.Election.PREFERRED;
-                    case DESIGNATED -> ElectLeaders.Election.DESIGNATED;
-                    case UNCLEAN -> ElectLeaders.Election.UNCLEAN;
-                },
+                kind,
                 ballots.stream().map(ballot -> partition(ballot.place())).toList(),
                 ballots.stream().map(Ballot::node).toList());
         return commands.each(

@@ -7,8 +7,12 @@ import io.jofka.node.controller.TopicAdmin;
 import io.jofka.node.metadata.MetadataCommand;
 import io.jofka.node.metadata.MetadataCommand.AlterConfigs;
 import io.jofka.node.metadata.MetadataCommand.CreateTopics;
+import io.jofka.node.metadata.MetadataCommand.CreatedTopic;
 import io.jofka.node.metadata.MetadataCommand.DeleteTopics;
 import io.jofka.node.metadata.MetadataCommand.GrowTopics;
+import io.jofka.node.metadata.MetadataCommand.Growth;
+import io.jofka.node.metadata.MetadataCommand.RemovedTopic;
+import io.jofka.node.metadata.MetadataCommand.TopicKey;
 import io.jofka.node.metadata.NamedConfigs;
 import java.util.List;
 import java.util.Optional;
@@ -19,7 +23,7 @@ record LocalTopicAdmin(ItemCommands commands, RandomSource seed, Optional<String
         implements TopicAdmin {
 
     @Override
-    public CompletableFuture<Answer<Created>> createTopics(
+    public CompletableFuture<Answer<CreatedTopic>> createTopics(
             List<TopicSpec> topics, boolean validateOnly, int timeoutMs) {
         CreateTopics command = new CreateTopics(topics.stream()
                 .map(topic -> new MetadataCommand.NewTopic(
@@ -30,26 +34,20 @@ record LocalTopicAdmin(ItemCommands commands, RandomSource seed, Optional<String
                         topic.assignment(),
                         topic.configs()))
                 .toList());
-        return commands.each(command, topics, validateOnly, timeoutMs, (_, made) -> made.map(LocalTopicAdmin::created));
+        return commands.each(command, topics, validateOnly, timeoutMs, (_, made) -> made);
     }
 
     @Override
-    public CompletableFuture<Answer<Deleted>> deleteTopics(List<TopicRef> topics, boolean validateOnly, int timeoutMs) {
-        DeleteTopics command = new DeleteTopics(topics.stream()
-                .map(topic -> new MetadataCommand.TopicKey(topic.name(), topic.id(), topic.expectedChangedIndex()))
-                .toList());
+    public CompletableFuture<Answer<RemovedTopic>> deleteTopics(
+            List<TopicKey> topics, boolean validateOnly, int timeoutMs) {
+        DeleteTopics command = new DeleteTopics(topics);
         // the active controller may have other settings than this node
         boolean dryRun = validateOnly || deletionRefusal.isPresent();
-        return commands.each(
-                command,
-                topics,
-                dryRun,
-                timeoutMs,
-                (_, removed) -> unlessDisabled(removed.map(topic -> new Deleted(topic.name(), topic.id()))));
+        return commands.each(command, topics, dryRun, timeoutMs, (_, removed) -> unlessDisabled(removed));
     }
 
-    private Outcome<Deleted> unlessDisabled(Outcome<Deleted> outcome) {
-        return outcome instanceof Outcome.Ok<Deleted> && deletionRefusal.isPresent()
+    private Outcome<RemovedTopic> unlessDisabled(Outcome<RemovedTopic> outcome) {
+        return outcome instanceof Outcome.Ok<RemovedTopic> && deletionRefusal.isPresent()
                 ? new Outcome.Refused<>(Fault.POLICY_VIOLATION, deletionRefusal.get(), "")
                 : outcome;
     }
@@ -57,10 +55,7 @@ record LocalTopicAdmin(ItemCommands commands, RandomSource seed, Optional<String
     @Override
     public CompletableFuture<Answer<Grown>> createPartitions(
             List<Growth> growths, boolean validateOnly, int timeoutMs) {
-        GrowTopics command = new GrowTopics(growths.stream()
-                .map(growth ->
-                        new MetadataCommand.Growth(growth.topic(), growth.totalPartitions(), growth.assignment()))
-                .toList());
+        GrowTopics command = new GrowTopics(growths);
         return commands.each(
                 command,
                 growths,
@@ -83,23 +78,7 @@ record LocalTopicAdmin(ItemCommands commands, RandomSource seed, Optional<String
             case GROUP -> NamedConfigs.GROUP.key(change.name());
             case CLIENT_METRICS -> NamedConfigs.CLIENT_METRICS.key(change.name());
         };
-        List<MetadataCommand.ConfigOp> ops = change.ops().stream()
-                .map(op -> new MetadataCommand.ConfigOp(kind(op.kind()), op.key(), op.value()))
-                .toList();
         return new MetadataCommand.ConfigChange(
-                change.resource() == Resource.TOPIC, name, ops, change.expectedChangedIndex());
-    }
-
-    private static MetadataCommand.ConfigOp.Kind kind(ConfigOp.Kind kind) {
-        return switch (kind) {
-            case SET -> MetadataCommand.ConfigOp.Kind.SET;
-            case DELETE -> MetadataCommand.ConfigOp.Kind.DELETE;
-            case APPEND -> MetadataCommand.ConfigOp.Kind.APPEND;
-            case SUBTRACT -> MetadataCommand.ConfigOp.Kind.SUBTRACT;
-        };
-    }
-
-    private static Created created(MetadataCommand.CreatedTopic made) {
-        return new Created(made.name(), made.id(), made.partitions(), made.replicationFactor(), made.configs());
+                change.resource() == Resource.TOPIC, name, change.ops(), change.expectedChangedIndex());
     }
 }

@@ -1,6 +1,6 @@
 package io.jofka.node.controller.runtime;
 
-import io.jofka.node.controller.TopicAdmin.Created;
+import io.jofka.node.metadata.MetadataCommand.CreatedTopic;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.Map;
@@ -17,7 +17,7 @@ final class MetadataChild {
         Plane node = Plane.start(config);
         out.println("ready");
         for (int i = 0; ; i++) {
-            Created made = node.create(arguments[1] + "-" + i, 1 + i % 3, Map.of());
+            CreatedTopic made = node.create(arguments[1] + "-" + i, 1 + i % 3, Map.of());
             out.println("ack " + made.name() + " " + made.id());
         }
     }

@@ -10,12 +10,12 @@ import static org.hamcrest.Matchers.is;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.controller.ClusterAdmin.Ballot;
-import io.jofka.node.controller.ClusterAdmin.Election;
 import io.jofka.node.controller.ClusterAdmin.Place;
 import io.jofka.node.controller.TopicAdmin.Answer;
-import io.jofka.node.controller.TopicAdmin.Created;
-import io.jofka.node.controller.TopicAdmin.Deleted;
-import io.jofka.node.controller.TopicAdmin.TopicRef;
+import io.jofka.node.metadata.MetadataCommand.CreatedTopic;
+import io.jofka.node.metadata.MetadataCommand.ElectLeaders.Election;
+import io.jofka.node.metadata.MetadataCommand.RemovedTopic;
+import io.jofka.node.metadata.MetadataCommand.TopicKey;
 import io.jofka.node.metadata.TopicImage;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,7 +45,7 @@ class MetadataPlaneTest {
     void topicsSurviveARestartWithTheirIdsAndSettings() throws Exception {
         UUID id;
         try (Plane node = Plane.start(directory)) {
-            Created made = node.create("orders", 3, Map.of("retention.ms", "1000"));
+            CreatedTopic made = node.create("orders", 3, Map.of("retention.ms", "1000"));
             id = made.id();
             assertThat(made.partitions(), is(3));
             assertThat(
@@ -172,10 +172,10 @@ class MetadataPlaneTest {
                                     after.topic(id).map(TopicImage::name).orElse("gone")))));
             node.create("a", 1, Map.of());
             assertThat(seen, contains("a"));
-            Answer<Deleted> gone = node.plane()
+            Answer<RemovedTopic> gone = node.plane()
                     .topics()
                     .deleteTopics(
-                            List.of(new TopicRef(Optional.of("a"), Optional.empty(), Optional.empty())), false, 60_000)
+                            List.of(new TopicKey(Optional.of("a"), Optional.empty(), Optional.empty())), false, 60_000)
                     .get(60, TimeUnit.SECONDS);
             assertThat(gone.outcomes().getFirst(), instanceOf(Outcome.Ok.class));
             assertThat(seen, contains("a", "gone"));
@@ -186,12 +186,12 @@ class MetadataPlaneTest {
     @Test
     void manyWaitingCommandsShareFewCommits() throws Exception {
         try (Plane node = Plane.start(directory)) {
-            List<CompletableFuture<Answer<Created>>> answers = new ArrayList<>();
+            List<CompletableFuture<Answer<CreatedTopic>>> answers = new ArrayList<>();
             for (int i = 0; i < 500; i++) {
                 answers.add(
                         node.plane().topics().createTopics(List.of(Plane.spec("t" + i, 1, Map.of())), false, 20_000));
             }
-            for (CompletableFuture<Answer<Created>> answer : answers) {
+            for (CompletableFuture<Answer<CreatedTopic>> answer : answers) {
                 assertThat(answer.get(20, TimeUnit.SECONDS).outcomes().getFirst(), instanceOf(Outcome.Ok.class));
             }
             assertThat(node.plane().images().current().topics().size(), is(500));
@@ -213,7 +213,7 @@ class MetadataPlaneTest {
     void validationChangesNothing() throws Exception {
         try (Plane node = Plane.start(directory)) {
             long index = node.plane().images().current().index();
-            Answer<Created> answer = node.plane()
+            Answer<CreatedTopic> answer = node.plane()
                     .topics()
                     .createTopics(List.of(Plane.spec("a", 1, Map.of())), true, 60_000)
                     .get(60, TimeUnit.SECONDS);
@@ -261,13 +261,13 @@ class MetadataPlaneTest {
     void callsAfterTheEndAreRefusedAndDoNotHang() throws Exception {
         Plane node = Plane.start(directory);
         node.close();
-        Answer<Created> answer = node.plane()
+        Answer<CreatedTopic> answer = node.plane()
                 .topics()
                 .createTopics(List.of(Plane.spec("a", 1, Map.of())), false, 1_000)
                 .get(60, TimeUnit.SECONDS);
-        Outcome<Created> outcome = answer.outcomes().getFirst();
+        Outcome<CreatedTopic> outcome = answer.outcomes().getFirst();
         assertThat(outcome, instanceOf(Outcome.Refused.class));
-        assertThat(((Outcome.Refused<Created>) outcome).fault(), is(Fault.SHUTTING_DOWN));
+        assertThat(((Outcome.Refused<CreatedTopic>) outcome).fault(), is(Fault.SHUTTING_DOWN));
     }
 
     @Test

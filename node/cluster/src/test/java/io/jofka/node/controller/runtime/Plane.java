@@ -7,8 +7,8 @@ import io.jofka.node.common.Outcome;
 import io.jofka.node.common.SecureRandomSource;
 import io.jofka.node.consensus.KafkaRaftMetadataLog;
 import io.jofka.node.controller.TopicAdmin.Answer;
-import io.jofka.node.controller.TopicAdmin.Created;
 import io.jofka.node.controller.TopicAdmin.TopicSpec;
+import io.jofka.node.metadata.MetadataCommand.CreatedTopic;
 import io.jofka.node.metadata.NodeImage.Endpoint;
 import io.jofka.node.sim.AdvancingClock;
 import io.jofka.node.storage.disk.NioDisk;
@@ -68,13 +68,13 @@ record Plane(MetadataPlane plane, List<String> events, List<Throwable> faults, A
         return new TopicSpec(name, partitions, 1, Map.of(), configs);
     }
 
-    Created create(String name, int partitions, Map<String, String> configs) throws Exception {
-        Answer<Created> answer = plane.topics()
+    CreatedTopic create(String name, int partitions, Map<String, String> configs) throws Exception {
+        Answer<CreatedTopic> answer = plane.topics()
                 .createTopics(List.of(spec(name, partitions, configs)), false, 60_000)
                 .get(60, TimeUnit.SECONDS);
         return switch (answer.outcomes().getFirst()) {
-            case Outcome.Ok<Created>(Created made) -> made;
-            case Outcome.Refused<Created> no -> throw new AssertionError(no.fault() + ": " + no.detail());
+            case Outcome.Ok<CreatedTopic>(CreatedTopic made) -> made;
+            case Outcome.Refused<CreatedTopic> no -> throw new AssertionError(no.fault() + ": " + no.detail());
         };
     }
 

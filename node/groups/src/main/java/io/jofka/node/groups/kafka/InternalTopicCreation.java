@@ -4,11 +4,11 @@ import io.jofka.api.fault.Fault;
 import io.jofka.node.access.ResourceType;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.controller.TopicAdmin;
-import io.jofka.node.controller.TopicAdmin.Created;
 import io.jofka.node.controller.TopicAdmin.TopicSpec;
 import io.jofka.node.groups.message.GroupAnswer.Notice;
 import io.jofka.node.groups.streams.Topology.InternalTopic;
 import io.jofka.node.kafka.RequestContext;
+import io.jofka.node.metadata.MetadataCommand.CreatedTopic;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -62,13 +62,13 @@ record InternalTopicCreation(TopicAdmin topics) {
     }
 
     /** Empty if the topic exists now; another member may have been faster. */
-    private static String failure(String name, Outcome<Created> outcome, RequestContext call) {
+    private static String failure(String name, Outcome<CreatedTopic> outcome, RequestContext call) {
         return switch (outcome) {
-            case Outcome.Ok<Created>(Created created) -> {
+            case Outcome.Ok<CreatedTopic>(CreatedTopic created) -> {
                 call.changedPartitions(created.partitions());
                 yield "";
             }
-            case Outcome.Refused<Created> refused ->
+            case Outcome.Refused<CreatedTopic> refused ->
                 refused.fault() == Fault.TOPIC_ALREADY_EXISTS ? "" : name + ": " + refused.detail();
         };
     }

@@ -3,11 +3,11 @@ package io.jofka.node.groups.message;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.common.RetryRule;
+import io.jofka.node.common.ShardRetries;
 import io.jofka.node.groups.message.GroupRequest.CommitInTransaction;
 import io.jofka.node.groups.message.GroupRequest.CommitOffsets;
 import io.jofka.node.groups.message.GroupRequest.ConsumerHeartbeat;
 import io.jofka.node.groups.message.GroupRequest.DeleteGroup;
-import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
 
@@ -16,37 +16,24 @@ import java.util.Set;
  * coordinator moves, and if a repeat does no harm.
  */
 public final class GroupRetries implements RetryRule<Outcome<?>> {
-    /** Nothing was done, and another coordinator or a later attempt may succeed. */
-    private static final Set<Fault> MOVING = EnumSet.of(
-            Fault.NOT_COORDINATOR,
-            Fault.COORDINATOR_NOT_AVAILABLE,
-            Fault.COORDINATOR_LOAD_IN_PROGRESS,
-            Fault.STARTING,
-            Fault.SHUTTING_DOWN);
 
     private final GroupRequest<?> request;
-    private boolean perhapsDone;
+    private final ShardRetries retries;
 
     public GroupRetries(GroupRequest<?> request) {
         this.request = request;
+        this.retries = new ShardRetries(isRepeatable() ? Set.of(Fault.OUTCOME_UNKNOWN) : Set.of());
     }
 
     @Override
     public Optional<Outcome<?>> after(Outcome<?> outcome, boolean timeLeft) {
-        if (outcome instanceof Outcome.Refused<?>(Fault fault, String detail, String _)) {
-            boolean unknown = fault == Fault.OUTCOME_UNKNOWN;
-            perhapsDone |= unknown;
-            if (timeLeft && !mayBeOvertaken() && (MOVING.contains(fault) || (unknown && isRepeatable()))) {
-                return Optional.empty();
-            }
-            if (perhapsDone && MOVING.contains(fault)) {
-                return Optional.of(new Outcome.Refused<>(Fault.OUTCOME_UNKNOWN, detail));
-            }
-            if (perhapsDone && request instanceof DeleteGroup && fault == Fault.GROUP_ID_NOT_FOUND) {
-                return Optional.of(new Outcome.Ok<>(new GroupAnswer.DeletedGroup()));
-            }
+        if (retries.mayHaveExecuted()
+                && request instanceof DeleteGroup
+                && outcome instanceof Outcome.Refused<?> refused
+                && refused.fault() == Fault.GROUP_ID_NOT_FOUND) {
+            return Optional.of(new Outcome.Ok<>(new GroupAnswer.DeletedGroup()));
         }
-        return Optional.of(outcome);
+        return retries.after(outcome, timeLeft && !mayBeOvertaken());
     }
 
     /**

@@ -1,5 +1,7 @@
 package io.jofka.node.groups.rest;
 
+import static io.jofka.node.rest.ProblemException.valueOrThrow;
+
 import io.jofka.api.fault.Fault;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.common.Timeouts;
@@ -9,7 +11,6 @@ import io.jofka.node.groups.message.GroupAnswer;
 import io.jofka.node.groups.message.GroupAnswer.Listed;
 import io.jofka.node.groups.message.GroupRequest;
 import io.jofka.node.groups.message.GroupRequest.ListGroups;
-import io.jofka.node.rest.ProblemException;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
@@ -29,7 +30,7 @@ public record GroupCalls(ConsumerGroups groups) {
 
     /** The groups of all coordinators. */
     public List<Listed> list(ListGroups request) {
-        return value(await(groups.list(request, PATIENCE_MS), 0)).groups();
+        return valueOrThrow(await(groups.list(request, PATIENCE_MS), 0)).groups();
     }
 
     /** The node that currently coordinates the group, or empty if there is none. */
@@ -56,7 +57,7 @@ public record GroupCalls(ConsumerGroups groups) {
 
     /** Returns the answer, or throws a rejection as a problem. */
     public <A extends GroupAnswer> A ask(GroupRequest<A> request) {
-        return value(outcome(request));
+        return valueOrThrow(outcome(request));
     }
 
     public <A extends GroupAnswer> Outcome<A> outcome(GroupRequest<A> request) {
@@ -69,14 +70,6 @@ public record GroupCalls(ConsumerGroups groups) {
      */
     public <A extends GroupAnswer> CompletableFuture<Outcome<A>> begin(GroupRequest<A> request, int waitMs) {
         return groups.ask(request, waitMs + PATIENCE_MS);
-    }
-
-    public static <A> A value(Outcome<A> outcome) {
-        return switch (outcome) {
-            case Outcome.Ok<A>(A answer) -> answer;
-            case Outcome.Refused<A>(Fault fault, String detail, String _) ->
-                throw new ProblemException(fault, sentence(detail));
-        };
     }
 
     /** Adds the full stop that details from the state machines lack. */

@@ -1,5 +1,7 @@
 package io.jofka.node.groups.rest;
 
+import static io.jofka.node.rest.ProblemException.valueOrThrow;
+
 import io.jofka.api.fault.Fault;
 import io.jofka.api.model.FetchPosition;
 import io.jofka.api.model.OffsetMove;
@@ -237,7 +239,7 @@ record OffsetResets(GroupCalls groups, MetadataImages images, OffsetService offs
                 && fault == Fault.UNKNOWN_MEMBER_ID) {
             throw new ProblemException(Fault.NON_EMPTY_GROUP, GroupCalls.sentence(detail));
         }
-        GroupCalls.value(outcome).results().stream()
+        valueOrThrow(outcome).results().stream()
                 .flatMap(Optional::stream)
                 .findFirst()
                 .ifPresent(fault -> {

@@ -3,19 +3,24 @@ package io.jofka.node.groups.coordinator;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.controller.TopicAdmin;
+import io.jofka.node.metadata.MetadataCommand.CreatedTopic;
+import io.jofka.node.metadata.MetadataCommand.Growth;
+import io.jofka.node.metadata.MetadataCommand.RemovedTopic;
+import io.jofka.node.metadata.MetadataCommand.TopicKey;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** Topics that are there already: nobody may change them, only ask what could be done. */
 public final class NoChanges implements TopicAdmin {
     @Override
-    public CompletableFuture<Answer<Created>> createTopics(
+    public CompletableFuture<Answer<CreatedTopic>> createTopics(
             List<TopicSpec> topics, boolean validateOnly, int timeoutMs) {
         throw new AssertionError("made " + topics);
     }
 
     @Override
-    public CompletableFuture<Answer<Deleted>> deleteTopics(List<TopicRef> topics, boolean validateOnly, int timeoutMs) {
+    public CompletableFuture<Answer<RemovedTopic>> deleteTopics(
+            List<TopicKey> topics, boolean validateOnly, int timeoutMs) {
         if (!validateOnly) {
             throw new AssertionError("deleted " + topics);
         }

@@ -1,5 +1,7 @@
 package io.jofka.node.queues.coordinator;
 
+import static io.jofka.node.rest.ProblemException.valueOrThrow;
+
 import io.jofka.api.fault.Fault;
 import io.jofka.node.broker.FetchService;
 import io.jofka.node.broker.PartitionOffsets;
@@ -11,6 +13,7 @@ import io.jofka.node.groups.coordinator.ConsumerGroups;
 import io.jofka.node.groups.coordinator.OtherGroups;
 import io.jofka.node.groups.message.GroupRequest;
 import io.jofka.node.groups.message.GroupState;
+import io.jofka.node.metadata.MetadataCommand.ConfigOp;
 import io.jofka.node.metadata.MetadataRecord;
 import io.jofka.node.metadata.PartitionImage;
 import io.jofka.node.metadata.config.ConfigKey;
@@ -165,8 +168,7 @@ public record QueueAdmin(Platform platform, QueueCoordination queues, ConsumerGr
     }
 
     private Start start(TopicPartition partition, long offset) {
-        PartitionOffsets now =
-                QueueCoordination.value(platform.partitions().offsets().offsets(partition, -1));
+        PartitionOffsets now = valueOrThrow(platform.partitions().offsets().offsets(partition, -1));
         boolean followsRecords = offset > now.logStartOffset() && offset <= now.logEndOffset();
         return Start.newBuilder()
                 .setOffset(offset)
@@ -207,7 +209,7 @@ public record QueueAdmin(Platform platform, QueueCoordination queues, ConsumerGr
                     .outcomes()
                     .getFirst();
             if (!(outcome instanceof Outcome.Refused<Long> refused) || refused.fault() != Fault.PRECONDITION_FAILED) {
-                var _ = QueueCoordination.value(outcome);
+                var _ = valueOrThrow(outcome);
                 return next;
             } else if (platform.clock().nanos() - deadlineNanos > 0 || !catchUp()) {
                 throw new ProblemException(Fault.OVERLOADED, "Too many queues are being changed at the same time.");
@@ -224,11 +226,11 @@ public record QueueAdmin(Platform platform, QueueCoordination queues, ConsumerGr
         }
     }
 
-    public void configure(String name, List<TopicAdmin.ConfigOp> ops, boolean validateOnly) {
+    public void configure(String name, List<ConfigOp> ops, boolean validateOnly) {
         if (!ops.isEmpty()) {
             TopicAdmin.ConfigChange change =
                     new TopicAdmin.ConfigChange(TopicAdmin.Resource.GROUP, name, ops, Optional.empty());
-            var _ = QueueCoordination.value(platform.metadata()
+            var _ = valueOrThrow(platform.metadata()
                     .topics()
                     .alterConfigs(List.of(change), validateOnly, TIMEOUT_MS)
                     .join()
@@ -240,7 +242,7 @@ public record QueueAdmin(Platform platform, QueueCoordination queues, ConsumerGr
     /** For what coordinators of earlier versions would ignore. */
     public void requireUpgradedNodes() {
         if (platform.images().current().metadataLevel() < MetadataRecord.Feature.SCHEDULES_LEVEL) {
-            var _ = QueueCoordination.value(platform.metadata()
+            var _ = valueOrThrow(platform.metadata()
                     .cluster()
                     .raiseLevel(MetadataRecord.Feature.SCHEDULES_LEVEL, TIMEOUT_MS)
                     .join()
@@ -249,13 +251,13 @@ public record QueueAdmin(Platform platform, QueueCoordination queues, ConsumerGr
         }
     }
 
-    public static TopicAdmin.ConfigOp set(ConfigKey key, String value) {
-        return new TopicAdmin.ConfigOp(TopicAdmin.ConfigOp.Kind.SET, key.name(), value);
+    public static ConfigOp set(ConfigKey key, String value) {
+        return new ConfigOp(ConfigOp.Kind.SET, key.name(), value);
     }
 
     /** Throws a problem if consumers of the Kafka protocol use the queue. */
     public void requireNoMembers(QueueRef queue) {
-        int members = QueueCoordination.value(queues.describe(queue).join()).getMembersCount();
+        int members = valueOrThrow(queues.describe(queue).join()).getMembersCount();
         if (members > 0) {
             throw new ProblemException(Fault.NON_EMPTY_GROUP, "The queue has " + members + " share consumers.");
         }
@@ -274,7 +276,7 @@ public record QueueAdmin(Platform platform, QueueCoordination queues, ConsumerGr
             configure(
                     name,
                     configKeys.stream()
-                            .map(key -> new TopicAdmin.ConfigOp(TopicAdmin.ConfigOp.Kind.DELETE, key, ""))
+                            .map(key -> new ConfigOp(ConfigOp.Kind.DELETE, key, ""))
                             .toList(),
                     false);
             return true;
@@ -311,9 +313,7 @@ public record QueueAdmin(Platform platform, QueueCoordination queues, ConsumerGr
                             .map(one -> new Entry(
                                     one.getKey(),
                                     "share",
-                                    QueueCoordination.value(one.getValue().join())
-                                                            .getMembersCount()
-                                                    == 0
+                                    valueOrThrow(one.getValue().join()).getMembersCount() == 0
                                             ? GroupState.EMPTY
                                             : GroupState.STABLE))
                             .toList();

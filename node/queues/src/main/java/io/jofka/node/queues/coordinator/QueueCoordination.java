@@ -1,5 +1,7 @@
 package io.jofka.node.queues.coordinator;
 
+import static io.jofka.node.rest.ProblemException.valueOrThrow;
+
 import io.jofka.api.fault.Fault;
 import io.jofka.node.broker.FetchService;
 import io.jofka.node.broker.PartitionOffsets;
@@ -198,7 +200,7 @@ public final class QueueCoordination implements AutoCloseable {
     public Reply ask(Request.Builder request) {
         CompletableFuture<Outcome<Reply>> answer = begin(request);
         try {
-            return value(answer.get());
+            return valueOrThrow(answer.get());
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
             var _ = answer.thenAccept(late -> giveBack(request, late));
@@ -214,16 +216,6 @@ public final class QueueCoordination implements AutoCloseable {
             reply.getRangesList().forEach(range -> all.giveBack(range, range.getFirst()));
             var _ = begin(request.setExchange(all.exchange()));
         }
-    }
-
-    public static <T> T value(Outcome<T> outcome) {
-        return switch (outcome) {
-            case Outcome.Ok<T>(T value) -> value;
-            case Outcome.Refused<T>(Fault fault, String detail, String pointer) -> {
-                Problem problem = Problem.of(fault, detail.endsWith(".") ? detail : detail + ".");
-                throw new ProblemException(pointer.isEmpty() ? problem : problem.at(pointer));
-            }
-        };
     }
 
     /** Runs work that blocks on another thread; a problem that it throws becomes a refusal. */

@@ -1,5 +1,7 @@
 package io.jofka.node.queues.coordinator;
 
+import static io.jofka.node.rest.ProblemException.valueOrThrow;
+
 import io.jofka.api.batch.BatchBuilder;
 import io.jofka.api.batch.BatchFields;
 import io.jofka.api.batch.BatchReader;
@@ -38,8 +40,8 @@ public record ScheduledRecords(Platform platform, LongAdder produced) {
         try {
             return (state.hasProducerId()
                             ? result.setProblem(produce(schedule, state))
-                            : result.setProducerId(QueueCoordination.value(
-                                    platform.producerIds().next().join())))
+                            : result.setProducerId(
+                                    valueOrThrow(platform.producerIds().next().join())))
                     .build();
         } catch (RuntimeException failure) {
             return result.setProblem(

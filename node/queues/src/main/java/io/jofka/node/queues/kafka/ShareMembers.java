@@ -1,5 +1,7 @@
 package io.jofka.node.queues.kafka;
 
+import static io.jofka.node.rest.ProblemException.valueOrThrow;
+
 import io.jofka.node.access.ResourceType;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.controller.MetadataImages;
@@ -153,7 +155,7 @@ record ShareMembers(MetadataImages images, QueueAdmin admin) {
             return CompletableFuture.completedFuture(group.setErrorCode(Errors.GROUP_AUTHORIZATION_FAILED.code()));
         }
         QueueCoordination queues = admin.queues();
-        return queues.inBackground(() -> QueueCoordination.value(
+        return queues.inBackground(() -> valueOrThrow(
                                 queues.describe(queues.catalog().get(name)).join())
                         .getMembersList())
                 .thenApply(outcome -> switch (outcome) {

@@ -1,5 +1,7 @@
 package io.jofka.node.queues.kafka;
 
+import static io.jofka.node.rest.ProblemException.valueOrThrow;
+
 import io.jofka.node.access.ResourceType;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
@@ -69,7 +71,7 @@ record ShareOffsets(MetadataImages images, QueueAdmin admin) {
         Map<String, Map<Integer, PartitionProgress>> known = new TreeMap<>();
         queues.catalog().find(asked.groupId()).ifPresent(queue -> {
             for (PartitionProgress progress :
-                    QueueCoordination.value(queues.describe(queue).join()).getPartitionsList()) {
+                    valueOrThrow(queues.describe(queue).join()).getPartitionsList()) {
                 TopicPartition partition = Ids.of(progress.getPartition());
                 images.current()
                         .topic(partition.topicId())

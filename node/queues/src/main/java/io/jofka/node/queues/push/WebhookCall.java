@@ -1,8 +1,9 @@
 package io.jofka.node.queues.push;
 
+import static io.jofka.node.rest.ProblemException.valueOrThrow;
+
 import io.jofka.node.common.Clock;
 import io.jofka.node.queues.coordinator.Deliveries;
-import io.jofka.node.queues.coordinator.QueueCoordination;
 import io.jofka.node.queues.proto.Attempt;
 import io.jofka.node.queues.proto.PushTarget;
 import io.jofka.node.server.Platform;
@@ -42,10 +43,7 @@ public record WebhookCall(Attempt attempt, long retryAfterMs) {
     public static Attempt test(Platform platform, Destinations destinations, PushTarget target) {
         Clock clock = platform.clock();
         try (WebhookClient client = new WebhookClient(
-                destinations,
-                QueueCoordination.value(destinations.check(target.getUrl())),
-                WebhookClient.Dialer.SYSTEM,
-                clock)) {
+                destinations, valueOrThrow(destinations.check(target.getUrl())), WebhookClient.Dialer.SYSTEM, clock)) {
             return post(
                             client,
                             WebhookMessage.test(target, platform.node().random().nextUuid(), clock.wallMs()),

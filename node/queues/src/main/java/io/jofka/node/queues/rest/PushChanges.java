@@ -1,14 +1,15 @@
 package io.jofka.node.queues.rest;
 
+import static io.jofka.node.rest.ProblemException.valueOrThrow;
+
 import com.google.protobuf.ByteString;
 import io.jofka.api.fault.Fault;
 import io.jofka.api.model.Push;
 import io.jofka.api.model.PushSpec;
-import io.jofka.node.controller.TopicAdmin;
+import io.jofka.node.metadata.MetadataCommand.ConfigOp;
 import io.jofka.node.metadata.config.QueueConfigs;
 import io.jofka.node.queues.coordinator.Owner;
 import io.jofka.node.queues.coordinator.QueueAdmin;
-import io.jofka.node.queues.coordinator.QueueCoordination;
 import io.jofka.node.queues.coordinator.QueueRef;
 import io.jofka.node.queues.proto.Attempt;
 import io.jofka.node.queues.proto.Definition;
@@ -55,7 +56,7 @@ record PushChanges(Platform platform, QueueAdmin admin, Destinations destination
             admin.requireUpgradedNodes();
         }
         String details = "origin=" + Destinations.origin(target.getUrl());
-        QueueRef changed = QueueCoordination.value(admin.audited("setQueuePush", queue.name(), details, () -> {
+        QueueRef changed = valueOrThrow(admin.audited("setQueuePush", queue.name(), details, () -> {
                     if (!queue.definition().hasPush()) {
                         admin.configure(queue.name(), schedule(queue.name()), false);
                     }
@@ -169,10 +170,10 @@ record PushChanges(Platform platform, QueueAdmin admin, Destinations destination
     }
 
     /** Endpoints are down for hours. Values that somebody has chosen stay. */
-    private List<TopicAdmin.ConfigOp> schedule(String queue) {
+    private List<ConfigOp> schedule(String queue) {
         Map<String, String> own = admin.queues().catalog().ownConfigs(queue);
         String backoff = own.get(QueueConfigs.BACKOFF.name());
-        List<TopicAdmin.ConfigOp> ops = new ArrayList<>();
+        List<ConfigOp> ops = new ArrayList<>();
         if (backoff == null || backoff.equals(QueueChanges.DEFAULTS.get(QueueConfigs.BACKOFF))) {
             ops.add(QueueAdmin.set(QueueConfigs.BACKOFF, BACKOFF_MS));
         }
@@ -184,7 +185,7 @@ record PushChanges(Platform platform, QueueAdmin admin, Destinations destination
 
     Attempt test(QueueRef queue) {
         requirePush(queue);
-        return QueueCoordination.value(admin.audited(
+        return valueOrThrow(admin.audited(
                         "testQueuePush",
                         queue.name(),
                         "",
@@ -201,7 +202,7 @@ record PushChanges(Platform platform, QueueAdmin admin, Destinations destination
 
     void delete(QueueRef queue) {
         requirePush(queue);
-        var _ = QueueCoordination.value(admin.audited(
+        var _ = valueOrThrow(admin.audited(
                         "deleteQueuePush",
                         queue.name(),
                         "",

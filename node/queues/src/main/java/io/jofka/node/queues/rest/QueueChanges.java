@@ -1,14 +1,15 @@
 package io.jofka.node.queues.rest;
 
+import static io.jofka.node.rest.ProblemException.valueOrThrow;
+
 import io.jofka.api.fault.Fault;
 import io.jofka.api.model.QueueSpec;
 import io.jofka.node.access.AclOperation;
 import io.jofka.node.access.ResourceType;
-import io.jofka.node.controller.TopicAdmin;
+import io.jofka.node.metadata.MetadataCommand.ConfigOp;
 import io.jofka.node.metadata.config.ConfigKey;
 import io.jofka.node.metadata.config.QueueConfigs;
 import io.jofka.node.queues.coordinator.QueueAdmin;
-import io.jofka.node.queues.coordinator.QueueCoordination;
 import io.jofka.node.queues.coordinator.QueueRef;
 import io.jofka.node.rest.CallerAccess;
 import io.jofka.node.rest.Parameters;
@@ -56,7 +57,7 @@ record QueueChanges(Platform platform, QueueAdmin admin) {
                         "'" + Parameters.shown(key) + "' is not a configuration of queues.");
             }
         }
-        List<TopicAdmin.ConfigOp> ops = ConfigText.ops(given);
+        List<ConfigOp> ops = ConfigText.ops(given);
         checkDeadLetterTopic(name, next(ops, QueueConfigs.DEAD_LETTER_TOPIC), topics, !known.containsAll(topics));
         before.ifPresent(queue -> next(ops, QueueConfigs.ORDER).ifPresent(order -> checkOrder(queue, order)));
         before.stream()
@@ -74,7 +75,7 @@ record QueueChanges(Platform platform, QueueAdmin admin) {
                 .anyMatch(key -> !next(ops, key).orElse("0").equals("0"))) {
             admin.requireUpgradedNodes();
         }
-        return QueueCoordination.value(admin.audited(
+        return valueOrThrow(admin.audited(
                         before.isEmpty() ? "createQueue" : "updateQueue", name, "topics=" + topics, () -> {
                             if (before.isEmpty()) {
                                 admin.requireCreatable(name);
@@ -110,11 +111,10 @@ record QueueChanges(Platform platform, QueueAdmin admin) {
     }
 
     /** The value that the operations give a key; empty if they leave it as it is. */
-    private static Optional<String> next(List<TopicAdmin.ConfigOp> ops, ConfigKey key) {
+    private static Optional<String> next(List<ConfigOp> ops, ConfigKey key) {
         return ops.stream()
                 .filter(op -> op.key().equals(key.name()))
-                .map(op ->
-                        op.kind() == TopicAdmin.ConfigOp.Kind.SET ? op.value().strip() : key.defaultValue())
+                .map(op -> op.kind() == ConfigOp.Kind.SET ? op.value().strip() : key.defaultValue())
                 .findFirst();
     }
 
@@ -133,9 +133,7 @@ record QueueChanges(Platform platform, QueueAdmin admin) {
     /** Open records have been stored with or without their keys. */
     private void checkOrder(QueueRef queue, String order) {
         if (!order.equals(admin.queues().catalog().value(queue.name(), QueueConfigs.ORDER))
-                && QueueCoordination.value(admin.queues().describe(queue).join())
-                                .getOpen()
-                        > 0) {
+                && valueOrThrow(admin.queues().describe(queue).join()).getOpen() > 0) {
             throw ProblemException.at(
                     Fault.NON_EMPTY_GROUP,
                     "/configs/" + QueueConfigs.ORDER.name(),

@@ -1,5 +1,7 @@
 package io.jofka.node.queues.rest;
 
+import static io.jofka.node.rest.ProblemException.valueOrThrow;
+
 import io.jofka.api.model.Push;
 import io.jofka.api.model.PushAttempt;
 import io.jofka.api.model.QueueInfo;
@@ -42,8 +44,7 @@ record QueueViews(Platform platform, QueueCoordination queues) {
 
     /** @param removed the open records that a reset has just skipped */
     QueueInfo describe(QueueRef queue, long removed) {
-        Description.Builder known =
-                QueueCoordination.value(queues.describe(queue).join()).toBuilder();
+        Description.Builder known = valueOrThrow(queues.describe(queue).join()).toBuilder();
         boolean committed = queues.catalog().settings(queue.name()).readCommitted();
         ClusterImage image = platform.images().current();
         List<QueuePartition> partitions = new ArrayList<>();

@@ -1,5 +1,7 @@
 package io.jofka.node.queues.rest;
 
+import static io.jofka.node.rest.ProblemException.valueOrThrow;
+
 import com.google.protobuf.ByteString;
 import io.jofka.api.fault.Fault;
 import io.jofka.api.model.DeadRecords;
@@ -115,7 +117,7 @@ public final class QueuesResource {
         for (int i = 0; i < asked.size(); i++) {
             Outcome<Description> outcome = asked.get(i).join();
             if (!(outcome instanceof Outcome.Refused<?> no && no.fault() == Fault.UNKNOWN_QUEUE)) {
-                items.add(views.of(slice.items().get(i), QueueCoordination.value(outcome), null, 0));
+                items.add(views.of(slice.items().get(i), valueOrThrow(outcome), null, 0));
             }
         }
         return new QueuePage(items, slice.nextPageToken().orElse(null), slice.total());
@@ -141,7 +143,7 @@ public final class QueuesResource {
     @DELETE
     @Path("/{queue}")
     public Response delete(@PathParam("queue") String name) {
-        var _ = QueueCoordination.value(
+        var _ = valueOrThrow(
                 admin.delete(name, queues.catalog().ownConfigs(name).keySet()).join());
         return Response.noContent().build();
     }
@@ -206,8 +208,7 @@ public final class QueuesResource {
                 : change.getAll() ? "all" : "records=" + change.getRecordsCount();
         return change.getDryRun()
                 ? ask.get()
-                : QueueCoordination.value(
-                        admin.audited(operation, name, details, ask).join());
+                : valueOrThrow(admin.audited(operation, name, details, ask).join());
     }
 
     @GET
@@ -283,7 +284,7 @@ public final class QueuesResource {
                     .forEach(
                             partition -> seek.addOffsets(admin.seekTo(partition, admin.offset(name, partition, spec))));
         }
-        Reply done = QueueCoordination.value(admin.audited(
+        Reply done = valueOrThrow(admin.audited(
                         "resetQueue",
                         name,
                         "partitions=" + seek.getOffsetsCount(),
@@ -305,7 +306,7 @@ public final class QueuesResource {
         } catch (IllegalArgumentException e) {
             throw BodyFields.invalid("/open", "'open' must be a page from a cut.");
         }
-        var _ = QueueCoordination.value(admin.audited(
+        var _ = valueOrThrow(admin.audited(
                         "restoreOpenRecords",
                         name,
                         "",

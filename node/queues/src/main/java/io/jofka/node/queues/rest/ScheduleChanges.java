@@ -1,5 +1,7 @@
 package io.jofka.node.queues.rest;
 
+import static io.jofka.node.rest.ProblemException.valueOrThrow;
+
 import com.google.protobuf.ByteString;
 import io.jofka.api.batch.BatchReader;
 import io.jofka.api.batch.InflationLimits;
@@ -12,7 +14,6 @@ import io.jofka.node.access.ResourceType;
 import io.jofka.node.queues.coordinator.CronTimes;
 import io.jofka.node.queues.coordinator.Owner;
 import io.jofka.node.queues.coordinator.QueueAdmin;
-import io.jofka.node.queues.coordinator.QueueCoordination;
 import io.jofka.node.queues.coordinator.QueueRef;
 import io.jofka.node.queues.machine.Ids;
 import io.jofka.node.queues.proto.Definition;
@@ -52,7 +53,7 @@ record ScheduleChanges(Platform platform, QueueAdmin admin) {
 
     List<ScheduleInfo> list(QueueRef queue) {
         Map<Long, ScheduleStatus> statuses =
-                QueueCoordination.value(admin.queues().describe(queue).join()).getSchedulesList().stream()
+                valueOrThrow(admin.queues().describe(queue).join()).getSchedulesList().stream()
                         .collect(Collectors.toMap(ScheduleStatus::getId, one -> one));
         return queue.definition().getSchedulesList().stream()
                 .sorted(Comparator.comparing(Schedule::getName))
@@ -78,7 +79,7 @@ record ScheduleChanges(Platform platform, QueueAdmin admin) {
         }
         Schedule wanted = checked(queue, name, given);
         admin.requireUpgradedNodes();
-        QueueRef changed = QueueCoordination.value(admin.audited(
+        QueueRef changed = valueOrThrow(admin.audited(
                         "setSchedule",
                         queue.name(),
                         "schedule=" + name,
@@ -219,7 +220,7 @@ record ScheduleChanges(Platform platform, QueueAdmin admin) {
 
     /** Returns when the coordinator knows it, so no later time fires. */
     void delete(QueueRef queue, String name) {
-        var _ = list(QueueCoordination.value(admin.audited(
+        var _ = list(valueOrThrow(admin.audited(
                         "deleteSchedule",
                         queue.name(),
                         "schedule=" + Parameters.shown(name),

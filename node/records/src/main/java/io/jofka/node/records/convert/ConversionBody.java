@@ -2,12 +2,12 @@ package io.jofka.node.records.convert;
 
 import io.jofka.api.batch.RecordHeader;
 import io.jofka.api.fault.Fault;
+import io.jofka.api.json.JsonFault;
+import io.jofka.api.json.JsonScanner;
+import io.jofka.api.json.JsonText;
 import io.jofka.node.rest.Parameters;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.body.BodyFields;
-import io.jofka.node.rest.data.json.JsonFault;
-import io.jofka.node.rest.data.json.JsonScanner;
-import io.jofka.node.rest.data.json.JsonText;
 import io.jofka.node.rest.data.schema.ClassFields;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

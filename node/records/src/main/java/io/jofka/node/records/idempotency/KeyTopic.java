@@ -14,7 +14,7 @@ import io.jofka.node.common.TopicPartition;
 import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.controller.TopicAdmin;
 import io.jofka.node.controller.TopicAdmin.ConfigChange;
-import io.jofka.node.controller.TopicAdmin.ConfigOp;
+import io.jofka.node.metadata.MetadataCommand.ConfigOp;
 import io.jofka.node.metadata.TopicImage;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

@@ -1,12 +1,12 @@
 package io.jofka.node.records.produce;
 
 import io.jofka.api.batch.LogRecord;
+import io.jofka.api.json.JsonText;
+import io.jofka.api.json.Utf8;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.common.UuidBytes;
 import io.jofka.node.rest.Problem;
 import io.jofka.node.rest.ProblemException;
-import io.jofka.node.rest.data.json.JsonText;
-import io.jofka.node.rest.data.json.Utf8;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;

@@ -1,10 +1,10 @@
 package io.jofka.node.records.produce;
 
 import io.jofka.api.fault.Fault;
+import io.jofka.api.json.JsonFault;
+import io.jofka.api.json.JsonScanner;
 import io.jofka.node.rest.data.exchange.DataLimits;
 import io.jofka.node.rest.data.exchange.RequestBody;
-import io.jofka.node.rest.data.json.JsonFault;
-import io.jofka.node.rest.data.json.JsonScanner;
 
 /**
  * The JSON body of a produce request, {@code {"records":[...]}}, converted to batches in one pass. Any fault rejects

@@ -1,14 +1,14 @@
 package io.jofka.node.records.produce;
 
 import io.jofka.api.fault.Fault;
+import io.jofka.api.json.JsonFault;
+import io.jofka.api.json.JsonScanner;
 import io.jofka.node.broker.ProduceOutcome;
 import io.jofka.node.common.Clock;
 import io.jofka.node.records.produce.BodyChunks.Chunk;
 import io.jofka.node.rest.Problem;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.data.exchange.DataLimits;
-import io.jofka.node.rest.data.json.JsonFault;
-import io.jofka.node.rest.data.json.JsonScanner;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -1,11 +1,11 @@
 package io.jofka.node.records.produce;
 
 import io.jofka.api.fault.Fault;
+import io.jofka.api.json.JsonFault;
+import io.jofka.api.json.JsonScanner;
 import io.jofka.node.rest.Problem;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.data.exchange.DataLimits;
-import io.jofka.node.rest.data.json.JsonFault;
-import io.jofka.node.rest.data.json.JsonScanner;
 
 /** Reads the array {@code records} of one request. Not thread-safe. */
 public final class RecordArray {

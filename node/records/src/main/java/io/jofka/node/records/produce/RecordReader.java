@@ -1,9 +1,9 @@
 package io.jofka.node.records.produce;
 
 import io.jofka.api.fault.Fault;
+import io.jofka.api.json.JsonScanner;
+import io.jofka.api.json.JsonText;
 import io.jofka.node.rest.data.exchange.DataLimits;
-import io.jofka.node.rest.data.json.JsonScanner;
-import io.jofka.node.rest.data.json.JsonText;
 import io.jofka.node.rest.data.schema.RecordEncoder;
 import java.nio.ByteBuffer;
 import java.time.DateTimeException;

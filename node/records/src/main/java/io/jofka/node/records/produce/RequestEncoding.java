@@ -1,6 +1,7 @@
 package io.jofka.node.records.produce;
 
 import io.jofka.api.fault.Fault;
+import io.jofka.api.json.JsonText;
 import io.jofka.node.access.AclOperation;
 import io.jofka.node.access.ResourceType;
 import io.jofka.node.records.idempotency.IdempotencyKey;
@@ -11,7 +12,6 @@ import io.jofka.node.rest.Parameters;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.data.exchange.DataContext;
 import io.jofka.node.rest.data.json.JsonOut;
-import io.jofka.node.rest.data.json.JsonText;
 import io.jofka.node.rest.data.schema.InvalidValue;
 import io.jofka.node.rest.data.schema.RecordEncoder;
 import io.jofka.node.rest.data.schema.RecordPart;

@@ -1,10 +1,10 @@
 package io.jofka.node.records.produce;
 
 import io.jofka.api.fault.Fault;
+import io.jofka.api.json.JsonFault;
+import io.jofka.api.json.JsonScanner;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.data.exchange.DataContext;
-import io.jofka.node.rest.data.json.JsonFault;
-import io.jofka.node.rest.data.json.JsonScanner;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

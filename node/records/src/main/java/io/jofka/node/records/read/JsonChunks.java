@@ -1,7 +1,7 @@
 package io.jofka.node.records.read;
 
+import io.jofka.api.json.Utf8;
 import io.jofka.node.rest.data.json.JsonOut;
-import io.jofka.node.rest.data.json.Utf8;
 import java.util.function.Consumer;
 
 /** Sends JSON in chunks while it is encoded, so that a slow client does not keep it in memory. Not thread-safe. */

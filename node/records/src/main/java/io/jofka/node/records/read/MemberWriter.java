@@ -2,11 +2,11 @@ package io.jofka.node.records.read;
 
 import io.jofka.api.batch.LogRecord;
 import io.jofka.api.batch.RecordHeader;
+import io.jofka.api.json.JsonText;
+import io.jofka.api.json.Utf8;
 import io.jofka.node.records.read.RecordFormat.Style;
 import io.jofka.node.rest.data.json.JsonOut;
-import io.jofka.node.rest.data.json.JsonText;
 import io.jofka.node.rest.data.json.LargeNumbers;
-import io.jofka.node.rest.data.json.Utf8;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -2,6 +2,7 @@ package io.jofka.node.records.read;
 
 import io.jofka.api.batch.LogRecord;
 import io.jofka.api.batch.RecordHeader;
+import io.jofka.api.json.Utf8;
 import io.jofka.node.access.AclOperation;
 import io.jofka.node.access.ResourceType;
 import io.jofka.node.records.read.RecordFormat.Style;
@@ -10,7 +11,6 @@ import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.data.exchange.AdmissionLimit;
 import io.jofka.node.rest.data.exchange.DataContext;
 import io.jofka.node.rest.data.json.JsonOut;
-import io.jofka.node.rest.data.json.Utf8;
 import io.jofka.node.rest.data.schema.InvalidValue;
 import io.jofka.node.rest.data.schema.JsonView;
 import io.jofka.node.rest.data.schema.RecordDecoder;

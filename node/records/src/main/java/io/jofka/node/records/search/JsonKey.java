@@ -1,8 +1,8 @@
 package io.jofka.node.records.search;
 
-import io.jofka.node.rest.data.json.JsonFault;
-import io.jofka.node.rest.data.json.JsonScanner;
-import io.jofka.node.rest.data.json.JsonText;
+import io.jofka.api.json.JsonFault;
+import io.jofka.api.json.JsonScanner;
+import io.jofka.api.json.JsonText;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;

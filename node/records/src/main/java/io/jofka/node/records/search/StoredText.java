@@ -1,7 +1,7 @@
 package io.jofka.node.records.search;
 
 import io.jofka.api.batch.BatchReader;
-import io.jofka.node.rest.data.json.Swar;
+import io.jofka.api.json.Swar;
 import java.nio.charset.StandardCharsets;
 
 /** Finds text in stored values. One pass over a batch is quicker than one for each value, and rules out most batches. */

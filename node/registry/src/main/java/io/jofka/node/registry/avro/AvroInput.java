@@ -2,8 +2,8 @@ package io.jofka.node.registry.avro;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.jofka.api.json.Utf8;
 import io.jofka.node.registry.format.ParsedSchema;
-import io.jofka.node.rest.data.json.Utf8;
 import io.jofka.node.rest.data.schema.InvalidValue;
 import org.apache.avro.Schema;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,6 @@
 package io.jofka.node.registry.avro;
 
-import io.jofka.node.rest.data.json.Utf8;
+import io.jofka.api.json.Utf8;
 
 /**
  * The fast path for checking fields: skips primitive values that are certainly valid. {@link AvroInput} decides on all others

@@ -2,12 +2,12 @@ package io.jofka.node.registry.avro;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.jofka.api.json.JsonFault;
 import io.jofka.node.registry.format.InvalidSchema;
 import io.jofka.node.registry.format.ParsedSchema;
 import io.jofka.node.registry.format.PostedValue;
 import io.jofka.node.registry.format.SchemaFields;
 import io.jofka.node.registry.format.SchemaSource;
-import io.jofka.node.rest.data.json.JsonFault;
 import io.jofka.node.rest.data.json.JsonOut;
 import io.jofka.node.rest.data.schema.InvalidValue;
 import io.jofka.node.rest.data.schema.JsonView;

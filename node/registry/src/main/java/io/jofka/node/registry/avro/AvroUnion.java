@@ -1,6 +1,6 @@
 package io.jofka.node.registry.avro;
 
-import io.jofka.node.rest.data.json.JsonScanner;
+import io.jofka.api.json.JsonScanner;
 import java.util.EnumMap;
 import java.util.Map;
 import org.apache.avro.Schema;

@@ -3,11 +3,11 @@ package io.jofka.node.registry.avro;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.jofka.api.json.JsonScanner;
+import io.jofka.api.json.JsonText;
 import io.jofka.node.registry.avro.AvroUnion.Shape;
 import io.jofka.node.registry.format.CsvCell;
 import io.jofka.node.registry.format.ParsedSchema;
-import io.jofka.node.rest.data.json.JsonScanner;
-import io.jofka.node.rest.data.json.JsonText;
 import io.jofka.node.rest.data.json.LargeNumbers;
 import io.jofka.node.rest.data.schema.InvalidValue;
 import java.math.BigDecimal;

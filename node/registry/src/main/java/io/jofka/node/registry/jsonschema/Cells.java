@@ -2,11 +2,11 @@ package io.jofka.node.registry.jsonschema;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.jofka.api.json.JsonScanner;
+import io.jofka.api.json.JsonText;
 import io.jofka.node.registry.format.CsvCell;
 import io.jofka.node.registry.format.ParsedSchema;
 import io.jofka.node.rest.data.json.JsonOut;
-import io.jofka.node.rest.data.json.JsonScanner;
-import io.jofka.node.rest.data.json.JsonText;
 import io.jofka.node.rest.data.schema.InvalidValue;
 import java.util.Arrays;
 import java.util.HashSet;

@@ -9,7 +9,7 @@ import static com.google.protobuf.WireFormat.WIRETYPE_VARINT;
 import static io.jofka.node.registry.format.ParsedSchema.MAX_DEPTH;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.jofka.node.rest.data.json.Utf8;
+import io.jofka.api.json.Utf8;
 import io.jofka.node.rest.data.schema.InvalidValue;
 
 /** A position in Protobuf's wire format. No method reads at or beyond the {@code end} that it is given. */

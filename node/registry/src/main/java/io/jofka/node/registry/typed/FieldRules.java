@@ -1,8 +1,8 @@
 package io.jofka.node.registry.typed;
 
+import io.jofka.api.json.JsonScanner;
 import io.jofka.node.registry.format.ParsedSchema;
 import io.jofka.node.rest.data.json.JsonOut;
-import io.jofka.node.rest.data.json.JsonScanner;
 import io.jofka.node.rest.data.schema.InvalidValue;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

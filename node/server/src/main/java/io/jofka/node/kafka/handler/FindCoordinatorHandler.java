@@ -60,7 +60,9 @@ final class FindCoordinatorHandler {
             return now(refused(
                     key,
                     Errors.INVALID_REQUEST,
-                    keyType == SHARE ? "share groups are not supported" : "unknown key type: " + keyType));
+                    keyType == SHARE
+                            ? "the coordinator of a share group also keeps its state"
+                            : "unknown key type: " + keyType));
         }
         String listener = call.client().listener();
         return known.lookup().apply(key, TIMEOUT_MS).thenApply(place -> answer(key, place, listener));

@@ -1,7 +1,7 @@
 package io.jofka.node.rest.resource;
 
 import io.jofka.api.Units;
-import io.jofka.node.controller.TopicAdmin.ConfigOp;
+import io.jofka.node.metadata.MetadataCommand.ConfigOp;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

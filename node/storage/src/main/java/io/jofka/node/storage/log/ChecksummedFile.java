@@ -1,5 +1,6 @@
 package io.jofka.node.storage.log;
 
+import io.jofka.node.common.ChecksumFrame;
 import io.jofka.node.common.Disk;
 import io.jofka.node.common.DiskFile;
 import io.jofka.node.common.DiskFullException;
@@ -9,12 +10,8 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.zip.CRC32C;
 
-/**
- * Small files that are always written whole: type (4 bytes), version (4), content, and a CRC-32C of everything before
- * it (4).
- */
+/** Small files that are always written whole, as one {@link ChecksumFrame}. */
 final class ChecksummedFile {
     private static final int FRAME = 12;
 
@@ -35,12 +32,9 @@ final class ChecksummedFile {
         } catch (NoSuchFileException absent) {
             return Optional.empty();
         }
-        int body = bytes.capacity() - 4;
-        CRC32C crc = new CRC32C();
-        crc.update(bytes.array(), 0, body);
-        boolean good =
-                bytes.getInt(body) == (int) crc.getValue() && bytes.getInt(0) == kind && bytes.getInt(4) == version;
-        return good ? Optional.of(bytes.position(8).limit(body).slice()) : Optional.empty();
+        return ChecksumFrame.decode(bytes.array())
+                .filter(frame -> frame.type() == kind && frame.version() == version)
+                .map(ChecksumFrame::content);
     }
 
     /**
@@ -84,12 +78,7 @@ final class ChecksummedFile {
     }
 
     private static void write(DiskFile file, int kind, int version, ByteBuffer content) throws IOException {
-        ByteBuffer head = ByteBuffer.allocate(8).putInt(kind).putInt(version).flip();
-        CRC32C crc = new CRC32C();
-        crc.update(head.duplicate());
-        crc.update(content.duplicate());
-        ByteBuffer tail = ByteBuffer.allocate(4).putInt((int) crc.getValue()).flip();
         file.truncate(0);
-        file.write(new ByteBuffer[] {head, content, tail}, 0);
+        file.write(new ByteBuffer[] {ByteBuffer.wrap(new ChecksumFrame(kind, version, content).encode())}, 0);
     }
 }

@@ -1,5 +1,7 @@
 package io.jofka.node.tier.backup;
 
+import static io.jofka.node.rest.ProblemException.valueOrThrow;
+
 import com.google.common.collect.Maps;
 import com.google.protobuf.ByteString;
 import io.jofka.api.batch.BatchReader;
@@ -23,6 +25,7 @@ import io.jofka.node.common.TopicPartition;
 import io.jofka.node.controller.TopicAdmin;
 import io.jofka.node.groups.message.GroupRequest;
 import io.jofka.node.groups.rest.GroupCalls;
+import io.jofka.node.metadata.MetadataCommand.ConfigOp;
 import io.jofka.node.metadata.MetadataRecord;
 import io.jofka.node.metadata.NamedConfigs;
 import io.jofka.node.metadata.OffsetGaps;
@@ -103,7 +106,7 @@ public record ClientRestores(OwnCluster cluster) {
                     .alterConfigs(settings, false, OwnCluster.TIMEOUT_MS)
                     .join()
                     .outcomes()
-                    .forEach(GroupCalls::value);
+                    .forEach(ProblemException::valueOrThrow);
         }
         if (!gaps.isEmpty()) {
             cluster.change(OffsetGaps.TABLE, _ -> gaps);
@@ -150,8 +153,7 @@ public record ClientRestores(OwnCluster cluster) {
                 saved.name(),
                 saved.configs().entrySet().stream()
                         .filter(one -> !own.containsKey(one.getKey()))
-                        .map(one -> new TopicAdmin.ConfigOp(
-                                TopicAdmin.ConfigOp.Kind.SET, one.getKey(), String.valueOf(one.getValue())))
+                        .map(one -> new ConfigOp(ConfigOp.Kind.SET, one.getKey(), String.valueOf(one.getValue())))
                         .toList(),
                 Optional.empty());
     }
@@ -240,7 +242,7 @@ public record ClientRestores(OwnCluster cluster) {
             throw BodyFields.invalid("/nextProducerId", "The id must be between 0 and " + MAX_PRODUCER_ID + ".");
         }
         var metadata = cluster.platform().metadata();
-        var _ = GroupCalls.value(metadata.cluster()
+        var _ = valueOrThrow(metadata.cluster()
                 .raiseLevel(MetadataRecord.Feature.TABLES_LEVEL, OwnCluster.TIMEOUT_MS)
                 .join()
                 .outcomes()

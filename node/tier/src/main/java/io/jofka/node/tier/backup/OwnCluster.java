@@ -1,5 +1,7 @@
 package io.jofka.node.tier.backup;
 
+import static io.jofka.node.rest.ProblemException.valueOrThrow;
+
 import com.google.protobuf.ByteString;
 import io.jofka.api.batch.LogRecord;
 import io.jofka.api.fault.Fault;
@@ -7,7 +9,6 @@ import io.jofka.node.common.Outcome;
 import io.jofka.node.groups.coordinator.ConsumerGroups;
 import io.jofka.node.groups.message.GroupAnswer;
 import io.jofka.node.groups.message.GroupRequest;
-import io.jofka.node.groups.rest.GroupCalls;
 import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.MetadataImage;
 import io.jofka.node.metadata.MetadataRecord;
@@ -121,7 +122,7 @@ public record OwnCluster(
             if (outcome instanceof Outcome.Refused<Long> refused && refused.fault() == Fault.PRECONDITION_FAILED) {
                 throw new ProblemException(Fault.OVERLOADED, refused.detail());
             }
-            return GroupCalls.value(outcome);
+            return valueOrThrow(outcome);
         });
     }
 

@@ -2,20 +2,19 @@ package io.jofka.node.tier.format;
 
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
+import io.jofka.node.common.ChecksumFrame;
 import io.jofka.node.tier.proto.Manifest;
 import io.jofka.node.tier.proto.Trailer;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
-/** A stored message: type (4 bytes), version (4), the message, and a CRC-32C of everything before it (4). */
+/** A stored message in a {@link ChecksumFrame}. */
 public record Frame<M extends MessageLite>(int type, Parser<M> parser) {
     public static final Frame<Manifest> MANIFEST = new Frame<>(0x4A544D46, Manifest.parser());
     public static final Frame<Trailer> TRAILER = new Frame<>(0x4A545452, Trailer.parser());
 
     private static final int VERSION = 1;
-    private static final int HEAD = 8;
-    private static final int OVERHEAD = HEAD + Integer.BYTES;
 
     /** The store has answered, but with other bytes. */
     public static final class Damaged extends IOException {
@@ -35,25 +34,20 @@ public record Frame<M extends MessageLite>(int type, Parser<M> parser) {
     }
 
     public byte[] encode(M message) {
-        ByteBuffer out = ByteBuffer.allocate(OVERHEAD + message.getSerializedSize());
-        out.putInt(type).putInt(VERSION).put(message.toByteArray());
-        return out.putInt(crc(out.array(), 0, out.position())).array();
+        return new ChecksumFrame(type, VERSION, ByteBuffer.wrap(message.toByteArray())).encode();
     }
 
     /** @param key names the object in errors */
     public M decode(String key, byte[] framed) throws IOException {
-        ByteBuffer in = ByteBuffer.wrap(framed);
-        if (framed.length < OVERHEAD
-                || storedCrc(framed) != crc(framed, 0, framed.length - Integer.BYTES)
-                || in.getInt() != type) {
-            throw new Damaged("Object " + key + " is damaged");
-        }
-        int version = in.getInt();
+        ChecksumFrame frame = ChecksumFrame.decode(framed)
+                .filter(found -> found.type() == type)
+                .orElseThrow(() -> new Damaged("Object " + key + " is damaged"));
+        int version = frame.version();
         if (version != VERSION) {
             throw new IOException(
                     "Object " + key + " has format " + version + ", which needs a later version of Jofka");
         }
-        return parser.parseFrom(framed, HEAD, framed.length - OVERHEAD);
+        return parser.parseFrom(frame.content());
     }
 
     /** Also rejects an intact frame that is not the expected one. */

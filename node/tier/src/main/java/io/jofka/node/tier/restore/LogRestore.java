@@ -1,5 +1,7 @@
 package io.jofka.node.tier.restore;
 
+import static io.jofka.node.rest.ProblemException.valueOrThrow;
+
 import io.jofka.api.batch.BatchAppender;
 import io.jofka.api.batch.BatchReader;
 import io.jofka.api.fault.Fault;
@@ -7,7 +9,6 @@ import io.jofka.node.broker.PartitionOffsets;
 import io.jofka.node.broker.ProduceOutcome;
 import io.jofka.node.broker.ProduceService;
 import io.jofka.node.common.TopicPartition;
-import io.jofka.node.groups.rest.GroupCalls;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.tier.backup.OwnCluster;
 import io.jofka.node.tier.proto.SavedLog;
@@ -33,7 +34,7 @@ record LogRestore(OwnCluster cluster, RestorePlan plan, TopicPlan topic, SavedLo
             skipTo(appender, log.getStartOffset());
             var _ = cluster.retrying(
                     TIMEOUT_MS,
-                    () -> GroupCalls.value(cluster.platform()
+                    () -> valueOrThrow(cluster.platform()
                             .partitions()
                             .offsets()
                             .deleteRecords(id(), log.getStartOffset())
@@ -62,7 +63,7 @@ record LogRestore(OwnCluster cluster, RestorePlan plan, TopicPlan topic, SavedLo
 
     private PartitionOffsets settledOffsets() {
         PartitionOffsets offsets =
-                GroupCalls.value(cluster.platform().partitions().offsets().offsets(id(), -1));
+                valueOrThrow(cluster.platform().partitions().offsets().offsets(id(), -1));
         if (offsets.highWatermark() < offsets.logEndOffset()) {
             throw new ProblemException(
                     Fault.NOT_ENOUGH_REPLICAS, "The last records of " + name() + " are not replicated.");

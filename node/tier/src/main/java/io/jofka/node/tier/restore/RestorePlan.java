@@ -1,5 +1,7 @@
 package io.jofka.node.tier.restore;
 
+import static io.jofka.node.rest.ProblemException.valueOrThrow;
+
 import io.jofka.api.batch.BatchReader;
 import io.jofka.api.fault.Fault;
 import io.jofka.api.model.BackupRestoreSpec;
@@ -7,7 +9,6 @@ import io.jofka.node.access.AclRule;
 import io.jofka.node.access.Permission;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.controller.TopicAdmin;
-import io.jofka.node.groups.rest.GroupCalls;
 import io.jofka.node.metadata.BalanceState;
 import io.jofka.node.metadata.FeatureTable;
 import io.jofka.node.metadata.ImageRecords;
@@ -185,7 +186,7 @@ final class RestorePlan {
         Optional<TopicImage> existing = own.topic(name);
         if (existing.isEmpty()) {
             var probe = new TopicAdmin.TopicSpec(name, logs.size(), 1, Map.of(), Map.of());
-            var _ = GroupCalls.value(cluster.platform()
+            var _ = valueOrThrow(cluster.platform()
                     .metadata()
                     .topics()
                     .createTopics(List.of(probe), true, OwnCluster.TIMEOUT_MS)

@@ -1,10 +1,11 @@
 package io.jofka.node.tier.restore;
 
+import static io.jofka.node.rest.ProblemException.valueOrThrow;
+
 import com.google.common.base.Throwables;
 import io.jofka.api.fault.Fault;
 import io.jofka.api.model.RestoreReport;
 import io.jofka.api.model.RestoredPartition;
-import io.jofka.node.groups.rest.GroupCalls;
 import io.jofka.node.metadata.MetadataRecord;
 import io.jofka.node.metadata.TierTables;
 import io.jofka.node.metadata.codec.RecordCodec;
@@ -118,7 +119,7 @@ final class RestoreRun {
     }
 
     private void apply(List<List<MetadataRecord>> settings, ProgressRestore progress) {
-        var _ = GroupCalls.value(cluster.platform()
+        var _ = valueOrThrow(cluster.platform()
                 .metadata()
                 .cluster()
                 .raiseLevel(plan.lost.metadataLevel(), OwnCluster.TIMEOUT_MS)
@@ -131,8 +132,7 @@ final class RestoreRun {
                 commit(List.of(cluster.reservation(plan.lost.nextProducerId())));
             }
             commit(progress.pauses());
-            long producer =
-                    GroupCalls.value(cluster.platform().producerIds().next().join());
+            long producer = valueOrThrow(cluster.platform().producerIds().next().join());
             commit(plan.unfinished().stream()
                     .map(topic -> begin(topic, producer))
                     .toList());
@@ -219,7 +219,7 @@ final class RestoreRun {
                         .mapToLong(record -> RecordCodec.bytes(record).length)
                         .sum();
             }
-            revision = GroupCalls.value(cluster.platform()
+            revision = valueOrThrow(cluster.platform()
                     .metadata()
                     .restoreSteps()
                     .restore(revision, step, OwnCluster.TIMEOUT_MS)

@@ -20,6 +20,7 @@ import io.jofka.node.controller.TestMetadata;
 import io.jofka.node.controller.TopicAdmin;
 import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.MetadataCommand;
+import io.jofka.node.metadata.MetadataCommand.CreatedTopic;
 import io.jofka.node.metadata.MetadataImage;
 import io.jofka.node.metadata.MetadataRecord;
 import io.jofka.node.metadata.RemoteLog;
@@ -130,8 +131,7 @@ final class BackupSite implements MetadataImages, Network {
                         TopicAdmin.class,
                         Map.of(
                                 "createTopics",
-                                _ -> answer(
-                                        new Outcome.Ok<>(new TopicAdmin.Created("", new UUID(0, 0), 1, 1, Map.of()))))),
+                                _ -> answer(new Outcome.Ok<>(new CreatedTopic("", new UUID(0, 0), 1, 1, Map.of()))))),
                 TestMetadata.partial(
                         ClusterAdmin.class,
                         Map.of(

@@ -1,8 +1,9 @@
 package io.jofka.node.transactions.coordinator;
 
+import static io.jofka.node.rest.ProblemException.valueOrThrow;
+
 import io.jofka.api.fault.Fault;
 import io.jofka.node.common.Network;
-import io.jofka.node.groups.rest.GroupCalls;
 import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.PartitionImage;
 import io.jofka.node.rest.ProblemException;
@@ -48,7 +49,7 @@ public final class MarkerHolds {
      */
     public <T> T during(ClusterImage image, int leaseMs, Runnable prepare, Function<Set<String>, T> read) {
         // a coordinator answers once it has begun to finish the transactions of its predecessor
-        var _ = GroupCalls.value(transactions.list(NONE, TIMEOUT_MS).join());
+        var _ = valueOrThrow(transactions.list(NONE, TIMEOUT_MS).join());
         List<Integer> nodes = image.topic(TransactionKind.TOPIC).stream()
                 .flatMap(topic -> topic.partitions().stream())
                 .map(PartitionImage::leader)

@@ -1,5 +1,7 @@
 package io.jofka.node.transactions.rest;
 
+import static io.jofka.node.rest.ProblemException.valueOrThrow;
+
 import io.jofka.api.fault.Fault;
 import io.jofka.node.broker.TransactionMarkers;
 import io.jofka.node.common.Outcome;
@@ -31,9 +33,9 @@ public record AffectedTransactions(ClusterTransactions transactions) implements 
         boolean hasOffsets = topic.name().equals(CoordinatorConfig.TOPIC);
         for (String prefix : List.of("", TransactionFilter.OF_NODES)) {
             TransactionFilter open = new TransactionFilter(Set.of(TransactionState.ONGOING), prefix, Long.MAX_VALUE);
-            for (Head head : GroupCalls.value(GroupCalls.await(transactions.list(open, GroupCalls.PATIENCE_MS), 0))
+            for (Head head : valueOrThrow(GroupCalls.await(transactions.list(open, GroupCalls.PATIENCE_MS), 0))
                     .heads()) {
-                Description one = GroupCalls.value(ask(new Describe(head.transactionalId())));
+                Description one = valueOrThrow(ask(new Describe(head.transactionalId())));
                 boolean affected =
                         hasOffsets ? !one.groups().isEmpty() : one.partitions().contains(partition);
                 if (affected && one.head().state() == TransactionState.ONGOING) {
@@ -48,7 +50,7 @@ public record AffectedTransactions(ClusterTransactions transactions) implements 
         boolean hasEnded =
                 outcome instanceof Outcome.Refused<Description> refused && refused.fault() == Fault.INVALID_TXN_STATE;
         if (!hasEnded) {
-            var _ = GroupCalls.value(outcome);
+            var _ = valueOrThrow(outcome);
         }
     }
 

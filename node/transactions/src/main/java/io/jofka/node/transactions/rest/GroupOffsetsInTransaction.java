@@ -1,5 +1,7 @@
 package io.jofka.node.transactions.rest;
 
+import static io.jofka.node.rest.ProblemException.valueOrThrow;
+
 import io.jofka.api.fault.Fault;
 import io.jofka.api.model.FetchPosition;
 import io.jofka.api.model.TransactionOffsets;
@@ -93,8 +95,7 @@ public final class GroupOffsetsInTransaction {
                 && fault == Fault.GROUP_ID_NOT_FOUND) {
             outcome = new Outcome.Refused<>(Fault.ILLEGAL_GENERATION, detail);
         }
-        CommittedOffsets.report(
-                GroupCalls.value(outcome).results(), "offsets are not part of the transaction; abort it");
+        CommittedOffsets.report(valueOrThrow(outcome).results(), "offsets are not part of the transaction; abort it");
     }
 
     private CommitOffsets commit(String group, TransactionOffsets body) {

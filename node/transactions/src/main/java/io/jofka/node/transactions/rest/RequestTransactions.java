@@ -1,5 +1,7 @@
 package io.jofka.node.transactions.rest;
 
+import static io.jofka.node.rest.ProblemException.valueOrThrow;
+
 import io.jofka.api.batch.BatchFields;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.broker.ProduceOutcome;
@@ -77,7 +79,7 @@ public final class RequestTransactions {
     }
 
     private ProducerEpoch takeOver(String id) {
-        return GroupCalls.value(ask(new Init(id, TIMEOUT_MS, Optional.empty()))).producer();
+        return valueOrThrow(ask(new Init(id, TIMEOUT_MS, Optional.empty()))).producer();
     }
 
     /** Stores the records and offsets, or throws a problem: then nothing is visible unless the outcome is unknown. */
@@ -109,7 +111,7 @@ public final class RequestTransactions {
             isEnding = true;
             // a new epoch: what is late belongs to no other request
             ProducerEpoch next =
-                    GroupCalls.value(ask(new End(id, producer, true, true))).producer();
+                    valueOrThrow(ask(new End(id, producer, true, true))).producer();
             boolean _ = idle.offer(new Owner(id, next));
             return stored;
         } catch (ProblemException e) {
@@ -173,7 +175,7 @@ public final class RequestTransactions {
                 List<Appended> stored = append(new Transaction(id, !committed), producer, parts, timeoutMs);
                 if (!committed) {
                     addOffsets(id, producer, read);
-                    var _ = GroupCalls.value(ask(new End(id, producer, true, false)));
+                    var _ = valueOrThrow(ask(new End(id, producer, true, false)));
                 }
                 return stored;
             } catch (ProblemException e) {

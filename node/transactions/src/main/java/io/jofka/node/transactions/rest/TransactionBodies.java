@@ -1,6 +1,8 @@
 package io.jofka.node.transactions.rest;
 
 import io.jofka.api.fault.Fault;
+import io.jofka.api.json.JsonFault;
+import io.jofka.api.json.JsonScanner;
 import io.jofka.api.model.TransactionOffsets;
 import io.jofka.node.access.AclOperation;
 import io.jofka.node.access.ResourceType;
@@ -19,8 +21,6 @@ import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.body.JsonBodies;
 import io.jofka.node.rest.data.exchange.DataLimits;
 import io.jofka.node.rest.data.exchange.RequestBody;
-import io.jofka.node.rest.data.json.JsonFault;
-import io.jofka.node.rest.data.json.JsonScanner;
 import java.util.Arrays;
 import java.util.List;
 

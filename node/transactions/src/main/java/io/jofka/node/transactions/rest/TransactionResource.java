@@ -1,5 +1,7 @@
 package io.jofka.node.transactions.rest;
 
+import static io.jofka.node.rest.ProblemException.valueOrThrow;
+
 import io.jofka.api.fault.Fault;
 import io.jofka.api.model.Transaction;
 import io.jofka.api.model.TransactionEnd;
@@ -76,7 +78,7 @@ public final class TransactionResource {
 
     @GET
     public Transaction get(@PathParam("transaction") String id) {
-        return views.transaction(GroupCalls.value(outcome(new Describe(id))));
+        return views.transaction(valueOrThrow(outcome(new Describe(id))));
     }
 
     /** Takes over the transactional id. */
@@ -91,7 +93,7 @@ public final class TransactionResource {
         int timeoutMs = bodies.readOptional(TransactionSpec.class, entity)
                 .map(spec -> BodyFields.whole("timeoutMs", spec.timeoutMs(), 1, Integer.MAX_VALUE, DEFAULT_TIMEOUT_MS))
                 .orElse(DEFAULT_TIMEOUT_MS);
-        Owner owner = GroupCalls.value(outcome(new Init(id, timeoutMs, Optional.empty())));
+        Owner owner = valueOrThrow(outcome(new Init(id, timeoutMs, Optional.empty())));
         return TransactionViews.owned(ApiNames.of(TransactionState.EMPTY), cursor(id, owner.producer()));
     }
 
@@ -123,7 +125,7 @@ public final class TransactionResource {
         }
         return TransactionViews.owned(
                 ApiNames.of(TransactionState.PREPARE_COMMIT),
-                cursor(id, GroupCalls.value(outcome).producer()));
+                cursor(id, valueOrThrow(outcome).producer()));
     }
 
     private static ProducerEpoch producer(TransactionCursor cursor) {
@@ -139,14 +141,14 @@ public final class TransactionResource {
         Optional<TransactionEnd> body = bodies.readOptional(TransactionEnd.class, entity);
         if (body.isEmpty() || body.get().cursor() == null) {
             access.require(AclOperation.ALTER, ResourceType.CLUSTER, Resource.CLUSTER.name());
-            return views.transaction(GroupCalls.value(outcome(new Abort(id, Boolean.TRUE.equals(dryRun)))));
+            return views.transaction(valueOrThrow(outcome(new Abort(id, Boolean.TRUE.equals(dryRun)))));
         }
         access.require(AclOperation.WRITE, ResourceType.TRANSACTIONAL_ID, id);
         if (dryRun != null) {
             throw ProblemException.parameter("dryRun", "'dryRun' is only for transactions of other producers.");
         }
         TransactionCursor cursor = TransactionCursor.ofBody(body.get().cursor(), id);
-        Owner owner = GroupCalls.value(outcome(new End(id, producer(cursor), false, true)));
+        Owner owner = valueOrThrow(outcome(new End(id, producer(cursor), false, true)));
         return TransactionViews.owned(ApiNames.of(TransactionState.PREPARE_ABORT), cursor(id, owner.producer()));
     }
 }

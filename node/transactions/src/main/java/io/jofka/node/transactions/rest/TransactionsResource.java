@@ -1,5 +1,7 @@
 package io.jofka.node.transactions.rest;
 
+import static io.jofka.node.rest.ProblemException.valueOrThrow;
+
 import io.jofka.api.model.TransactionPage;
 import io.jofka.node.access.AclOperation;
 import io.jofka.node.access.ResourceType;
@@ -60,9 +62,7 @@ public final class TransactionsResource {
         CallerAccess access = CallerAccess.current();
         access.requireLoginForList(AclOperation.DESCRIBE, ResourceType.TRANSACTIONAL_ID);
         List<Head> all =
-                GroupCalls.value(GroupCalls.await(transactions.list(filter, GroupCalls.PATIENCE_MS), 0))
-                        .heads()
-                        .stream()
+                valueOrThrow(GroupCalls.await(transactions.list(filter, GroupCalls.PATIENCE_MS), 0)).heads().stream()
                         .filter(head -> access.shows(
                                 AclOperation.DESCRIBE, ResourceType.TRANSACTIONAL_ID, head.transactionalId()))
                         .sorted(Comparator.comparing(Head::transactionalId))

@@ -1,8 +1,8 @@
 package io.jofka.node.rest.data.exchange;
 
 import io.jofka.api.fault.Fault;
+import io.jofka.api.json.Utf8;
 import io.jofka.node.rest.ProblemException;
-import io.jofka.node.rest.data.json.Utf8;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 

@@ -1,5 +1,7 @@
 package io.jofka.node.rest.data.json;
 
+import io.jofka.api.json.Swar;
+import io.jofka.api.json.Utf8;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Base64;

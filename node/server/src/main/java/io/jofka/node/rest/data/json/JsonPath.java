@@ -1,5 +1,7 @@
 package io.jofka.node.rest.data.json;
 
+import io.jofka.api.json.JsonFault;
+import io.jofka.api.json.JsonScanner;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

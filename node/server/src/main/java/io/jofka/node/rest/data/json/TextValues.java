@@ -1,5 +1,8 @@
 package io.jofka.node.rest.data.json;
 
+import io.jofka.api.json.JsonFault;
+import io.jofka.api.json.JsonScanner;
+import io.jofka.api.json.JsonText;
 import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

@@ -4,6 +4,9 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.is;
 
+import io.jofka.api.json.JsonText;
+import io.jofka.api.json.Swar;
+import io.jofka.api.json.Utf8;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.SplittableRandom;

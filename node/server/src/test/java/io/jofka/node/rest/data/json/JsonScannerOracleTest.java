@@ -9,6 +9,8 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.jofka.api.json.JsonScanner;
+import io.jofka.api.json.JsonText;
 import io.jofka.node.rest.RandomJson;
 import java.io.IOException;
 import java.io.StringReader;

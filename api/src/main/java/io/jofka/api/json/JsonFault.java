@@ -1,4 +1,4 @@
-package io.jofka.node.rest.data.json;
+package io.jofka.api.json;
 
 import java.io.Serial;
 

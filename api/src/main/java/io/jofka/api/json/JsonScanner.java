@@ -1,4 +1,4 @@
-package io.jofka.node.rest.data.json;
+package io.jofka.api.json;
 
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -28,6 +28,7 @@ public final class JsonScanner {
     private int tokenStart;
     private int tokenEnd;
     private boolean escaped;
+    private boolean allowsUnpairedSurrogates;
 
     /** Scans {@code [from, to)}. Nesting deeper than {@code maxDepth} levels is a fault. */
     public JsonScanner(byte[] bytes, int from, int to, int maxDepth) {
@@ -50,6 +51,11 @@ public final class JsonScanner {
             throw json.fault("the text must be UTF-8, not UTF-16 or UTF-32");
         }
         return json;
+    }
+
+    /** For texts that become Java strings. {@link #text} cannot encode them. */
+    void allowUnpairedSurrogates() {
+        allowsUnpairedSurrogates = true;
     }
 
     /** Array index of the next byte. */
@@ -212,6 +218,9 @@ public final class JsonScanner {
             case 'u' -> {
                 int unit = hex(at + 2);
                 at += 6;
+                if (allowsUnpairedSurrogates) {
+                    return;
+                }
                 if (Character.isLowSurrogate((char) unit)) {
                     throw fault("unpaired surrogate in a string");
                 }
@@ -378,7 +387,7 @@ public final class JsonScanner {
         return b > ' ' && b < 0x7f ? ", found '" + (char) b + "'" : ", found byte 0x" + Integer.toHexString(b);
     }
 
-    private JsonFault fault(String message) {
+    JsonFault fault(String message) {
         return new JsonFault(message, at - origin);
     }
 }

@@ -1,4 +1,4 @@
-package io.jofka.node.rest.data.json;
+package io.jofka.api.json;
 
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
@@ -12,7 +12,7 @@ import java.util.Arrays;
 public final class Swar {
     private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
-    static final int BLOCK = 4096;
+    public static final int BLOCK = 4096;
 
     private static final long ONES = 0x0101010101010101L;
     private static final long HIGHS = 0x8080808080808080L;
@@ -22,11 +22,11 @@ public final class Swar {
 
     private Swar() {}
 
-    static long get(byte[] bytes, int position) {
+    public static long get(byte[] bytes, int position) {
         return (long) LONGS.get(bytes, position);
     }
 
-    static void put(byte[] bytes, int position, long value) {
+    public static void put(byte[] bytes, int position, long value) {
         LONGS.set(bytes, position, value);
     }
 
@@ -34,7 +34,7 @@ public final class Swar {
      * Marks bytes that cannot be copied unchanged into a JSON string: quotes, backslashes, control characters and
      * non-ASCII bytes.
      */
-    static long special(long word) {
+    public static long special(long word) {
         long quote = word ^ QUOTES;
         long backslash = word ^ BACKSLASHES;
         long marks = ((quote - ONES) & ~quote) | ((backslash - ONES) & ~backslash) | ((word - SPACES) & ~word) | word;
@@ -135,12 +135,12 @@ public final class Swar {
     }
 
     /** Marks non-ASCII bytes. */
-    static long nonAscii(long word) {
+    public static long nonAscii(long word) {
         return word & HIGHS;
     }
 
     /** Index, 0 to 7, of the first marked byte. */
-    static int first(long marks) {
+    public static int first(long marks) {
         return Long.numberOfTrailingZeros(marks) >>> 3;
     }
 }

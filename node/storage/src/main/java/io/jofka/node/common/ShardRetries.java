@@ -1,8 +1,6 @@
-package io.jofka.node.coordinator;
+package io.jofka.node.common;
 
 import io.jofka.api.fault.Fault;
-import io.jofka.node.common.Outcome;
-import io.jofka.node.common.RetryRule;
 import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
@@ -38,5 +36,10 @@ public final class ShardRetries implements RetryRule<Outcome<?>> {
             return Optional.empty();
         }
         return Optional.of(perhapsDone ? new Outcome.Refused<>(Fault.OUTCOME_UNKNOWN, detail) : outcome);
+    }
+
+    /** Whether an earlier attempt had an unknown outcome. */
+    public boolean mayHaveExecuted() {
+        return perhapsDone;
     }
 }

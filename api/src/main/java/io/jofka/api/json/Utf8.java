@@ -1,4 +1,4 @@
-package io.jofka.node.rest.data.json;
+package io.jofka.api.json;
 
 /** Strict UTF-8 (RFC 3629): no overlong forms, no surrogates, nothing above U+10FFFF. */
 public final class Utf8 {
@@ -19,7 +19,7 @@ public final class Utf8 {
     }
 
     /** Length in bytes, 2 to 4, of the non-ASCII character at {@code at}, or 0 if it is malformed. */
-    static int sequence(byte[] bytes, int at, int end) {
+    public static int sequence(byte[] bytes, int at, int end) {
         int first = bytes[at] & 0xff;
         if (first < 0xc2 || first > 0xf4) {
             return 0;

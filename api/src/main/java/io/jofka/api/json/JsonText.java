@@ -1,4 +1,4 @@
-package io.jofka.node.rest.data.json;
+package io.jofka.api.json;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -8,7 +8,7 @@ public final class JsonText {
     private JsonText() {}
 
     /** The value of the four hexadecimal digits at {@code from}, or -1 if they are invalid. */
-    static int hex4(byte[] bytes, int from) {
+    public static int hex4(byte[] bytes, int from) {
         int value = 0;
         for (int i = 0; i < 4; i++) {
             int digit = Character.digit(bytes[from + i], 16);
@@ -21,7 +21,7 @@ public final class JsonText {
     }
 
     /** The text of a validated string token with escapes, in UTF-8. */
-    static ByteBuffer unescape(byte[] bytes, int from, int to) {
+    public static ByteBuffer unescape(byte[] bytes, int from, int to) {
         byte[] out = new byte[to - from];
         int length = 0;
         int at = from;
