@@ -30,8 +30,9 @@ public final class TopicNames {
         }
         for (int i = 0; i < name.length(); i++) {
             if (!isAllowed(name.charAt(i))) {
-                return Optional.of("Character " + (i + 1) + " of the topic name (" + shown(name.codePointAt(i))
-                        + ") is not allowed; use letters a to z, digits, '.', '_' and '-'.");
+                return Optional.of(
+                        "Character " + (i + 1) + " of the topic name (" + describeCodePoint(name.codePointAt(i))
+                                + ") is not allowed; use letters a to z, digits, '.', '_' and '-'.");
             }
         }
         return Optional.empty();
@@ -52,7 +53,7 @@ public final class TopicNames {
     }
 
     /** Escapes characters that could break a line or a header. */
-    private static String shown(int codePoint) {
+    private static String describeCodePoint(int codePoint) {
         return codePoint > ' ' && codePoint < 0x7f
                 ? "'" + Character.toString(codePoint) + "'"
                 : String.format("U+%04X", codePoint);

@@ -50,7 +50,7 @@ public final class Units {
     /** The value of one of Kafka's configurations without its unit, if the name says what it measures; otherwise unchanged. */
     public static String ofConfig(String name, String value) {
         try {
-            // 6M may be meant as months
+            // a value such as 6M is not converted, because M could mean months or minutes
             if (name.endsWith(".ms") && !value.matches("\\s*[\\d.]+ ?M\\s*")) {
                 return Long.toString(durationMs(value.strip()));
             }
@@ -69,7 +69,7 @@ public final class Units {
     private static long parse(String text, String expected, ToLongFunction<String> factors) {
         Matcher parts = NUMBER_AND_UNIT.matcher(text);
         long factor = parts.matches() ? factors.applyAsLong(parts.group(2).toLowerCase(Locale.ROOT)) : 0;
-        // 1.000 is a thousand in many countries
+        // reject fractions of the base unit: in many countries, 1.000 means one thousand
         if (factor == 0 || (factor == 1 && text.contains("."))) {
             throw new IllegalArgumentException("'" + text + "' is not " + expected);
         }

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 class TopicNamesTest {
     @Test
-    void eachRefusalSaysWhy() {
+    void eachRejectionSaysWhy() {
         assertThat(TopicNames.refusal("").orElseThrow(), containsString("at least one"));
         assertThat(TopicNames.refusal("..").orElseThrow(), containsString("'..'"));
         assertThat(TopicNames.refusal("x".repeat(250)).orElseThrow(), containsString("this one has 250"));

@@ -107,8 +107,8 @@ final class ClassShape {
     private String type(Type type, String prefix) {
         if (type instanceof ParameterizedType generic && generic.getRawType() instanceof Class<?> raw) {
             Type[] arguments = generic.getActualTypeArguments();
-            if (isOwn(raw)) {
-                return with(bind(generic), raw, prefix);
+            if (isApplicationClass(raw)) {
+                return typeInScope(bind(generic), raw, prefix);
             }
             if (Map.class.isAssignableFrom(raw)) {
                 values.addMap(prefix);
@@ -117,7 +117,7 @@ final class ClassShape {
         }
         Argument argument = typeArguments.get(type);
         if (argument != null) {
-            return with(argument.scope(), argument.type(), prefix);
+            return typeInScope(argument.scope(), argument.type(), prefix);
         }
         if (type instanceof GenericArrayType array) {
             return type(array.getGenericComponentType(), prefix) + LIST;
@@ -141,7 +141,7 @@ final class ClassShape {
                     .sorted()
                     .collect(Collectors.joining(",", "enum=", ""));
         }
-        if (!isOwn(plain)) {
+        if (!isApplicationClass(plain)) {
             return plain.getName().startsWith("java.time.") ? "time" : ANY;
         }
         String outer = enclosing.get(plain);
@@ -160,7 +160,7 @@ final class ClassShape {
         return bound;
     }
 
-    private String with(Map<Type, Argument> scope, Type type, String prefix) {
+    private String typeInScope(Map<Type, Argument> scope, Type type, String prefix) {
         Map<Type, Argument> outer = typeArguments;
         typeArguments = scope;
         String found = type(type, prefix);
@@ -179,7 +179,7 @@ final class ClassShape {
                         .anyMatch(name -> hasAnnotation(members(type), name));
         subclassDepth += isUnknown ? 1 : 0;
         Map<Type, Argument> own = typeArguments;
-        for (Class<?> level = type; level != null && isOwn(level); level = level.getSuperclass()) {
+        for (Class<?> level = type; level != null && isApplicationClass(level); level = level.getSuperclass()) {
             ignoreListed(level, prefix);
             Arrays.stream(level.getDeclaredFields()).forEach(field -> field(field, prefix));
             typeArguments = level.getGenericSuperclass() instanceof ParameterizedType parent ? bind(parent) : Map.of();
@@ -188,7 +188,7 @@ final class ClassShape {
         if (type.isSealed()) {
             Arrays.stream(type.getPermittedSubclasses()).forEach(subclass -> type(subclass, prefix));
         }
-        listed(Stream.of(type), "JsonSubTypes")
+        annotationValues(Stream.of(type), "JsonSubTypes")
                 .filter(any -> !type.isSealed())
                 .forEach(subtype -> type((Class<?>) value((Annotation) subtype), prefix));
         subclassDepth -= isUnknown ? 1 : 0;
@@ -207,7 +207,7 @@ final class ClassShape {
     }
 
     private void field(Field field, String prefix) {
-        List<AnnotatedElement> places = places(field);
+        List<AnnotatedElement> places = annotatedElements(field);
         boolean isProperty =
                 places.size() > 1 || Modifier.isPublic(field.getModifiers()) || hasAnnotation(places.stream(), "Json");
         String path = prefix + name(field, places);
@@ -229,7 +229,7 @@ final class ClassShape {
                 values.addPrimitive(prefix, path.substring(prefix.length()));
             }
         }
-        listed(places.stream(), "JsonAlias").forEach(alias -> {
+        annotationValues(places.stream(), "JsonAlias").forEach(alias -> {
             values.addAlias(prefix + alias, path.substring(prefix.length()));
             types.putIfAbsent(prefix + alias, "=" + path);
         });
@@ -240,7 +240,7 @@ final class ClassShape {
     }
 
     /** The field, its accessors, and the parameters of constructors that have its name in any notation. */
-    private static List<AnnotatedElement> places(Field field) {
+    private static List<AnnotatedElement> annotatedElements(Field field) {
         List<AnnotatedElement> places = new ArrayList<>(List.of(field));
         Class<?> owner = field.getDeclaringClass();
         for (Method method : owner.getDeclaredMethods()) {
@@ -258,7 +258,7 @@ final class ClassShape {
     }
 
     /** The items in the value of an annotation. */
-    private static Stream<Object> listed(Stream<AnnotatedElement> elements, String name) {
+    private static Stream<Object> annotationValues(Stream<AnnotatedElement> elements, String name) {
         return elements.flatMap(element -> Arrays.stream(element.getAnnotations()))
                 .filter(annotation ->
                         annotation.annotationType().getSimpleName().equals(name))
@@ -266,7 +266,7 @@ final class ClassShape {
                         value(annotation) instanceof Object[] items ? Arrays.stream(items) : Stream.empty());
     }
 
-    private static boolean isOwn(Class<?> type) {
+    private static boolean isApplicationClass(Class<?> type) {
         return !type.getName().startsWith("java.");
     }
 

@@ -29,7 +29,7 @@ public record ClientConfig(
         Duration timeout,
         ClientMetrics metrics) {
     public ClientConfig {
-        nodes = nodes.stream().map(NodeAddress::checked).toList();
+        nodes = nodes.stream().map(NodeAddress::normalize).toList();
         if (nodes.isEmpty()) {
             throw new IllegalArgumentException("at least one node address is required");
         }

@@ -54,15 +54,15 @@ final class DeadLetters {
         headers.add(Header.of(PREFIX + "offset", Long.toString(record.offset())));
         headers.add(Header.of(PREFIX + "group", group));
         headers.add(Header.of(PREFIX + "delivery.count", Integer.toString(attempts)));
-        headers.add(Header.of(PREFIX + "message", shortened(why.toString())));
+        headers.add(Header.of(PREFIX + "message", truncateReason(why.toString())));
         try {
             send(compressed, record, headers);
         } catch (ExecutionException e) {
-            if (!(e.getCause() instanceof ProblemException refusal
-                    && refusal.problem().status() == 413)) {
+            if (!(e.getCause() instanceof ProblemException rejection
+                    && rejection.problem().status() == 413)) {
                 throw e;
             }
-            // an incompressible record may have no room for more
+            // the extra headers or gzip's overhead may have pushed the record over the size limit
             send(uncompressed, record, record.headers());
         }
     }
@@ -74,7 +74,7 @@ final class DeadLetters {
         try {
             store(producer, copy);
         } catch (ExecutionException e) {
-            if (!(e.getCause() instanceof ProblemException refusal && refusal.is(Fault.INVALID_RECORD))) {
+            if (!(e.getCause() instanceof ProblemException rejection && rejection.is(Fault.INVALID_RECORD))) {
                 throw e;
             }
             store(producer, encoded(copy));
@@ -109,7 +109,7 @@ final class DeadLetters {
         copied.get();
     }
 
-    static String shortened(String reason) {
+    static String truncateReason(String reason) {
         return reason.codePointCount(0, reason.length()) <= MAX_REASON
                 ? reason
                 : reason.substring(0, reason.offsetByCodePoints(0, MAX_REASON));

@@ -39,9 +39,9 @@ final class DelayChecks {
                 .json(Map.of("records", List.of(Map.of("delayMs", delayMs))))
                 .asRepeatable();
         // whatever else is wrong with this record says nothing about the real one
-        HttpResponse answer = nodes.call(dryRun, problem -> problem.status() == 400 || problem.status() == 422);
-        if (!answer.isOk() && answer.text().contains("/delayMs")) {
-            throw new ProblemException(answer.problem());
+        HttpResponse response = nodes.call(dryRun, problem -> problem.status() == 400 || problem.status() == 422);
+        if (!response.isOk() && response.text().contains("/delayMs")) {
+            throw new ProblemException(response.problem());
         }
         allowedMs.merge(topic, delayMs, Math::max);
     }

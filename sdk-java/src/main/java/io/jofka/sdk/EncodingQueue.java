@@ -33,7 +33,7 @@ final class EncodingQueue {
     private final BufferSpace space;
     private final CallbackQueue failures = new CallbackQueue();
     /** The number of records of each topic that have not reached the accumulator or failed. */
-    private final Map<String, Integer> held = new ConcurrentHashMap<>();
+    private final Map<String, Integer> pendingByTopic = new ConcurrentHashMap<>();
 
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition progress = lock.newCondition();
@@ -62,16 +62,16 @@ final class EncodingQueue {
     }
 
     void add(String topic, int partition, PendingRecord record) {
-        Entry entry =
-                new Entry(topic, partition, record, encoder.members(record), Timeouts.endNanos(settings.delivery()));
-        space.take(entry.heldBytes(), settings.maxBlock().toNanos());
+        Entry entry = new Entry(
+                topic, partition, record, encoder.members(record), Timeouts.endNanos(settings.deliveryTimeout()));
+        space.reserve(entry.heldBytes(), settings.maxBlock().toNanos());
         lock.lock();
         try {
             if (isClosed) {
                 throw new IllegalStateException("The producer is closed.");
             }
             waiting.add(entry);
-            held.merge(topic, 1, Integer::sum);
+            pendingByTopic.merge(topic, 1, Integer::sum);
             added++;
             if (!isRunning) {
                 isRunning = true;
@@ -86,9 +86,10 @@ final class EncodingQueue {
      * Whether a record for this topic may go straight to the accumulator without overtaking others. Waits a moment for those, or
      * a fast producer would never get off this path.
      */
-    boolean isClearOf(String topic) {
+    boolean awaitTopicDrained(String topic) {
         try {
-            return !held.containsKey(topic) || (flush(Timeouts.endNanos(DRAIN_TIME)) && !held.containsKey(topic));
+            return !pendingByTopic.containsKey(topic)
+                    || (flush(Timeouts.endNanos(DRAIN_TIME)) && !pendingByTopic.containsKey(topic));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return false;
@@ -136,7 +137,7 @@ final class EncodingQueue {
     private List<ConvertedRecord> encode(List<Entry> entries) {
         Retries retries =
                 new Retries(Timeouts.left(entries.get(entries.size() - 1).endNanos()));
-        return retries.call(() -> unsettled() == 0
+        return retries.call(() -> pendingCount() == 0
                 ? List.of()
                 : encoder.request(
                         entries.get(0).topic(),
@@ -178,8 +179,8 @@ final class EncodingQueue {
     }
 
     private void release(Entry entry) {
-        space.giveBack(entry.heldBytes());
-        held.computeIfPresent(entry.topic(), (topic, count) -> count == 1 ? null : count - 1);
+        space.release(entry.heldBytes());
+        pendingByTopic.computeIfPresent(entry.topic(), (topic, count) -> count == 1 ? null : count - 1);
     }
 
     private void settle() {
@@ -206,7 +207,7 @@ final class EncodingQueue {
         }
     }
 
-    long unsettled() {
+    long pendingCount() {
         lock.lock();
         try {
             return added - passed;

@@ -32,14 +32,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class EventTail<K, V> implements Tail<K, V> {
     private static final Logger LOG = System.getLogger("io.jofka.sdk");
-    private static final int AHEAD = 1_000;
+    private static final int MAX_READ_AHEAD = 1_000;
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final Nodes nodes;
     private final TailConfig config;
     private final RecordReader<K, V> reader;
     private final RateLimitedLog outages = new RateLimitedLog();
-    private final BlockingQueue<Arrival> arrivals = new ArrayBlockingQueue<>(AHEAD);
+    private final BlockingQueue<Arrival> arrivals = new ArrayBlockingQueue<>(MAX_READ_AHEAD);
     private final Thread follower;
     private volatile @Nullable EventStream stream;
     private volatile boolean isClosed;
@@ -81,7 +81,7 @@ final class EventTail<K, V> implements Tail<K, V> {
                 if (!arrival.members().isEmpty()) {
                     return read(arrival, end);
                 }
-                pass(arrival);
+                advanceCursor(arrival);
             }
             return null;
         } catch (InterruptedException e) {
@@ -97,12 +97,12 @@ final class EventTail<K, V> implements Tail<K, V> {
             ConsumerRecord<K, V> record = new Retries(Timeouts.left(endNanos))
                     .call(() -> isClosed ? null : reader.batch(stored).read(0));
             if (record != null) {
-                pass(arrival);
+                advanceCursor(arrival);
             }
             return record;
         } catch (JofkaException failure) {
             if (RecordReader.isUnreadable(failure)) {
-                pass(arrival);
+                advanceCursor(arrival);
             }
             if (!failure.isTransient() || Thread.currentThread().isInterrupted()) {
                 throw failure;
@@ -112,7 +112,7 @@ final class EventTail<K, V> implements Tail<K, V> {
         }
     }
 
-    private void pass(Arrival arrival) {
+    private void advanceCursor(Arrival arrival) {
         cursor = arrival.cursor();
         held = null;
     }

@@ -67,7 +67,7 @@ public final class Job<K, V> {
         outcome = GIVEN_BACK;
     }
 
-    /** A decision that the handler has made before stands. */
+    /** Releases the record, unless the handler has already rejected or released it. */
     void failed(Throwable failure) {
         if ("accept".equals(outcome.get("action"))) {
             release(failure.toString());

@@ -78,7 +78,7 @@ final class JsonMapping<T> implements Serde<T> {
         this.schemaVersion = schemaVersion;
     }
 
-    Serde<T> zeroingAbsentPrimitives() {
+    Serde<T> withAbsentAsZero() {
         return new JsonMapping<>(this, true, schemaVersion);
     }
 
@@ -165,7 +165,7 @@ final class JsonMapping<T> implements Serde<T> {
         }
     }
 
-    Serde<T> requiringKnownAnnotations() {
+    Serde<T> requireKnownAnnotations() {
         if (isJsonb()) {
             requireNoAlias(mapped);
         }

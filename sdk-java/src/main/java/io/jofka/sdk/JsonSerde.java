@@ -8,6 +8,6 @@ public final class JsonSerde {
 
     /** For example {@code JsonSerde.of(JsonbBuilder.create(), Order.class)}. */
     public static <T> Serde<T> of(Jsonb jsonb, Class<T> type) {
-        return JsonMapping.of(jsonb, type).zeroingAbsentPrimitives();
+        return JsonMapping.of(jsonb, type).withAbsentAsZero();
     }
 }

@@ -58,22 +58,22 @@ public final class KeyLookup {
         Map<String, String> query = new TreeMap<>(parameters);
         Retries retries = new Retries(timeout);
         while (true) {
-            HttpResponse answer = nodes.call(
+            HttpResponse response = nodes.call(
                     HttpRequest.get("/api/v1/topics/" + HttpRequest.encoded(topic) + "/records/latest"
                             + HttpRequest.query(query)),
                     problem -> ABSENT.contains(problem.code()) || problem.code().equals(INCOMPLETE));
-            Map<String, String> members = Json.rawMembers(answer.text());
-            if (answer.isOk()) {
+            Map<String, String> members = Json.rawMembers(response.text());
+            if (response.isOk()) {
                 return Optional.of(JsonRecord.readPlain(topic, members, keys, values));
             }
-            if (ABSENT.contains(answer.problem().code())) {
+            if (ABSENT.contains(response.problem().code())) {
                 return Optional.empty();
             }
             String cursor = JsonRecord.rawText(members, "cursor");
             if (!cursor.isEmpty() && !cursor.equals(query.put("cursor", cursor))) {
                 retries = new Retries(timeout);
             } else if (!retries.pause()) {
-                throw new ProblemException(answer.problem());
+                throw new ProblemException(response.problem());
             }
         }
     }

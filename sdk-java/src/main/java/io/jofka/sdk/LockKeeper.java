@@ -41,7 +41,7 @@ final class LockKeeper {
     }
 
     /** The acknowledgement of a job that has not failed by its own fault. */
-    static Map<String, Object> givenBack(String reason) {
+    static Map<String, Object> uncountedRelease(String reason) {
         return Map.of("action", "release", "count", false, "reason", reason);
     }
 
@@ -62,7 +62,7 @@ final class LockKeeper {
     /** Cancels all jobs, and those that are added later. */
     void abort() {
         isAborted = true;
-        jobs.forEach(job -> job.cancel(givenBack("The worker was stopped.")));
+        jobs.forEach(job -> job.cancel(uncountedRelease("The worker was stopped.")));
     }
 
     boolean isInHandler() {
@@ -114,7 +114,7 @@ final class LockKeeper {
             if (job.runningNanos(now) > maxJobTime.toNanos()) {
                 job.cancel(Map.of("action", "release", "reason", "The job took longer than " + maxJobTime + "."));
             } else if (left <= 0) {
-                job.cancel(givenBack("The lock could not be extended."));
+                job.cancel(uncountedRelease("The lock could not be extended."));
             }
             Map<String, Object> ignored = job.cancelledBefore(now - stepNanos);
             if ((ignored != null || left <= 2 * stepNanos) && due.size() < MAX_ACKS) {
@@ -149,7 +149,7 @@ final class LockKeeper {
             if (results.get(i) && "extend".equals(acks.get(i).get("action"))) {
                 job.lockedUntil(sentNanos + calls.lockTime().toNanos());
             } else {
-                job.cancel(givenBack("The lock was lost."));
+                job.cancel(uncountedRelease("The lock was lost."));
                 // one that has just been cancelled gets its time to clean up and to send its result
                 job.lockedUntil(sentNanos + calls.lockTime().toNanos());
                 if (!"extend".equals(acks.get(i).get("action"))) {

@@ -146,7 +146,7 @@ final class OpenTransaction<K, V> implements Transaction<K, V> {
             mayBeCommitted |= e.isOutcomeUnknown();
             throw e;
         }
-        committed();
+        markCommitted();
     }
 
     private void checkInput(UnconfirmedRecords records) {
@@ -167,7 +167,7 @@ final class OpenTransaction<K, V> implements Transaction<K, V> {
         }
     }
 
-    private void committed() {
+    private void markCommitted() {
         isOver = true;
         isCommitted = true;
         producer.abandon();
@@ -180,18 +180,18 @@ final class OpenTransaction<K, V> implements Transaction<K, V> {
 
     @Override
     public void abort() {
-        if (!isOver && abortForRepeat()) {
+        if (!isOver && abortForRetry()) {
             rewind();
         }
     }
 
     /** Aborts, and leaves the consumers where they are. Returns false if the transaction was committed after all. */
-    boolean abortForRepeat() {
+    boolean abortForRetry() {
         // without its producer, nothing of the transaction is on its way any more
         producer.abandon();
         try {
             if (owner.abort()) {
-                committed();
+                markCommitted();
                 return false;
             }
         } catch (ProblemException e) {

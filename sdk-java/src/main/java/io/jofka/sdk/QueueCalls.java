@@ -44,7 +44,7 @@ record QueueCalls(Nodes nodes, String queue, Duration lockTime) {
     static Map<String, Object> ack(String receipt, Map<String, Object> members) {
         Map<String, Object> ack = new HashMap<>(members);
         ack.put("receipt", receipt);
-        ack.computeIfPresent("reason", (name, reason) -> DeadLetters.shortened(reason.toString()));
+        ack.computeIfPresent("reason", (name, reason) -> DeadLetters.truncateReason(reason.toString()));
         return ack;
     }
 

@@ -129,8 +129,8 @@ final class RecordConsumer<K, V> implements Consumer<K, V> {
                 listener.onLost(TopicPartition.of(names));
             }
         };
-        locked(() -> poller.use(from -> new GroupAssignment(
-                nodes, fetcher, config.member(topics, pattern), from.committing(translated), metrics)));
+        locked(() -> poller.setAssignment(from -> new GroupAssignment(
+                nodes, fetcher, config.member(topics, pattern), from.withCommitOnRevoke(translated), metrics)));
     }
 
     /** The end moves on: without this commit, a successor would start at a later end, and skip the records between the two. */
@@ -145,7 +145,7 @@ final class RecordConsumer<K, V> implements Consumer<K, V> {
     @Override
     public void assign(Collection<TopicPartition> partitions) {
         Set<PartitionName> names = names(partitions);
-        locked(() -> poller.useNow(from -> new ManualAssignment(
+        locked(() -> poller.setAndLoadAssignment(from -> new ManualAssignment(
                 nodes, fetcher, admin, polling.group(), config.reading().reset(), names)));
         lags.track(names);
     }
@@ -180,7 +180,7 @@ final class RecordConsumer<K, V> implements Consumer<K, V> {
                 }
             }
         } catch (Throwable failure) {
-            fetcher.untake(fetched.subList(done, fetched.size()));
+            fetcher.rewind(fetched.subList(done, fetched.size()));
             // the next fetch finds out what became of a deleted topic
             boolean isDeleted =
                     failure instanceof ProblemException problem && problem.is(Fault.UNKNOWN_TOPIC_OR_PARTITION);

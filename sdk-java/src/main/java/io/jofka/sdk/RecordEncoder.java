@@ -79,7 +79,7 @@ record RecordEncoder(ClientContext context, Serde<?> keys, Serde<?> values) impl
 
     @Override
     public List<Result> encode(String topic, int partition, List<PendingRecord> records) {
-        context.schemas().suspect(topic);
+        context.schemas().invalidate(topic);
         List<Map<String, Object>> members = records.stream().map(this::members).toList();
         if (members.stream().allMatch(Map::isEmpty)) {
             return List.of();

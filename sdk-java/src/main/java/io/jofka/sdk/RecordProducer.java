@@ -38,7 +38,7 @@ final class RecordProducer<K, V> implements Producer<K, V> {
     private final boolean propagatesTraces;
     private final RecordAccumulator accumulator;
     private final EncodingQueue encoding;
-    private final FailedSends failures = new FailedSends();
+    private final SendFailureLog failures = new SendFailureLog();
     private final java.util.function.Consumer<RecordProducer<?, ?>> onClose;
     private volatile boolean isClosed;
 
@@ -67,11 +67,11 @@ final class RecordProducer<K, V> implements Producer<K, V> {
     }
 
     /** The future of a record, completed by the accumulator. */
-    private final class Delivery extends SendFuture<RecordMetadata> implements DeliveryCallback {
+    private final class FutureDelivery extends SendFuture<RecordMetadata> implements DeliveryCallback {
         private final String topic;
         private final long timestampMs;
 
-        Delivery(String topic, long timestampMs) {
+        FutureDelivery(String topic, long timestampMs) {
             this.topic = topic;
             this.timestampMs = timestampMs;
         }
@@ -94,13 +94,13 @@ final class RecordProducer<K, V> implements Producer<K, V> {
         }
     }
 
-    /** Calls back without a future, which would take more memory than many a record. */
-    private final class Receipt implements DeliveryCallback {
+    /** Calls back without a future, which would take more memory than a small record. */
+    private final class CallbackDelivery implements DeliveryCallback {
         private final String topic;
         private final long timestampMs;
         private final BiConsumer<@Nullable RecordMetadata, @Nullable JofkaException> callback;
 
-        Receipt(
+        CallbackDelivery(
                 String topic,
                 long timestampMs,
                 BiConsumer<@Nullable RecordMetadata, @Nullable JofkaException> callback) {
@@ -125,7 +125,7 @@ final class RecordProducer<K, V> implements Producer<K, V> {
             try {
                 callback.accept(metadata, why);
             } catch (RuntimeException | Error e) {
-                // those of the records behind this one have to run
+                // the callbacks of later records must still run
                 LOG.log(Level.WARNING, "A callback failed.", e);
             }
         }
@@ -154,7 +154,7 @@ final class RecordProducer<K, V> implements Producer<K, V> {
 
     @Override
     public CompletableFuture<RecordMetadata> send(ProducerRecord<K, V> record) {
-        Delivery delivery = new Delivery(record.topic(), timestampMs(record));
+        FutureDelivery delivery = new FutureDelivery(record.topic(), timestampMs(record));
         send(record, delivery.timestampMs, delivery);
         return delivery;
     }
@@ -163,7 +163,7 @@ final class RecordProducer<K, V> implements Producer<K, V> {
     public void send(
             ProducerRecord<K, V> record, BiConsumer<@Nullable RecordMetadata, @Nullable JofkaException> callback) {
         long timestampMs = timestampMs(record);
-        send(record, timestampMs, new Receipt(record.topic(), timestampMs, callback));
+        send(record, timestampMs, new CallbackDelivery(record.topic(), timestampMs, callback));
     }
 
     private void send(ProducerRecord<K, V> record, long timestampMs, DeliveryCallback delivery) {
@@ -188,8 +188,8 @@ final class RecordProducer<K, V> implements Producer<K, V> {
             } else {
                 append(raw, timestampMs, raw.key(), raw.value(), delivery);
             }
-        } catch (JofkaException refused) {
-            delivery.failed(refused);
+        } catch (JofkaException rejected) {
+            delivery.failed(rejected);
         }
     }
 
@@ -205,14 +205,14 @@ final class RecordProducer<K, V> implements Producer<K, V> {
         PendingRecord pending = new PendingRecord(timestampMs, key, value, headers(headers), callback);
         check(topic, DelayChecks.delayMs(timestampMs, pending.headers()));
         boolean converts = keys.form().isPlain() || values.form().isPlain();
-        if (!converts || (context.schemas().isKnownAsPlain(topic) && encoding.isClearOf(topic))) {
+        if (!converts || (context.schemas().isKnownAsPlain(topic) && encoding.awaitTopicDrained(topic))) {
             accumulator.append(topic, partition, pending);
             return;
         }
         encoding.add(topic, partition, pending);
     }
 
-    /** Waits for a node if the topic is new to the client, or the delay is. */
+    /** Blocks for a lookup if the topic is not cached, or if such a long delay has not been validated yet. */
     private void check(String topic, long delayMs) {
         if (delayMs > 0 || !context.topics().isKnown(topic)) {
             new Retries(settings.maxBlock()).call(() -> {
@@ -264,7 +264,7 @@ final class RecordProducer<K, V> implements Producer<K, V> {
         try {
             while (true) {
                 try {
-                    return flush(endNanos) ? 0 : encoding.unsettled() + accumulator.unsettled();
+                    return flush(endNanos) ? 0 : encoding.pendingCount() + accumulator.pendingCount();
                 } catch (InterruptedException hurry) {
                     isInterrupted = true;
                     endNanos = Timeouts.endNanos(Timeouts.min(Timeouts.left(endNanos), INTERRUPTED_TIMEOUT));
@@ -280,7 +280,7 @@ final class RecordProducer<K, V> implements Producer<K, V> {
 
     @Override
     public void close() {
-        close(settings.delivery());
+        close(settings.deliveryTimeout());
     }
 
     @Override

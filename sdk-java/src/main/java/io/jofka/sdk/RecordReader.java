@@ -54,7 +54,7 @@ record RecordReader<K, V>(SchemaConversions schemas, List<Interceptor> intercept
         ConsumerRecord<K, V> read(int index) {
             FetchedRecord stored = records.get(index);
             Parts known = ahead.isEmpty() ? null : ahead.remove(index);
-            Parts parts = known == null ? intercepted(stored) : known;
+            Parts parts = known == null ? runInterceptors(stored) : known;
             Serde<K> keySerde = keys;
             Serde<V> valueSerde = values;
             if (needsDecoding(parts) || needsDefaults(stored.partition().topic(), parts)) {
@@ -101,7 +101,7 @@ record RecordReader<K, V>(SchemaConversions schemas, List<Interceptor> intercept
         /** Null if an interceptor fails, which it does again when the record is read. */
         private @Nullable Parts peek(int index) {
             try {
-                return ahead.computeIfAbsent(index, same -> intercepted(records.get(index)));
+                return ahead.computeIfAbsent(index, same -> runInterceptors(records.get(index)));
             } catch (RuntimeException later) {
                 return null;
             }
@@ -115,7 +115,7 @@ record RecordReader<K, V>(SchemaConversions schemas, List<Interceptor> intercept
     /** Whether a record that the classes cannot hold is valid by its schema, so that they are at fault. */
     boolean isValidBySchema(FetchedRecord stored) {
         try {
-            Parts parts = intercepted(stored);
+            Parts parts = runInterceptors(stored);
             if (!mapsObjects() || !needsDecoding(parts)) {
                 return false;
             }
@@ -140,7 +140,7 @@ record RecordReader<K, V>(SchemaConversions schemas, List<Interceptor> intercept
         return keys instanceof JsonMapping || values instanceof JsonMapping;
     }
 
-    private Parts intercepted(FetchedRecord stored) {
+    private Parts runInterceptors(FetchedRecord stored) {
         LogRecord read = stored.record();
         if (interceptors.isEmpty()) {
             return new Parts(read.key(), read.value(), headers(read.headers()));

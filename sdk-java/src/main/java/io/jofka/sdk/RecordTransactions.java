@@ -77,8 +77,8 @@ final class RecordTransactions<K, V> implements Transactions<K, V> {
         if (before != null && !before.isOver()) {
             throw new IllegalStateException("The previous transaction is still open.");
         }
-        RecordProducer<K, V> producer =
-                new RecordProducer<>(context, config, config.settings().in(owner.mark()), keys, values, closed -> {});
+        RecordProducer<K, V> producer = new RecordProducer<>(
+                context, config, config.settings().withTransaction(owner.identity()), keys, values, closed -> {});
         OpenTransaction<K, V> next = new OpenTransaction<>(owner, producer, aborts);
         latest = next;
         return next;
@@ -99,7 +99,7 @@ final class RecordTransactions<K, V> implements Transactions<K, V> {
 
     /** @param pollsAgain whether the caller is a loop that gets the same records from its next poll */
     private boolean runOpen(boolean pollsAgain, Consumer<OpenTransaction<K, V>> work) {
-        long end = System.nanoTime() + config.settings().delivery().toNanos();
+        long end = System.nanoTime() + config.settings().deliveryTimeout().toNanos();
         Backoff backoff = new Backoff();
         while (true) {
             OpenTransaction<K, V> transaction = open();
@@ -120,9 +120,9 @@ final class RecordTransactions<K, V> implements Transactions<K, V> {
                     transaction.rewind();
                     return false;
                 }
-                if (!isWorthRepeating(why) || !pause(backoff, end)) {
+                if (!shouldRetry(why) || !pause(backoff, end)) {
                     transaction.rewind();
-                    if (pollsAgain && waitsAfter(why)) {
+                    if (pollsAgain && warnIfRecoverable(why)) {
                         return false;
                     }
                     throw why.isOutcomeUnknown()
@@ -146,11 +146,11 @@ final class RecordTransactions<K, V> implements Transactions<K, V> {
      * consumers must return. Returns false if it was committed after all.
      */
     private boolean abort(OpenTransaction<?, ?> transaction, Throwable why, boolean pollsAgain) {
-        long end = System.nanoTime() + config.settings().delivery().toNanos();
+        long end = System.nanoTime() + config.settings().deliveryTimeout().toNanos();
         Backoff backoff = new Backoff();
         while (true) {
             try {
-                return transaction.abortForRepeat();
+                return transaction.abortForRetry();
             } catch (JofkaException failed) {
                 failed.addSuppressed(why);
                 if (transaction.isOver() || !failed.isTransient()) {
@@ -160,8 +160,9 @@ final class RecordTransactions<K, V> implements Transactions<K, V> {
                     continue;
                 }
                 // the coordinator waits until the partitions of the transaction before have leaders
-                if (pollsAgain && !transaction.mayBeCommitted() && waitsAfter(failed)) {
-                    end = System.nanoTime() + config.settings().delivery().toNanos();
+                if (pollsAgain && !transaction.mayBeCommitted() && warnIfRecoverable(failed)) {
+                    end = System.nanoTime()
+                            + config.settings().deliveryTimeout().toNanos();
                 } else {
                     isClosed = true;
                     throw new UnknownOutcomeException(OpenTransaction.UNKNOWN, failed);
@@ -170,8 +171,8 @@ final class RecordTransactions<K, V> implements Transactions<K, V> {
         }
     }
 
-    /** Whether a loop outlasts this failure; if so, it warns. */
-    private boolean waitsAfter(JofkaException why) {
+    /** Returns whether the caller's poll loop can continue after this failure; if so, logs a warning. */
+    private boolean warnIfRecoverable(JofkaException why) {
         boolean waits = why.isTransient()
                 && !Thread.currentThread().isInterrupted()
                 && !context.nodes().isClosed();
@@ -201,7 +202,7 @@ final class RecordTransactions<K, V> implements Transactions<K, V> {
                 && problem.fault().filter(faults::contains).isPresent();
     }
 
-    private static boolean isWorthRepeating(JofkaException why) {
+    private static boolean shouldRetry(JofkaException why) {
         return why.isTransient() || isOneOf(why, ABORTABLE);
     }
 

@@ -101,7 +101,7 @@ final class SchemaConversions {
     }
 
     /** The topic has rejected a record, perhaps because it has become typed. */
-    void suspect(String topic) {
+    void invalidate(String topic) {
         topics.remove(topic);
     }
 
@@ -121,10 +121,10 @@ final class SchemaConversions {
 
     /** Like {@link #encode}. A node that is older than this operation leaves the records as they are, if that will do. */
     List<ConvertedRecord> decode(String topic, Map<String, Object> body, boolean isRequired) {
-        HttpResponse answer = nodes.call(
+        HttpResponse response = nodes.call(
                 request(topic, "decode", body), problem -> problem.code().equals(Fault.NOT_FOUND.name()));
-        if (answer.isOk()) {
-            return results(answer);
+        if (response.isOk()) {
+            return results(response);
         }
         if (isRequired) {
             throw new UnreachableException("The node is too old to decode the records of topic '" + topic + "'.", null);
@@ -138,8 +138,8 @@ final class SchemaConversions {
                 .asRepeatable();
     }
 
-    private static List<ConvertedRecord> results(HttpResponse answer) {
-        List<ConvertedRecord> results = answer.as(ConvertedRecords.class).results();
+    private static List<ConvertedRecord> results(HttpResponse response) {
+        List<ConvertedRecord> results = response.as(ConvertedRecords.class).results();
         if (results.isEmpty()) {
             throw new DataException("The response has no results.", null);
         }

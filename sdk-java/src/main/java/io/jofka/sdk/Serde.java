@@ -53,7 +53,7 @@ public interface Serde<T> {
      * @param mapper a {@code Jsonb}, or an {@code ObjectMapper} of Jackson 2 or 3
      */
     static <T> Serde<T> json(Object mapper, Class<T> type) {
-        return JsonMapping.of(mapper, type).requiringKnownAnnotations();
+        return JsonMapping.of(mapper, type).requireKnownAnnotations();
     }
 
     /**

@@ -86,24 +86,24 @@ record TurnRunner<K, V>(
                 return Next.LEAVE;
             }
             return RecordReader.isUnreadable(failure)
-                    ? unreadable(turn, (DataException) failure)
+                    ? handleUnreadable(turn, (DataException) failure)
                     : postpone(turn, "cannot be read now", failure);
         } catch (Throwable ofInterceptor) {
-            return failed(turn, ofInterceptor);
+            return handleFailure(turn, ofInterceptor);
         }
         TraceContext.Scope trace = TraceContext.enter(record);
         try (trace) {
             handler.handle(record);
         } catch (Throwable failure) {
-            return failed(turn, failure);
+            return handleFailure(turn, failure);
         }
         // a handler may return normally when it is interrupted
         return !Thread.currentThread().isInterrupted() && turn.advance(index)
                 ? null
-                : failed(turn, new InterruptedException("The handler was interrupted."));
+                : handleFailure(turn, new InterruptedException("The handler was interrupted."));
     }
 
-    private Next failed(Turn turn, Throwable thrown) {
+    private Next handleFailure(Turn turn, Throwable thrown) {
         boolean isCancelled = turn.isCancelled();
         if (!dispatcher.resume(turn)) {
             LOG.log(Level.WARNING, describe(turn) + " is left to the next owner of the partition: " + thrown);
@@ -131,7 +131,7 @@ record TurnRunner<K, V>(
         return deadLetter(turn, attempts, why);
     }
 
-    private Next unreadable(Turn turn, DataException why) {
+    private Next handleUnreadable(Turn turn, DataException why) {
         return switch (settings.unreadable()) {
             case STOP -> {
                 stop.accept(why);

@@ -104,7 +104,7 @@ public final class TypedTopic {
                 request.header("Idempotency-Key", UUID.randomUUID().toString()).asRepeatable();
         Retries retries = new Retries(timeout);
         Optional<List<RecordResult>> results = attempt(once);
-        while (results.map(TypedTopic::mayImprove).orElse(true) && retries.pause()) {
+        while (results.map(TypedTopic::hasRetriableError).orElse(true) && retries.pause()) {
             try {
                 results = attempt(once);
             } catch (JofkaException e) {
@@ -119,11 +119,11 @@ public final class TypedTopic {
     private Optional<List<RecordResult>> attempt(HttpRequest request) {
         return Optional.of(nodes.call(request, problem -> problem.code().equals(Fault.REQUEST_RUNNING.name())))
                 .filter(HttpResponse::isOk)
-                .map(answer -> Json.readAll(
-                        Json.rawMembers(answer.text()).getOrDefault("results", "null"), RecordResult.class));
+                .map(response -> Json.readAll(
+                        Json.rawMembers(response.text()).getOrDefault("results", "null"), RecordResult.class));
     }
 
-    private static boolean mayImprove(List<RecordResult> results) {
+    private static boolean hasRetriableError(List<RecordResult> results) {
         return results.stream().map(RecordResult::problem).anyMatch(problem -> problem != null && problem.retriable());
     }
 
@@ -133,7 +133,7 @@ public final class TypedTopic {
     }
 
     private HttpRequest request(List<ProducerRecord<byte[], byte[]>> records, JsonEncoding encoding, String query) {
-        records.forEach(record -> requireOwn(record.topic()));
+        records.forEach(record -> requireSameTopic(record.topic()));
         return HttpRequest.of(
                         "POST",
                         path("/records?" + query
@@ -141,7 +141,7 @@ public final class TypedTopic {
                 .body("application/json", new TypedRequest(schemas, encoding).body(records));
     }
 
-    private void requireOwn(String name) {
+    private void requireSameTopic(String name) {
         if (!name.equals(topic)) {
             throw new IllegalArgumentException("a record belongs to " + name + ", not to " + topic);
         }
@@ -165,7 +165,7 @@ public final class TypedTopic {
      */
     public List<ConsumerRecord<byte[], byte[]>> decode(
             List<ConsumerRecord<byte[], byte[]>> records, BiConsumer<ConsumerRecord<byte[], byte[]>, String> onError) {
-        records.forEach(record -> requireOwn(record.topic()));
+        records.forEach(record -> requireSameTopic(record.topic()));
         Map<Integer, Map<Long, Map<String, String>>> read = new HashMap<>();
         records.stream()
                 .filter(TypedTopic::namesSchema)
@@ -187,19 +187,19 @@ public final class TypedTopic {
         Map<Long, Map<String, String>> found = new HashMap<>();
         Retries retries = new Retries(timeout);
         for (Long from = offsets.first(); from != null; ) {
-            HttpResponse answer = nodes.call(
+            HttpResponse response = nodes.call(
                     HttpRequest.get(path("/partitions/" + partition + "/records?isolation=readUncommitted&offset="
                             + from + readParameters + "&maxRecords="
                             + Math.min(MAX_RECORDS, offsets.tailSet(from).size()))),
                     problem -> problem.code().equals(Fault.OFFSET_OUT_OF_RANGE.name()));
-            Map<String, String> page = Json.rawMembers(answer.text());
+            Map<String, String> page = Json.rawMembers(response.text());
             for (Map<String, String> record : JsonRecord.rawObjects(page, "records")) {
                 long offset = JsonRecord.rawNumber(record, "offset");
                 if (offsets.contains(offset)) {
                     found.put(offset, record);
                 }
             }
-            long next = JsonRecord.rawNumber(page, answer.isOk() ? "nextOffset" : "logStartOffset");
+            long next = JsonRecord.rawNumber(page, response.isOk() ? "nextOffset" : "logStartOffset");
             // a new leader may not yet know that the records are committed
             if (next <= from && !retries.pause()) {
                 throw new UnreachableException(

@@ -95,7 +95,7 @@ public final class Worker implements AutoCloseable {
                 if (runsAlone) {
                     while (!slots.tryAcquire(concurrency - unused, PAUSE_MS, TimeUnit.MILLISECONDS)) {
                         if (!isRunning()) {
-                            job.giveUp(LockKeeper.givenBack("The worker was stopped."));
+                            job.giveUp(LockKeeper.uncountedRelease("The worker was stopped."));
                             return;
                         }
                     }
@@ -107,9 +107,9 @@ public final class Worker implements AutoCloseable {
             }
         } catch (JofkaException failure) {
             if (calls.nodes().isClosed()
-                    || (failure instanceof ProblemException refusal
-                            && refusal.problem().status() / 100 == 4
-                            && !refusal.isRetriable())) {
+                    || (failure instanceof ProblemException rejection
+                            && rejection.problem().status() / 100 == 4
+                            && !rejection.isRetriable())) {
                 throw failure;
             }
             jobs.outages().warn("Cannot receive from queue " + calls.queue() + "; retrying: " + failure.getMessage());

@@ -15,11 +15,11 @@ import org.junit.jupiter.api.io.TempDir;
 
 final class ProfileTest {
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private ClientConfig config(String text) throws IOException {
         return ClientConfig.profile(
-                Files.writeString(folder.resolve("profile"), text).toString());
+                Files.writeString(directory.resolve("profile"), text).toString());
     }
 
     private String fault(String text) {
@@ -29,7 +29,7 @@ final class ProfileTest {
 
     @Test
     void aProfileNamesTheNodesAndTheUser() throws IOException {
-        Files.writeString(folder.resolve("password"), "secret, =x\r\n");
+        Files.writeString(directory.resolve("password"), "secret, =x\r\n");
         String text = String.join(
                 "\r\n",
                 "\ufeff# production",
@@ -47,7 +47,7 @@ final class ProfileTest {
 
     @Test
     void aTokenIsReadForEachRequest() throws IOException {
-        Path token = Files.writeString(folder.resolve("token"), "first\n");
+        Path token = Files.writeString(directory.resolve("token"), "first\n");
         Credentials credentials = config("token-file=token").credentials();
         assertThat(credentials.authorization(), is("Bearer first"));
         Files.writeString(token, "second\n");

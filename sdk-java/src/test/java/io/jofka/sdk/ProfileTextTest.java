@@ -16,9 +16,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 class ProfileTextTest {
     @Test
-    void quotesAndCommentsAreNoPartOfValues(@TempDir Path folder) throws IOException {
+    void quotesAndCommentsAreNoPartOfValues(@TempDir Path directory) throws IOException {
         Path file = Files.writeString(
-                folder.resolve("p"),
+                directory.resolve("p"),
                 "server = \"a:1\" # test\r\nuser: ann  # me\r\nca=~/ca.crt\r\n",
                 StandardCharsets.UTF_16);
         Profile profile = Profile.read(file.toString());

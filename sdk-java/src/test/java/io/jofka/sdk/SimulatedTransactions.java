@@ -55,7 +55,7 @@ final class SimulatedTransactions implements Transport {
         }
         if (path.contains("/batches")) {
             Fault fault = produceFaults.poll();
-            return fault == null ? append(request) : refused(fault);
+            return fault == null ? append(request) : rejected(fault);
         }
         return ok(
                 path.contains("/partitions")
@@ -85,10 +85,10 @@ final class SimulatedTransactions implements Transport {
             // the owner before the last end may repeat it
             return lastEnd.equals(how)
                     ? owner()
-                    : refused(how.equals("abort") ? Fault.INVALID_TXN_STATE : Fault.FENCED_TRANSACTIONAL_ID);
+                    : rejected(how.equals("abort") ? Fault.INVALID_TXN_STATE : Fault.FENCED_TRANSACTIONAL_ID);
         }
         if (!cursor.equals("c" + epoch)) {
-            return refused(Fault.FENCED_TRANSACTIONAL_ID);
+            return rejected(Fault.FENCED_TRANSACTIONAL_ID);
         }
         end(how);
         if (how.equals("commit") && lostCommits.getAndUpdate(left -> Math.max(0, left - 1)) > 0) {
@@ -101,13 +101,13 @@ final class SimulatedTransactions implements Transport {
         BatchReader batch = BatchReader.of(ByteBuffer.wrap(bytes(request.body())), 0, InflationLimits.defaults());
         BatchHeader header = batch.header();
         if (!header.isTransactional() || !request.headers().containsKey("Jofka-Transaction")) {
-            return refused(Fault.INVALID_RECORD);
+            return rejected(Fault.INVALID_RECORD);
         }
         if (header.producerEpoch() != epoch) {
-            return refused(Fault.FENCED_TRANSACTIONAL_ID);
+            return rejected(Fault.FENCED_TRANSACTIONAL_ID);
         }
         if (header.baseSequence() != next) {
-            return refused(Fault.SEQUENCE_GAP);
+            return rejected(Fault.SEQUENCE_GAP);
         }
         next += header.recordCount();
         batch.forEach(record -> open.add(StandardCharsets.UTF_8
@@ -133,7 +133,7 @@ final class SimulatedTransactions implements Transport {
         return new HttpResponse(200, name -> Optional.empty(), body.getBytes(StandardCharsets.UTF_8));
     }
 
-    private static HttpResponse refused(Fault fault) {
+    private static HttpResponse rejected(Fault fault) {
         Map<String, Object> problem = Map.of(
                 "type", "/problems/" + fault.slug(),
                 "status", fault.status(),

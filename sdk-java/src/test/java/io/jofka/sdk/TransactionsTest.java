@@ -83,8 +83,8 @@ class TransactionsTest {
     @Test
     void aFaultOfARecordEndsTheWork() {
         node.produceFaults.add(Fault.INVALID_RECORD);
-        ProblemException refused = assertThrows(ProblemException.class, () -> run("1"));
-        assertThat(refused.is(Fault.INVALID_RECORD), is(true));
+        ProblemException rejected = assertThrows(ProblemException.class, () -> run("1"));
+        assertThat(rejected.is(Fault.INVALID_RECORD), is(true));
         assertThat(node.committed(), empty());
         run("2");
         assertThat(node.committed(), contains("2"));

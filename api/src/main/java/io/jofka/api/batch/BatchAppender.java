@@ -7,7 +7,7 @@ import java.nio.ByteBuffer;
  * Appends records to one partition in large batches, each exactly once. Nothing else may write there. Not thread-safe.
  */
 public final class BatchAppender {
-    /** The most that a node accepts. */
+    /** The maximum number of offsets in one batch that a node accepts. */
     private static final int MAX_OFFSETS = 1 << 28;
 
     /** Stores a batch, and returns the offset of its first record. */

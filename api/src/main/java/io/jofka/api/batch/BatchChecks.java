@@ -25,16 +25,16 @@ public final class BatchChecks {
      */
     public static BatchCheck structure(ByteBuffer batches, int maxBatchBytes) {
         return check(batches, (position, header) -> {
-            sizes(batches, position, header, maxBatchBytes);
-            sent(header);
+            checkSizeAndCrc(batches, position, header, maxBatchBytes);
+            checkProducedHeader(header);
         });
     }
 
     /** Like {@link #structure}, for batches of a log. */
     public static BatchCheck storedStructure(ByteBuffer batches, int maxBatchBytes) {
         return check(batches, (position, header) -> {
-            sizes(batches, position, header, maxBatchBytes);
-            stored(header);
+            checkSizeAndCrc(batches, position, header, maxBatchBytes);
+            checkStoredHeader(header);
         });
     }
 
@@ -49,7 +49,7 @@ public final class BatchChecks {
 
     /** Like {@link #records(ByteBuffer, InflationLimits)}, and passes each valid record to the visitor. */
     public static BatchCheck records(ByteBuffer batches, InflationLimits limits, RecordVisitor visitor) {
-        return check(batches, (position, header) -> walk(batches, position, header, limits, true, visitor));
+        return check(batches, (position, header) -> checkRecords(batches, position, header, limits, true, visitor));
     }
 
     /**
@@ -77,7 +77,7 @@ public final class BatchChecks {
 
     /** Like {@link #storedRecords(ByteBuffer, InflationLimits)}, and passes each valid record to the visitor. */
     public static BatchCheck storedRecords(ByteBuffer batches, InflationLimits limits, RecordVisitor visitor) {
-        return check(batches, (position, header) -> walk(batches, position, header, limits, false, visitor));
+        return check(batches, (position, header) -> checkRecords(batches, position, header, limits, false, visitor));
     }
 
     private static BatchCheck check(ByteBuffer batches, OneBatch check) {
@@ -99,7 +99,7 @@ public final class BatchChecks {
         }
     }
 
-    private static void sizes(ByteBuffer batches, int position, BatchHeader header, int maxBatchBytes) {
+    private static void checkSizeAndCrc(ByteBuffer batches, int position, BatchHeader header, int maxBatchBytes) {
         if (header.sizeBytes() > maxBatchBytes) {
             throw new BadBatch(
                     Fault.RECORD_TOO_LARGE,
@@ -114,8 +114,8 @@ public final class BatchChecks {
         }
     }
 
-    private static void sent(BatchHeader header) {
-        attributes(header);
+    private static void checkProducedHeader(BatchHeader header) {
+        checkAttributes(header);
         if (header.hasDeleteHorizon()) {
             throw BadBatch.invalid("A batch that is sent has no delete horizon.");
         }
@@ -127,7 +127,7 @@ public final class BatchChecks {
                     + " records, but its last offset delta is " + header.lastOffsetDelta() + ".");
         }
         if (header.compression() == Compression.NONE) {
-            recordsFit(header);
+            checkRecordsFit(header);
         }
         if (header.isControl()) {
             return;
@@ -141,8 +141,8 @@ public final class BatchChecks {
         }
     }
 
-    private static void stored(BatchHeader header) {
-        attributes(header);
+    private static void checkStoredHeader(BatchHeader header) {
+        checkAttributes(header);
         if (header.baseOffset() < 0
                 || header.baseOffset() > Long.MAX_VALUE - 1 - Math.max(0, header.lastOffsetDelta())) {
             throw BadBatch.corrupt("The batch has the base offset " + header.baseOffset() + ".");
@@ -154,11 +154,11 @@ public final class BatchChecks {
                     + header.lastOffsetDelta() + ".");
         }
         if (header.compression() == Compression.NONE) {
-            recordsFit(header);
+            checkRecordsFit(header);
         }
     }
 
-    private static void attributes(BatchHeader header) {
+    private static void checkAttributes(BatchHeader header) {
         Compression codec = header.compression();
         if ((header.attributes() & ~BatchFields.KNOWN_ATTRIBUTES) != 0) {
             throw BadBatch.invalid("The batch has unknown attributes (codec " + codec.configName() + ", attributes "
@@ -166,14 +166,14 @@ public final class BatchChecks {
         }
     }
 
-    private static void recordsFit(BatchHeader header) {
+    private static void checkRecordsFit(BatchHeader header) {
         int bytes = header.sizeBytes() - BatchFields.HEADER_SIZE;
         if (header.recordCount() > bytes / RecordCursor.MIN_RECORD) {
             throw BadBatch.invalid("The batch declares " + header.recordCount() + " records in " + bytes + " bytes.");
         }
     }
 
-    private static void walk(
+    private static void checkRecords(
             ByteBuffer batches,
             int position,
             BatchHeader header,

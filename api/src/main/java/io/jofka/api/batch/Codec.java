@@ -42,5 +42,5 @@ sealed interface Codec permits GzipCodec, SnappyCodec, Lz4Codec, ZstdCodec {
      *
      * @throws BadBatch if the bytes are not exactly one valid stream, or inflate beyond the limit
      */
-    void inflate(byte[] in, int from, int count, Inflated out);
+    void inflate(byte[] in, int from, int count, InflationBuffer out);
 }

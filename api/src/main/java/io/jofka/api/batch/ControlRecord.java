@@ -60,12 +60,12 @@ public record ControlRecord(Outcome outcome, int coordinatorEpoch) {
      * @throws BadBatch if the record is too short
      */
     public static Optional<ControlRecord> parse(LogRecord controlRecord) {
-        ByteBuffer key = need(controlRecord.key(), KEY_SIZE, "key");
+        ByteBuffer key = requireSize(controlRecord.key(), KEY_SIZE, "key");
         Optional<Outcome> outcome = Outcome.byType(key.getShort(key.position() + 2));
         if (outcome.isEmpty()) {
             return Optional.empty();
         }
-        ByteBuffer value = need(controlRecord.value(), VALUE_SIZE, "value");
+        ByteBuffer value = requireSize(controlRecord.value(), VALUE_SIZE, "value");
         int version = value.getShort(value.position());
         if (version < 0) {
             throw BadBatch.invalid("The control record has the version " + version + ".");
@@ -73,7 +73,7 @@ public record ControlRecord(Outcome outcome, int coordinatorEpoch) {
         return Optional.of(new ControlRecord(outcome.get(), value.getInt(value.position() + 2)));
     }
 
-    private static ByteBuffer need(@Nullable ByteBuffer part, int size, String what) {
+    private static ByteBuffer requireSize(@Nullable ByteBuffer part, int size, String what) {
         if (part == null || part.remaining() < size) {
             throw BadBatch.invalid("The " + what + " of a control record has at least " + size + " bytes.");
         }

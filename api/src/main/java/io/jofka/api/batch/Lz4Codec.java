@@ -83,7 +83,7 @@ final class Lz4Codec implements Codec {
     }
 
     @Override
-    public void inflate(byte[] in, int from, int count, Inflated out) {
+    public void inflate(byte[] in, int from, int count, InflationBuffer out) {
         try {
             new Frame(in, from, count, out).read();
         } catch (LZ4Exception e) {
@@ -95,9 +95,9 @@ final class Lz4Codec implements Codec {
     private final class Frame {
         private final byte[] bytes;
         private final ByteBuffer in;
-        private final Inflated out;
+        private final InflationBuffer out;
 
-        Frame(byte[] bytes, int from, int count, Inflated out) {
+        Frame(byte[] bytes, int from, int count, InflationBuffer out) {
             this.bytes = bytes;
             this.in = ByteBuffer.wrap(bytes, from, count).order(ByteOrder.LITTLE_ENDIAN);
             this.out = out;
@@ -143,7 +143,7 @@ final class Lz4Codec implements Codec {
         }
 
         private void blocks(int maxBlock, boolean checksums) {
-            out.roomFor(likelySize(maxBlock, checksums ? 4 : 0));
+            out.ensureCapacity(likelySize(maxBlock, checksums ? 4 : 0));
             while (true) {
                 need(4);
                 int word = in.getInt();
@@ -175,27 +175,27 @@ final class Lz4Codec implements Codec {
 
         /** First tries a likely size, and allocates the maximum only if that was too small. */
         private void deflatedBlock(int at, int size, int maxBlock) {
-            int most = (int) Math.min(maxBlock, (long) size * MAX_RATIO);
-            int likely = (int) Math.min(most, (long) size * LIKELY_RATIO);
-            out.roomFor(likely);
-            int room = Math.min(most, out.free());
+            int maxBytes = (int) Math.min(maxBlock, (long) size * MAX_RATIO);
+            int likely = (int) Math.min(maxBytes, (long) size * LIKELY_RATIO);
+            out.ensureCapacity(likely);
+            int capacity = Math.min(maxBytes, out.free());
             try {
-                out.advance(decompressor.decompress(bytes, at, size, out.bytes(), out.size(), room));
+                out.advance(decompressor.decompress(bytes, at, size, out.bytes(), out.size(), capacity));
             } catch (LZ4Exception e) {
-                if (room == most) {
+                if (capacity == maxBytes) {
                     throw e;
                 }
-                out.roomFor(most);
-                retry(at, size, most);
+                out.ensureCapacity(maxBytes);
+                retry(at, size, maxBytes);
             }
         }
 
-        private void retry(int at, int size, int most) {
-            int room = Math.min(most, out.free());
+        private void retry(int at, int size, int maxBytes) {
+            int capacity = Math.min(maxBytes, out.free());
             try {
-                out.advance(decompressor.decompress(bytes, at, size, out.bytes(), out.size(), room));
+                out.advance(decompressor.decompress(bytes, at, size, out.bytes(), out.size(), capacity));
             } catch (LZ4Exception e) {
-                throw room < most ? out.tooLarge() : e;
+                throw capacity < maxBytes ? out.tooLarge() : e;
             }
         }
 

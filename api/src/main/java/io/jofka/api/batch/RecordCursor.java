@@ -54,7 +54,7 @@ final class RecordCursor {
         Compression compression = header.compression();
         if (compression == Compression.NONE || (header.recordCount() == 0 && size == 0)) {
             if (size > limits.maxInflatedBytes()) {
-                throw new Inflated((int) limits.maxInflatedBytes()).tooLarge();
+                throw new InflationBuffer((int) limits.maxInflatedBytes()).tooLarge();
             }
             return new RecordCursor(buffer, from, from + size);
         }
@@ -68,7 +68,7 @@ final class RecordCursor {
             buffer.get(from, deflated);
             deflatedFrom = 0;
         }
-        Inflated inflated = new Inflated(limits.allowedFor(size));
+        InflationBuffer inflated = new InflationBuffer(limits.allowedFor(size));
         Codec.of(compression).inflate(deflated, deflatedFrom, size, inflated);
         return new RecordCursor(ByteBuffer.wrap(inflated.bytes()), 0, inflated.size());
     }

@@ -67,17 +67,17 @@ final class SnappyCodec implements Codec {
     }
 
     @Override
-    public void inflate(byte[] in, int from, int count, Inflated out) {
+    public void inflate(byte[] in, int from, int count, InflationBuffer out) {
         if (!isFramed(in, from, count)) {
             block(in, from, count, out);
             return;
         }
-        out.roomFor(blocks(in, from, count, null));
+        out.ensureCapacity(blocks(in, from, count, null));
         blocks(in, from, count, out);
     }
 
     /** Inflates all blocks. Without {@code out}, only adds up their declared sizes, as far as they are readable. */
-    private static int blocks(byte[] in, int from, int count, @Nullable Inflated out) {
+    private static int blocks(byte[] in, int from, int count, @Nullable InflationBuffer out) {
         int end = from + count;
         int at = from + HEADER;
         long declared = 0;
@@ -112,7 +112,7 @@ final class SnappyCodec implements Codec {
         return true;
     }
 
-    private static void block(byte[] in, int from, int count, Inflated out) {
+    private static void block(byte[] in, int from, int count, InflationBuffer out) {
         int inflated = inflatedSize(in, from, count);
         out.require(inflated);
         try {

@@ -43,13 +43,13 @@ final class ZstdCodec implements Codec {
     }
 
     @Override
-    public void inflate(byte[] in, int from, int count, Inflated out) {
+    public void inflate(byte[] in, int from, int count, InflationBuffer out) {
         try (ZstdInputStreamNoFinalizer stream = new ZstdInputStreamNoFinalizer(
                 new ByteArrayInputStream(in, from, count), RecyclingBufferPool.INSTANCE)) {
             // trust the declared content size only up to a point; most senders do not declare it
             long stated = count == 0 ? 0 : Zstd.getFrameContentSize(in, from, count);
             int guess = Math.min(count, 1 << 20);
-            out.roomFor(stated > 0 && stated <= 16L * guess ? (int) stated : 4 * guess);
+            out.ensureCapacity(stated > 0 && stated <= 16L * guess ? (int) stated : 4 * guess);
             out.fill(stream);
         } catch (IOException e) {
             throw BadBatch.corrupt("The records are no whole zstd stream: " + e.getMessage() + ".");

@@ -91,14 +91,14 @@ public final class JsonScanner {
     /** Consumes the byte, which must come next, after optional white space. */
     public void expect(char wanted) {
         if (!take(wanted)) {
-            throw fault("expected '" + wanted + "'" + found());
+            throw fault("expected '" + wanted + "'" + describeNextByte());
         }
     }
 
     /** Checks that only white space follows. */
     public void expectEnd() {
         if (peek() != END) {
-            throw fault("unexpected content after the document" + found());
+            throw fault("unexpected content after the document" + describeNextByte());
         }
     }
 
@@ -110,13 +110,13 @@ public final class JsonScanner {
         if (take(close)) {
             return false;
         }
-        throw fault("expected ',' or '" + close + "'" + found());
+        throw fault("expected ',' or '" + close + "'" + describeNextByte());
     }
 
     /** Consumes {@code "name" :}; the name becomes the current token. */
     public void name() {
         if (peek() != '"') {
-            throw fault("expected a member name in quotes" + found());
+            throw fault("expected a member name in quotes" + describeNextByte());
         }
         string();
         expect(':');
@@ -334,7 +334,7 @@ public final class JsonScanner {
     private void literal(String word) {
         for (int i = 0; i < word.length(); i++) {
             if (at + i >= end || bytes[at + i] != word.charAt(i)) {
-                throw fault("expected a value" + found());
+                throw fault("expected a value" + describeNextByte());
             }
         }
         at += word.length();
@@ -347,7 +347,7 @@ public final class JsonScanner {
         if (at < end && bytes[at] == '0') {
             at++;
         } else if (!skipDigits()) {
-            throw fault("expected a value" + found());
+            throw fault("expected a value" + describeNextByte());
         }
         if (at < end && bytes[at] == '.') {
             at++;
@@ -379,7 +379,7 @@ public final class JsonScanner {
         return at > start;
     }
 
-    private String found() {
+    private String describeNextByte() {
         if (at >= end) {
             return ", found the end of the document";
         }

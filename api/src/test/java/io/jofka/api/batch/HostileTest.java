@@ -35,9 +35,9 @@ class HostileTest {
     @Test
     @Tag("slow")
     void manyDamagedBatchesAreRefused() {
-        AtomicInteger refused = new AtomicInteger();
-        Seeds.fixed(300).forEach(seed -> refused.addAndGet(survives(damaged(seed)) ? 0 : 1));
-        assertThat(refused.get(), greaterThan(80));
+        AtomicInteger rejected = new AtomicInteger();
+        Seeds.fixed(300).forEach(seed -> rejected.addAndGet(survives(damaged(seed)) ? 0 : 1));
+        assertThat(rejected.get(), greaterThan(80));
     }
 
     private static ByteBuffer damaged(long seed) {
@@ -55,7 +55,7 @@ class HostileTest {
     }
 
     @Test
-    void noiseIsRefused() {
+    void noiseIsRejected() {
         Random random = new Random(5);
         for (int i = 0; i < 5_000; i++) {
             byte[] noise = new byte[random.nextInt(300)];
@@ -145,12 +145,12 @@ class HostileTest {
         int[] claims = {MANY, -MANY, -2, 1 << 20};
         for (int claim : claims) {
             for (Compression codec : Compression.values()) {
-                assertCheapRefusal("record length " + claim, codec, record(varint(claim)));
-                assertCheapRefusal("key " + claim, codec, record(body(0, 0, 0), varint(claim)));
-                assertCheapRefusal("value " + claim, codec, record(body(0, 0, 0, 1), varint(claim)));
-                assertCheapRefusal("headers " + claim, codec, record(body(0, 0, 0, 1, 1), varint(claim)));
-                assertCheapRefusal("header name " + claim, codec, record(body(0, 0, 0, 1, 1, 2), varint(claim)));
-                assertCheapRefusal("header value " + claim, codec, record(body(0, 0, 0, 1, 1, 2, 0), varint(claim)));
+                assertCheapRejection("record length " + claim, codec, record(varint(claim)));
+                assertCheapRejection("key " + claim, codec, record(body(0, 0, 0), varint(claim)));
+                assertCheapRejection("value " + claim, codec, record(body(0, 0, 0, 1), varint(claim)));
+                assertCheapRejection("headers " + claim, codec, record(body(0, 0, 0, 1, 1), varint(claim)));
+                assertCheapRejection("header name " + claim, codec, record(body(0, 0, 0, 1, 1, 2), varint(claim)));
+                assertCheapRejection("header value " + claim, codec, record(body(0, 0, 0, 1, 1, 2, 0), varint(claim)));
             }
         }
     }
@@ -161,10 +161,10 @@ class HostileTest {
         Arrays.fill(endless, (byte) 0x80);
         byte[] tooWide = {(byte) 0x80, (byte) 0x80, (byte) 0x80, (byte) 0x80, 0x10};
         for (Compression codec : Compression.values()) {
-            assertCheapRefusal("length", codec, endless);
-            assertCheapRefusal("length", codec, tooWide);
-            assertCheapRefusal("timestamp", codec, record(body(0), endless));
-            assertCheapRefusal("offset", codec, record(body(0, 0), tooWide));
+            assertCheapRejection("length", codec, endless);
+            assertCheapRejection("length", codec, tooWide);
+            assertCheapRejection("timestamp", codec, record(body(0), endless));
+            assertCheapRejection("offset", codec, record(body(0, 0), tooWide));
         }
     }
 
@@ -219,7 +219,7 @@ class HostileTest {
         }
     }
 
-    private static void assertCheapRefusal(String what, Compression codec, byte[] payload) {
+    private static void assertCheapRejection(String what, Compression codec, byte[] payload) {
         byte[] sent = codec == Compression.NONE ? payload : deflate(codec, payload);
         ByteBuffer batch = HostileBytes.withPayload(
                 RoundTripTest.build(Compression.NONE, List.of(new LogRecord(0, 0, null, null, List.of())), 0),

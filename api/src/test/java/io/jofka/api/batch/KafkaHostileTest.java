@@ -67,9 +67,9 @@ class KafkaHostileTest {
 
     private static String judge(long seed) {
         ByteBuffer hostile = draw(new RandomRecords(seed));
-        String refused = ours(hostile);
+        String rejected = ours(hostile);
         List<LogRecord> theirs = theirs(hostile);
-        if (refused.isEmpty()) {
+        if (rejected.isEmpty()) {
             List<LogRecord> read = BatchReader.of(hostile, 0, LIMITS).toList();
             assertThat("we accept, Kafka's records are", theirs, is(read));
             return "both accept";
@@ -78,8 +78,8 @@ class KafkaHostileTest {
             return "both refuse";
         }
         boolean known =
-                STRICTER.stream().anyMatch(sentence -> sentence.matcher(refused).matches());
-        assertThat("Kafka accepts; we say: " + refused, known, is(true));
+                STRICTER.stream().anyMatch(message -> message.matcher(rejected).matches());
+        assertThat("Kafka accepts; we say: " + rejected, known, is(true));
         return "stricter";
     }
 

@@ -124,8 +124,8 @@ class MissingCodecTest {
 
         String coordinates = reading.toString().replaceAll(".* dependency |\\.$", "");
         String[] parts = coordinates.split(":", -1);
-        String folder = String.join("/", parts[0].replace('.', '/'), parts[1], parts[2], "");
-        assertThat(library(codec), containsString(folder));
+        String directory = String.join("/", parts[0].replace('.', '/'), parts[1], parts[2], "");
+        assertThat(library(codec), containsString(directory));
         assertThat(Files.readString(Path.of("../docs/use/frameworks.md")), containsString(coordinates));
     }
 }

@@ -65,15 +65,16 @@ final class AccessSettings {
                 .collect(Collectors.toSet());
     }
 
-    /** Whether Kafka clients log in, unless a listener of its own lets them in without. */
-    static boolean isLoginUsual(Settings settings) {
+    /** Whether Kafka listeners require SASL unless they are configured otherwise. */
+    static boolean requiresLoginByDefault(Settings settings) {
         Mode mode = Mode.of(settings).orElse(Mode.ENFORCE);
         return mode == Mode.AUTHENTICATED || mode == Mode.ENFORCE;
     }
 
     /** Whether callers from other machines can do nothing without a login, and log in over encrypted connections. */
     static boolean isProtected(Settings settings) {
-        return isLoginUsual(settings) && !settings.text("jofka.tls.dir").isEmpty();
+        return requiresLoginByDefault(settings)
+                && !settings.text("jofka.tls.dir").isEmpty();
     }
 
     /** Why a setting is invalid. */

@@ -87,10 +87,10 @@ final class AotCacheTraining implements Runnable {
     private void speakKafka() throws IOException {
         try (Socket socket = sockets().createSocket(InetAddress.getLoopbackAddress(), kafkaPort)) {
             socket.setSoTimeout(CALL_MS);
-            DataInputStream answers = new DataInputStream(socket.getInputStream());
+            DataInputStream responses = new DataInputStream(socket.getInputStream());
             for (String frame : FRAMES) {
                 socket.getOutputStream().write(HexFormat.of().parseHex(frame));
-                answers.skipNBytes(answers.readInt());
+                responses.skipNBytes(responses.readInt());
             }
         }
     }
@@ -100,8 +100,8 @@ final class AotCacheTraining implements Runnable {
         PeerConfig config = PeerConfig.defaults(UNKNOWN_NODE, clusterId, "127.0.0.1", 0, 0);
         try (PeerNetwork net = new PeerNetwork(config, _ -> Optional.of(address))) {
             for (Network.Call call : List.of(Network.Call.COMMAND, Network.Call.FETCH)) {
-                CompletableFuture<byte[]> refused = net.call(1, call, new byte[0], CALL_MS);
-                refused.exceptionally(_ -> new byte[0]).join();
+                CompletableFuture<byte[]> rejected = net.call(1, call, new byte[0], CALL_MS);
+                rejected.exceptionally(_ -> new byte[0]).join();
             }
         }
     }

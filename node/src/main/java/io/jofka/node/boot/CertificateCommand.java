@@ -40,9 +40,9 @@ public final class CertificateCommand {
 
     private CertificateCommand() {}
 
-    /** What was asked for. */
-    private record Order(
-            Path folder,
+    /** The parsed command line. */
+    private record Options(
+            Path directory,
             Map<Integer, List<String>> nodes,
             List<String> users,
             boolean admin,
@@ -78,9 +78,9 @@ public final class CertificateCommand {
         }
     }
 
-    private static Order read(List<String> arguments) {
+    private static Options read(List<String> arguments) {
         Deque<String> left = new ArrayDeque<>(arguments);
-        String folder = "";
+        String directory = "";
         String cluster = "";
         boolean admin = false;
         Change change = Change.ADD;
@@ -106,8 +106,8 @@ public final class CertificateCommand {
                 }
             } else if (next.startsWith("-")) {
                 throw new IllegalArgumentException("unknown option " + next);
-            } else if (folder.isEmpty()) {
-                folder = next;
+            } else if (directory.isEmpty()) {
+                directory = next;
             } else {
                 Matcher node = NODE.matcher(next);
                 if (!node.matches()) {
@@ -118,10 +118,11 @@ public final class CertificateCommand {
                         .addAll(names == null ? List.of() : List.of(names.split(",", -1)));
             }
         }
-        if (folder.isEmpty() || (nodes.isEmpty() && users.isEmpty() && !admin && change != Change.REPLACE_AUTHORITY)) {
+        if (directory.isEmpty()
+                || (nodes.isEmpty() && users.isEmpty() && !admin && change != Change.REPLACE_AUTHORITY)) {
             throw new IllegalArgumentException("a folder and at least one node or user are required");
         }
-        return new Order(Path.of(folder), nodes, users, admin, cluster, change);
+        return new Options(Path.of(directory), nodes, users, admin, cluster, change);
     }
 
     private static Change change(Change before, String option) {
@@ -131,26 +132,27 @@ public final class CertificateCommand {
         return option.equals("--renew") ? Change.RENEW : Change.REPLACE_AUTHORITY;
     }
 
-    private static void create(Order order, PrintStream out) throws IOException, GeneralSecurityException {
-        if (order.change() != Change.ADD && !Files.exists(order.folder().resolve("ca.p12"))) {
+    private static void create(Options options, PrintStream out) throws IOException, GeneralSecurityException {
+        if (options.change() != Change.ADD && !Files.exists(options.directory().resolve("ca.p12"))) {
             throw new IllegalArgumentException(
-                    order.folder() + " has no certificate authority (ca.p12); a new one would not be trusted");
+                    options.directory() + " has no certificate authority (ca.p12); a new one would not be trusted");
         }
-        if (order.change() == Change.REPLACE_AUTHORITY && !order.users().isEmpty()) {
+        if (options.change() == Change.REPLACE_AUTHORITY && !options.users().isEmpty()) {
             throw new IllegalArgumentException("--user cannot be combined with --replace-ca; renew users after step 2");
         }
-        CertificateFolder certificates = new CertificateFolder(order.folder(), order.cluster(), Instant.now());
-        out.println(order.folder().resolve("ca.crt") + "  for clients: curl --cacert, JOFKA_CACERT");
-        if (order.admin()) {
-            boolean added = FirstUser.create(order.folder());
-            out.println(order.folder().resolve(FirstUser.PASSWORD) + "  password of the user " + FirstUser.NAME
-                    + (added ? "" : " (kept)"));
+        CertificateDirectory certificates =
+                new CertificateDirectory(options.directory(), options.cluster(), Instant.now());
+        out.println(options.directory().resolve("ca.crt") + "  for clients: curl --cacert, JOFKA_CACERT");
+        if (options.admin()) {
+            boolean added = AdminUserFiles.create(options.directory());
+            out.println(options.directory().resolve(AdminUserFiles.PASSWORD) + "  password of the user "
+                    + AdminUserFiles.NAME + (added ? "" : " (kept)"));
         }
-        if (order.change() == Change.REPLACE_AUTHORITY) {
+        if (options.change() == Change.REPLACE_AUTHORITY) {
             // a node that was left out would be refused by the others
-            certificates.nodes().forEach(node -> order.nodes().putIfAbsent(node, List.of()));
+            certificates.nodes().forEach(node -> options.nodes().putIfAbsent(node, List.of()));
             out.println(
-                    switch (certificates.replaceAuthority(order.nodes())) {
+                    switch (certificates.replaceAuthority(options.nodes())) {
                         case BOTH_TRUSTED ->
                             "Step 1 of 3: nodes and clients get to know a new certificate authority. Give ca.crt to all"
                                     + " clients and restart those that read it only once. Then repeat the command.";
@@ -161,15 +163,15 @@ public final class CertificateCommand {
                     });
             return;
         }
-        boolean renew = order.change() == Change.RENEW;
-        for (Map.Entry<Integer, List<String>> node : order.nodes().entrySet()) {
+        boolean renew = options.change() == Change.RENEW;
+        for (Map.Entry<Integer, List<String>> node : options.nodes().entrySet()) {
             boolean added = certificates.addNode(node.getKey(), node.getValue(), renew);
-            out.println(order.folder().resolve("node-" + node.getKey()) + "  jofka.tls.dir of node " + node.getKey()
-                    + (added ? "" : " (kept)"));
+            out.println(options.directory().resolve("node-" + node.getKey()) + "  jofka.tls.dir of node "
+                    + node.getKey() + (added ? "" : " (kept)"));
         }
-        for (String user : order.users()) {
+        for (String user : options.users()) {
             boolean added = certificates.addUser(user, renew);
-            out.println(order.folder().resolve(user + ".pem") + "  key and certificate of user " + user
+            out.println(options.directory().resolve(user + ".pem") + "  key and certificate of user " + user
                     + (added ? "" : " (kept)"));
         }
     }

@@ -46,7 +46,7 @@ public final class ConfigCheckCommand {
 
     private static void print(Config config, Settings settings) {
         Map<String, String> values = new LinkedHashMap<>();
-        SettingsTable.ALL.forEach(setting -> values.put(setting.key(), settings.shown(setting.key())));
+        SettingsTable.ALL.forEach(setting -> values.put(setting.key(), settings.redacted(setting.key())));
         values.putAll(new TreeMap<>(settings.brokerConfigs()));
         String row = "%-42s %-24s %s%n";
         System.out.printf(row, "SETTING", "VALUE", "SOURCE");
@@ -69,11 +69,11 @@ public final class ConfigCheckCommand {
         if (!cluster.isAlone(settings.integer("server.node-id"))) {
             var _ = PeerNetworkFactory.tls(settings, cluster.id(), tls.forPeers());
         }
-        var _ = AttestationSettings.read(settings);
+        var _ = ExternalAuthSettings.read(settings);
         var _ = AccessSettings.trustedProxies(settings);
         if (settings.isSet(UserAccess.FIRST_USERS)
                 && !Files.exists(settings.path("jofka.data-dir").resolve("metadata"))) {
-            var _ = FirstUsers.read(settings.path(UserAccess.FIRST_USERS));
+            var _ = BootstrapUsers.read(settings.path(UserAccess.FIRST_USERS));
         }
         return warnings;
     }

@@ -93,8 +93,8 @@ public final class EmbeddedServer {
         late.run();
         String ownHost = NodeConfigFactory.ownHost(settings);
         return List.of(
-                built.scheme() + "://" + ReadyLine.shown(ownHost, listeners.get(0)),
-                ReadyLine.shown(ownHost, listeners.get(1)),
+                built.scheme() + "://" + ReadyLine.localAddress(ownHost, listeners.get(0)),
+                ReadyLine.localAddress(ownHost, listeners.get(1)),
                 Integer.toString(settings.integer("server.node-id")),
                 settings.path("jofka.data-dir").toString());
     }

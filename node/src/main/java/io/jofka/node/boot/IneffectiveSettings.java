@@ -72,7 +72,7 @@ final class IneffectiveSettings {
             .distinct()
             .collect(Collectors.toUnmodifiableMap(SettingKeyCheck::environmentName, Function.identity()));
 
-    private static final String OF_LISTENER = SettingKeyCheck.environmentName(KafkaBrokerKeys.OF_LISTENER);
+    private static final String OF_LISTENER = SettingKeyCheck.environmentName(KafkaBrokerKeys.LISTENER_PREFIX);
 
     /** The names that {@link KafkaSettings} reads. */
     private static final List<String> HONOURED = honoured();
@@ -87,7 +87,7 @@ final class IneffectiveSettings {
         Set<String> warnings = new TreeSet<>();
         Set<String> unprotected = new TreeSet<>();
         for (String given : named) {
-            Optional<String> meant = meant(given);
+            Optional<String> meant = intendedKey(given);
             if (meant.isEmpty()) {
                 SettingKeyCheck.misspelt(given, HONOURED)
                         .ifPresent(name -> warnings.add(given + " has no effect (did you mean " + name + "?)"));
@@ -106,7 +106,7 @@ final class IneffectiveSettings {
             }
         }
         long journalBytes = settings.number("jofka.log.journal-size");
-        if (journalBytes > 0 && journalBytes < StorageConfig.SMALLEST_JOURNAL_BYTES) {
+        if (journalBytes > 0 && journalBytes < StorageConfig.MIN_JOURNAL_BYTES) {
             warnings.add("jofka.log.journal-size=" + journalBytes
                     + " is below 16KiB, which turns the journal off; is a unit such as MiB missing?");
         }
@@ -120,21 +120,21 @@ final class IneffectiveSettings {
 
     /** Whether {@link #warnings} knows the key or variable. */
     static boolean isReported(String given) {
-        return meant(given).isPresent();
+        return intendedKey(given).isPresent();
     }
 
     /** Whether the key is the name of one of Kafka's settings, or an item of a list under that name. */
-    static boolean isKafkas(String key) {
-        return KafkaBrokerKeys.names().contains(withoutIndex(key)) || key.startsWith(KafkaBrokerKeys.OF_LISTENER);
+    static boolean isKafkaKey(String key) {
+        return KafkaBrokerKeys.names().contains(withoutIndex(key)) || key.startsWith(KafkaBrokerKeys.LISTENER_PREFIX);
     }
 
     /** Also finds the variables of Kafka's container images, such as KAFKA_NUM_PARTITIONS, which a node does not read. */
-    private static Optional<String> meant(String given) {
+    private static Optional<String> intendedKey(String given) {
         String variable = SettingKeyCheck.environmentName(withoutIndex(given));
         String bare = variable.replaceFirst("^KAFKA_(CFG_)?", "");
         return Stream.of(variable, bare, bare.replaceFirst(ValueFiles.SUFFIX + "$", ""))
-                .flatMap(name ->
-                        Stream.ofNullable(name.startsWith(OF_LISTENER) ? KafkaBrokerKeys.OF_LISTENER : NAMES.get(name)))
+                .flatMap(name -> Stream.ofNullable(
+                        name.startsWith(OF_LISTENER) ? KafkaBrokerKeys.LISTENER_PREFIX : NAMES.get(name)))
                 .findFirst();
     }
 
@@ -179,7 +179,7 @@ final class IneffectiveSettings {
 
     private static String protection(Settings settings) {
         return "Its own settings apply: " + AccessSettings.MODE + "=" + settings.text(AccessSettings.MODE)
-                + (AccessSettings.isLoginUsual(settings)
+                + (AccessSettings.requiresLoginByDefault(settings)
                         ? ""
                         : " (anyone may do everything, unless the cluster enforces ACLs)")
                 + (settings.text(TLS).isEmpty() ? ", no TLS for clients" : ", TLS for clients")

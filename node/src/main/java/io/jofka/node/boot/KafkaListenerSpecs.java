@@ -22,18 +22,19 @@ final class KafkaListenerSpecs {
     private static final String HOST = "\\[[0-9a-fA-F:.]+]|[^:/@\\s\\[\\]]+";
     private static final Pattern ENTRY =
             Pattern.compile("([^=\\s]+)=([^:=\\s]+)://(" + HOST + ")?:(\\d{1,5})(?:@(" + HOST + "):(\\d{1,5}))?");
-    private static final Pattern PLACE = Pattern.compile("(" + HOST + "):(\\d{1,5})");
+    private static final Pattern HOST_AND_PORT = Pattern.compile("(" + HOST + "):(\\d{1,5})");
     private static final Pattern NAME = Pattern.compile("kafka(-[a-z0-9]+)*");
     private static final int MAX_PORT = 65_535;
 
     private final Settings settings;
-    private final ListenerProtocol usual;
+    private final ListenerProtocol defaultProtocol;
     private final List<String> faults;
     private final Map<String, KafkaListenerSpec> found = new LinkedHashMap<>();
 
     private KafkaListenerSpecs(Settings settings, List<String> faults) {
         this.settings = settings;
-        this.usual = ListenerProtocol.of(!settings.text(TLS).isEmpty(), AccessSettings.isLoginUsual(settings));
+        this.defaultProtocol =
+                ListenerProtocol.of(!settings.text(TLS).isEmpty(), AccessSettings.requiresLoginByDefault(settings));
         this.faults = faults;
     }
 
@@ -55,7 +56,8 @@ final class KafkaListenerSpecs {
         // its place is first, whatever the list says
         found.put(
                 KafkaConfig.LISTENER,
-                new KafkaListenerSpec(new BindAddress(KafkaConfig.LISTENER, address, port, usual), "", advertisedPort));
+                new KafkaListenerSpec(
+                        new BindAddress(KafkaConfig.LISTENER, address, port, defaultProtocol), "", advertisedPort));
         Set<String> listed = new HashSet<>();
         for (String entry : settings.text(LIST).split(",", -1)) {
             if (!entry.isBlank()) {
@@ -66,7 +68,7 @@ final class KafkaListenerSpecs {
         if (!outside.isEmpty()) {
             outside(outside.replace("{node}", settings.text("server.node-id")));
         }
-        samePorts();
+        checkPortConflicts();
     }
 
     private void entry(String text, Set<String> listed) {
@@ -85,8 +87,8 @@ final class KafkaListenerSpecs {
         }
         ListenerProtocol protocol = protocol(name, match.group(2));
         int port = port(LIST, text, match.group(4), 0);
-        String host = match.group(3) == null ? settings.text("server.address") : plain(match.group(3));
-        String advertised = match.group(5) == null ? "" : plain(match.group(5));
+        String host = match.group(3) == null ? settings.text("server.address") : stripBrackets(match.group(3));
+        String advertised = match.group(5) == null ? "" : stripBrackets(match.group(5));
         int advertisedPort = match.group(6) == null ? 0 : port(LIST, text, match.group(6), 1);
         if (ListenAddress.isWildcard(advertised)) {
             faults.add(LIST + ": " + advertised + " "
@@ -102,7 +104,7 @@ final class KafkaListenerSpecs {
     private ListenerProtocol protocol(String name, String text) {
         for (ListenerProtocol known : ListenerProtocol.values()) {
             if (known.name().equals(text)) {
-                if (known.encrypted() && !usual.encrypted()) {
+                if (known.encrypted() && !defaultProtocol.encrypted()) {
                     faults.add(LIST + ": " + name + " uses " + text + ", which needs the setting " + TLS);
                 }
                 if (!known.sasl() && AccessSettings.policy(settings).loginRequired()) {
@@ -126,18 +128,18 @@ final class KafkaListenerSpecs {
     }
 
     private void outside(String text) {
-        Matcher match = PLACE.matcher(text);
+        Matcher match = HOST_AND_PORT.matcher(text);
         if (!match.matches()) {
             faults.add(OUTSIDE + "=" + text + " must be a host name and a port, such as localhost:19092");
             return;
         }
-        String host = plain(match.group(1));
+        String host = stripBrackets(match.group(1));
         int port = port(OUTSIDE, text, match.group(2), 1);
         if (ListenAddress.isWildcard(host)) {
             faults.add(OUTSIDE + ": " + host + " "
                     + ListenAddress.advertisedFault(host).orElse(""));
         }
-        BindAddress bind = new BindAddress(OUTSIDE_LISTENER, settings.text("server.address"), port, usual);
+        BindAddress bind = new BindAddress(OUTSIDE_LISTENER, settings.text("server.address"), port, defaultProtocol);
         if (found.put(OUTSIDE_LISTENER, new KafkaListenerSpec(bind, host, port)) != null) {
             faults.add(LIST + " and " + OUTSIDE + " both define the listener " + OUTSIDE_LISTENER + "; remove one");
         }
@@ -151,7 +153,7 @@ final class KafkaListenerSpecs {
         return port;
     }
 
-    private void samePorts() {
+    private void checkPortConflicts() {
         List<BindAddress> earlier = new ArrayList<>();
         for (KafkaListenerSpec spec : found.values()) {
             BindAddress bind = spec.bind();
@@ -169,7 +171,7 @@ final class KafkaListenerSpecs {
         return host.equals(other) || ListenAddress.isWildcard(host) || ListenAddress.isWildcard(other);
     }
 
-    private static String plain(String host) {
+    private static String stripBrackets(String host) {
         return host.replaceAll("[\\[\\]]", "");
     }
 }

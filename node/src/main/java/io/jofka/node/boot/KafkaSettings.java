@@ -2,7 +2,7 @@ package io.jofka.node.boot;
 
 import io.jofka.api.Units;
 import io.jofka.node.metadata.EffectiveConfigs;
-import io.jofka.node.metadata.config.ConfigCheck.Whole;
+import io.jofka.node.metadata.config.ConfigCheck.IntegerRange;
 import io.jofka.node.metadata.config.ConfigKey;
 import io.jofka.node.metadata.config.ConfigKey.ValueType;
 import io.jofka.node.metadata.config.NodeConfigKeys;
@@ -120,7 +120,8 @@ final class KafkaSettings {
 
     private void apply(Synonym synonym) {
         Setting setting = SettingsTable.byKey(synonym.setting());
-        Whole range = new Whole(Math.ceilDiv(setting.min(), synonym.unit()), setting.max() / synonym.unit());
+        IntegerRange range =
+                new IntegerRange(Math.ceilDiv(setting.min(), synonym.unit()), setting.max() / synonym.unit());
         number(synonym.name(), range)
                 .map(number -> number * synonym.unit())
                 .ifPresent(number -> set(
@@ -133,7 +134,7 @@ final class KafkaSettings {
 
     private void applyCoarse(Synonym synonym) {
         boolean unlimited = synonym.setting().equals("log.retention.ms");
-        number(synonym.name(), new Whole(unlimited ? Integer.MIN_VALUE : 1, Integer.MAX_VALUE))
+        number(synonym.name(), new IntegerRange(unlimited ? Integer.MIN_VALUE : 1, Integer.MAX_VALUE))
                 .map(number -> Long.toString(number < 0 ? -1 : number * synonym.unit()))
                 .ifPresent(ms -> set(brokerConfigs, synonym.setting(), ms, synonym.name(), ms::equals));
     }
@@ -148,13 +149,13 @@ final class KafkaSettings {
     }
 
     private void apply(ConfigKey key) {
-        Optional<String> value = key.check() instanceof Whole range
+        Optional<String> value = key.check() instanceof IntegerRange range
                 ? number(key.name(), range).map(String::valueOf)
                 : given(key.name()).map(text -> flag(key, text));
         value.ifPresent(text -> brokerConfigs.put(key.name(), text));
     }
 
-    /** Whoever writes "no" or "off" wants to forbid something. */
+    /** An invalid boolean, such as "no" or "off", counts as false and causes a warning. */
     private String flag(ConfigKey key, String text) {
         Optional<String> problem = key.problem(text);
         problem.ifPresent(wrong -> warnings.add(key.name() + " " + wrong + "; false applies"));
@@ -162,13 +163,13 @@ final class KafkaSettings {
     }
 
     /** Replaces a positive number by the nearest one in the range. Zero and less often mean "no limit" in Kafka. */
-    private Optional<Long> number(String name, Whole range) {
+    private Optional<Long> number(String name, IntegerRange range) {
         return given(name).flatMap(text -> {
             Optional<String> problem = range.problem(text);
             if (problem.isEmpty()) {
                 return Optional.of(Long.parseLong(text));
             }
-            if (new Whole(1, Long.MAX_VALUE).problem(text).isPresent()) {
+            if (new IntegerRange(1, Long.MAX_VALUE).problem(text).isPresent()) {
                 if (SettingKeyCheck.isCritical(name)) {
                     throw new Settings.BadSettings(List.of(name + " " + problem.get()));
                 }

@@ -47,12 +47,12 @@ final class ListenAddress {
 
     /** Fails the start early if the REST port cannot be opened. */
     static void requireFree(String address, int port) {
-        InetSocketAddress place = new InetSocketAddress(address, port);
-        if (place.isUnresolved()) {
+        InetSocketAddress socketAddress = new InetSocketAddress(address, port);
+        if (socketAddress.isUnresolved()) {
             throw new StartFailure("server.address=" + address + " cannot be resolved.", null);
         }
         try (ServerSocket socket = new ServerSocket()) {
-            socket.bind(place);
+            socket.bind(socketAddress);
         } catch (BindException failure) {
             boolean taken = String.valueOf(failure.getMessage()).contains("in use");
             throw new StartFailure(

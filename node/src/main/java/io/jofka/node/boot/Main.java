@@ -41,7 +41,7 @@ public final class Main {
         }
         // a new handshake on an open connection has no use, but costs the node far more than the client
         System.setProperty("jdk.tls.rejectClientInitiatedRenegotiation", "true");
-        lookUpNamesAgain();
+        shortenDnsCacheTtl();
         Thread.ofPlatform().name("jofka-init").daemon().start(Main::prepare);
         try {
             io.helidon.Main.main(args);
@@ -63,7 +63,7 @@ public final class Main {
      * A node may restart with another address, as containers do. By default, the JVM and gRPC would use the old one for 30
      * seconds, and assume for 10 seconds that a name does not exist.
      */
-    private static void lookUpNamesAgain() {
+    private static void shortenDnsCacheTtl() {
         String ttl = "networkaddress.cache.ttl";
         if (Security.getProperty(ttl) == null) {
             Security.setProperty(ttl, "1");

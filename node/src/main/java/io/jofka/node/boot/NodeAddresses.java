@@ -51,7 +51,7 @@ record NodeAddresses(List<KafkaListenerSpec> kafka, String clientHost, int restP
                 peerHost(settings.text(PEERS), configured, bound, machine));
     }
 
-    /** Without a setting of its own, the address for clients counts unless it leads other machines to themselves. */
+    /** Without a setting of its own, the address for clients is used unless it is a loopback address. */
     private static String peerHost(String own, String clients, String bound, ThisMachine machine) {
         boolean shared = own.isEmpty() && !ListenAddress.isLoopback(clients);
         return ListenAddress.advertised(shared ? clients : own, bound, machine);

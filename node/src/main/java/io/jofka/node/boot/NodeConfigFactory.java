@@ -99,7 +99,7 @@ final class NodeConfigFactory {
         StorageConfig base = StorageConfig.defaults();
         int openFiles = settings.integer("jofka.log.max-open-files");
         return new StorageConfig(
-                openFiles == 0 ? base.maxOpenFiles() : Math.max(StorageConfig.FEWEST_OPEN_FILES, openFiles),
+                openFiles == 0 ? base.maxOpenFiles() : Math.max(StorageConfig.MIN_OPEN_FILES, openFiles),
                 base.indexCacheBytes(),
                 settings.integer("jofka.log.force-threads"),
                 settings.number("jofka.log.checkpoint-interval"),
@@ -149,7 +149,7 @@ final class NodeConfigFactory {
                 settings.integer("jofka.kafka.idle"),
                 settings.integer("jofka.kafka.read-timeout"),
                 base.writeStallMs(),
-                base.answerMs(),
+                base.responseMs(),
                 base.maxFetchBytes(),
                 base.maxFetchWaitMs(),
                 base.adminTimeoutMs());
@@ -157,7 +157,7 @@ final class NodeConfigFactory {
                 .listeningOn(binds)
                 .withNodeId(settings.integer("server.node-id"))
                 .withLimits(limits)
-                .startedWith(StartConfigs.of(settings, binds, limits));
+                .withStartConfigs(StartConfigs.of(settings, binds, limits));
     }
 
     static DataLimits data(Settings settings) {
@@ -171,7 +171,7 @@ final class NodeConfigFactory {
                 base.maxHeadersPerRecord(),
                 base.maxHeaderBytesPerRecord(),
                 base.maxLineBytes(),
-                base.maxAnswerBacklogBytes(),
+                base.maxResponseBacklogBytes(),
                 settings.integer("jofka.rest.max-concurrent"),
                 base.longPolls(),
                 settings.integer("jofka.rest.max-streams"),

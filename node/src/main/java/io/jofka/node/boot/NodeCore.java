@@ -3,7 +3,7 @@ package io.jofka.node.boot;
 import io.helidon.webserver.WebServerConfig;
 import io.helidon.webserver.http.HttpRouting;
 import io.jofka.node.boot.NodeAddresses.Advertised;
-import io.jofka.node.boot.OrderlyStop.Component;
+import io.jofka.node.boot.ShutdownSequence.Component;
 import io.jofka.node.broker.PartitionServices;
 import io.jofka.node.broker.forward.ClusterServices;
 import io.jofka.node.broker.replica.Broker;
@@ -92,7 +92,7 @@ final class NodeCore implements AutoCloseable {
     private final NodeAddresses addresses;
     private final NodeTls tls;
     private final NodeHost host;
-    private final OrderlyStop stop;
+    private final ShutdownSequence stop;
     private final ProcessGauges processGauges = new ProcessGauges();
     private final NodeContext node;
     private final NodeHealth health = new NodeHealth();
@@ -126,7 +126,7 @@ final class NodeCore implements AutoCloseable {
     /** @param opened receives what must be closed if this constructor fails */
     NodeCore(Settings settings, NodeAddresses addresses, NodeHost host, Consumer<Component> opened) {
         this.host = host;
-        stop = OrderlyStop.of(host);
+        stop = ShutdownSequence.of(host);
         this.settings = settings;
         this.addresses = addresses;
         tls = new NodeTls(settings);
@@ -206,16 +206,16 @@ final class NodeCore implements AutoCloseable {
                 NodeConfigFactory.broker(settings),
                 new DirectoryStore(directory),
                 controller,
-                metadata.watched(net),
-                health::unhealthy);
+                metadata.withFailureMonitor(net),
+                health::markUnhealthy);
         opened.accept(new Component("broker", () -> built.close().get()));
-        built.watched(live.traffic());
+        built.setTrafficListener(live.traffic());
         built.scrubEvery(settings.number("jofka.log.scrub-interval"));
         return built;
     }
 
     /** Opens the internal port, since the controllers need each other, and reports those that the node waits for. */
-    private void meetControllers(PeerNetwork others) {
+    private void openPeerPort(PeerNetwork others) {
         try {
             others.open();
         } catch (IOException e) {
@@ -254,7 +254,7 @@ final class NodeCore implements AutoCloseable {
 
     /** Ends the node, since it must not serve without its metadata. */
     void fatal(String what, Throwable cause) {
-        health.unhealthy(cause);
+        health.markUnhealthy(cause);
         host.fail(what, cause);
     }
 
@@ -277,7 +277,7 @@ final class NodeCore implements AutoCloseable {
                         metadata.remoteCommits(),
                         metadata.restoreSteps(),
                         metadata.history()),
-                partitions.withProduce(live.counted(partitions.produce())),
+                partitions.withProduce(live.withTrafficMetering(partitions.produce())),
                 partitions.produce(),
                 broker.producerIds(),
                 net,
@@ -291,7 +291,7 @@ final class NodeCore implements AutoCloseable {
                         settings.flag("jofka.rest.trace-headers"),
                         node.memory()),
                 live.traffic(),
-                live.figures());
+                live.clusterMetrics());
     }
 
     private void createFeatures(int expectedBrokers, Consumer<Component> opened) {
@@ -342,7 +342,7 @@ final class NodeCore implements AutoCloseable {
                 .harden(server);
         server.contentEncoding(GzipDecoding.context(platform.data().limits()));
         boolean all = AccessSettings.policy(settings).acceptsAllClients();
-        tls.forClients().ifPresent(keys -> Transport.encrypt(server, all ? keys.serverForAll() : keys.server()));
+        tls.forClients().ifPresent(keys -> Transport.encrypt(server, all ? keys.serverWithPlaintext() : keys.server()));
     }
 
     /** Registers all routes of this node. Returns what initializes those that can wait; their first request does it too. */
@@ -372,7 +372,7 @@ final class NodeCore implements AutoCloseable {
         }
         try {
             if (peers != null) {
-                meetControllers(peers);
+                openPeerPort(peers);
             }
             loadMetadata();
             kafka.bind();
@@ -400,8 +400,8 @@ final class NodeCore implements AutoCloseable {
                     platform.partitions().replicas(),
                     FeatureContext.find(features, Groups.class).coordinators(),
                     () -> connections.watched() + kafka.connections(),
-                    metadata.watched(platform.net()));
-            health.opened(
+                    metadata.withFailureMonitor(platform.net()));
+            health.markOpen(
                     new SyncCheck(
                             node.nodeId(),
                             metadata.images()::current,
@@ -454,7 +454,7 @@ final class NodeCore implements AutoCloseable {
 
     /** Ends what clients and other nodes use; requests are answered meanwhile, and forwarded where others lead. */
     void leave(boolean handOver) {
-        health.closing();
+        health.markClosing();
         int self = settings.integer("server.node-id");
         live.events().publish("node.stopping", "Node " + self + " is stopping", Map.of("node", self));
         if (handOver && !alone && registered) {

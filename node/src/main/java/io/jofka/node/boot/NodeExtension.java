@@ -34,14 +34,14 @@ import org.jspecify.annotations.Nullable;
  * Registers the beans of the features, and makes a bean of each service that they inject.
  */
 public class NodeExtension implements Extension {
-    /** Nodes that start together, their launcher and their first clients have the processor before what can wait. */
-    private static final long REST_NANOS = TimeUnit.SECONDS.toNanos(1);
+    /** Delays the initialization of JAX-RS, to leave the CPU to other starting nodes and the first clients. */
+    private static final long LATE_INIT_DELAY_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final List<Class<?>> beanClasses = Features.beans();
     private final Set<Class<?>> injectedServices = ConcurrentHashMap.newKeySet();
     private @Nullable Settings settings;
     private @Nullable NodeCore core;
-    private Runnable late = () -> {};
+    private Runnable lateInit = () -> {};
     private volatile boolean leaving;
 
     /** The features list their beans, because scanning their jars would slow down every start. */
@@ -91,7 +91,7 @@ public class NodeExtension implements Extension {
         core = built;
         ServerCdiExtension server = beans.getExtension(ServerCdiExtension.class);
         built.customise(ServerBuilderAccess.of(server));
-        late = built.routes(
+        lateInit = built.routes(
                 server.serverRoutingBuilder(),
                 new Beans(
                         beanClasses, type -> beans.createInstance().select(type).get()));
@@ -123,10 +123,10 @@ public class NodeExtension implements Extension {
     }
 
     private void initializeLate(NodeCore built) {
-        LockSupport.parkNanos(REST_NANOS);
+        LockSupport.parkNanos(LATE_INIT_DELAY_NANOS);
         try {
             if (!leaving) {
-                late.run();
+                lateInit.run();
             }
         } catch (CompletionException e) {
             if (!leaving) {

@@ -1,6 +1,6 @@
 package io.jofka.node.boot;
 
-import io.jofka.node.boot.OrderlyStop.Component;
+import io.jofka.node.boot.ShutdownSequence.Component;
 import io.jofka.node.settings.Settings;
 import io.jofka.node.tier.TierSettings;
 import java.nio.file.Path;
@@ -28,9 +28,9 @@ final class NodeFactory {
                 settings.changed().isEmpty() ? "none" : String.join(", ", settings.changed()));
         // jofka-test keeps the properties that an embedded node sets from its host
         TierSettings.systemProperties(settings, System.getProperties()).forEach(System::setProperty);
-        DataFolder.create(data);
+        DataDirectory.create(data);
         NodeCore core = assemble(settings, addresses, host);
-        DataFolder.protect(data);
+        DataDirectory.protect(data);
         return core;
     }
 
@@ -39,7 +39,7 @@ final class NodeFactory {
         try {
             return new NodeCore(settings, addresses, host, components::push);
         } catch (RuntimeException e) {
-            try (OrderlyStop stop = OrderlyStop.of(host)) {
+            try (ShutdownSequence stop = ShutdownSequence.of(host)) {
                 stop.steps(components);
             }
             throw e instanceof StartFailure ? e : new StartFailure(String.valueOf(e.getMessage()), e);

@@ -24,7 +24,7 @@ final class NodeHealth {
         missingControllers = missing;
     }
 
-    void opened(SyncCheck replicas, BooleanSupplier quorum) {
+    void markOpen(SyncCheck replicas, BooleanSupplier quorum) {
         hasQuorum = quorum;
         sync = replicas;
         started.countDown();
@@ -36,7 +36,7 @@ final class NodeHealth {
         return started;
     }
 
-    void closing() {
+    void markClosing() {
         open = false;
     }
 
@@ -44,7 +44,7 @@ final class NodeHealth {
      * Called after an internal error or a fatal failure. The node keeps answering, but is no longer live and should be
      * restarted.
      */
-    void unhealthy(Throwable cause) {
+    void markUnhealthy(Throwable cause) {
         LOGGER.log(System.Logger.Level.ERROR, "this node failed and should be restarted", cause);
         if (fault == null) {
             fault = cause;

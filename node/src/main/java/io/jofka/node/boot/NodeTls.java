@@ -17,28 +17,28 @@ import java.util.stream.Stream;
 final class NodeTls {
     private static final System.Logger LOGGER = System.getLogger(NodeTls.class.getName());
 
-    private final Optional<TlsFolder> clients;
-    private final Optional<TlsFolder> peers;
+    private final Optional<TlsDirectory> clients;
+    private final Optional<TlsDirectory> peers;
 
     /** @throws StartFailure if the files cannot be used */
     NodeTls(Settings settings) {
-        clients = TlsFolder.of(settings, "jofka.tls.dir");
-        peers = TlsFolder.of(settings, "jofka.peer.tls-dir");
+        clients = TlsDirectory.of(settings, "jofka.tls.dir");
+        peers = TlsDirectory.of(settings, "jofka.peer.tls-dir");
     }
 
     Optional<ReloadableKeys> forClients() {
-        return clients.map(TlsFolder::keys);
+        return clients.map(TlsDirectory::keys);
     }
 
     Optional<ReloadableKeys> forPeers() {
-        return peers.or(() -> clients).map(TlsFolder::keys);
+        return peers.or(() -> clients).map(TlsDirectory::keys);
     }
 
     /** Uses changed files from now on, and reports when the certificates expire. */
     void watch(ScheduledExecutorService ticker, EventSink events, MeterRegistry metrics) {
-        List<TlsFolder> folders =
+        List<TlsDirectory> directories =
                 Stream.concat(clients.stream(), peers.stream()).toList();
-        if (folders.isEmpty()) {
+        if (directories.isEmpty()) {
             return;
         }
         forClients()
@@ -52,13 +52,16 @@ final class NodeTls {
                                 .toList()));
         Gauge.builder(
                         "jofka.tls.certificate.days",
-                        () -> folders.stream()
-                                .mapToDouble(TlsFolder::daysLeft)
+                        () -> directories.stream()
+                                .mapToDouble(TlsDirectory::daysLeft)
                                 .min()
                                 .orElseThrow())
                 .description("Days until the certificate of the node expires")
                 .register(metrics);
         ScheduledFuture<?> _ = ticker.scheduleWithFixedDelay(
-                () -> folders.forEach(folder -> folder.look(events)), 0, TlsFolder.LOOK_SECONDS, TimeUnit.SECONDS);
+                () -> directories.forEach(directory -> directory.reloadIfChanged(events)),
+                0,
+                TlsDirectory.RELOAD_SECONDS,
+                TimeUnit.SECONDS);
     }
 }

@@ -19,12 +19,12 @@ final class ReadyLine {
      * @param listeners REST and Kafka first
      */
     static String of(String scheme, String ownHost, List<Advertised> listeners, double seconds) {
-        String rest = scheme + "://" + shown(ownHost, listeners.get(0));
+        String rest = scheme + "://" + localAddress(ownHost, listeners.get(0));
         String line = String.format(
                 Locale.ROOT,
                 "ready rest=%s kafka=%s in %.2f s; API page %s/openapi/ui",
                 rest,
-                shown(ownHost, listeners.get(1)),
+                localAddress(ownHost, listeners.get(1)),
                 seconds,
                 rest);
         boolean same = listeners.size() == 2 && listeners.stream().noneMatch(ReadyLine::isMapped);
@@ -41,7 +41,7 @@ final class ReadyLine {
     }
 
     /** Host and port at which this machine reaches a listener. */
-    static String shown(String ownHost, Advertised listener) {
+    static String localAddress(String ownHost, Advertised listener) {
         return isMapped(listener) ? ownHost + ":" + listener.openPort() : text(listener.endpoint());
     }
 

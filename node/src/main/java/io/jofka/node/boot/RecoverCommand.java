@@ -75,15 +75,15 @@ public final class RecoverCommand {
         int factor = marginFactor(options);
         EffectiveConfigs configs = new EffectiveConfigs(config.nodeId(), settings.brokerConfigs());
         if (ofLog.isEmpty()) {
-            QuorumReset.replaceFolder(config, image.clusterId(), new SecureRandomSource());
+            QuorumReset.replaceDirectory(config, image.clusterId(), new SecureRandomSource());
         }
         try (QuorumReset reset = new QuorumReset(config, new SystemClock(), new SecureRandomSource())) {
             reset.reset(
                     saved.term(),
                     saved.index(),
                     Stream.concat(
-                                    RecoveryMargins.raised(image, configs, factor),
-                                    RecoveredIds.skipped(image, factor).stream())
+                                    RecoveryMargins.applyMargins(image, configs, factor),
+                                    RecoveredIds.skipIdsRecord(image, factor).stream())
                             .map(RecordCodec::bytes)
                             .iterator());
         }
@@ -96,7 +96,7 @@ public final class RecoverCommand {
         System.out.println("No record expires until you end the recovery mode, as 'jofka node resilience' describes.");
     }
 
-    /** Files cannot know what became of their copies. The square leaves room for unclean elections after each earlier attempt. */
+    /** The operator counts the attempts, since a backup has no record of them. The square leaves room for unclean elections after each earlier attempt. */
     private static int marginFactor(List<String> options) {
         return options.stream()
                 .filter(option -> option.matches("--attempt=[1-9][0-9]?"))

@@ -18,10 +18,10 @@ import java.util.stream.Stream;
  */
 final class SettingKeyCheck {
     /** Maximum wrong letters in a key with one of our prefixes for which a known key is suggested. */
-    private static final int MOST_TYPOS = 4;
+    private static final int MAX_TYPOS = 4;
 
     /** The same for other keys. Short keys are not checked, since they resemble many words. */
-    private static final int FEWEST_TYPOS = 2;
+    private static final int MAX_FOREIGN_KEY_TYPOS = 2;
 
     private static final int SHORT_KEY = 10;
 
@@ -104,12 +104,13 @@ final class SettingKeyCheck {
 
     /** Why a key is wrong; empty if it is known or may belong to something else. */
     static Optional<String> fault(String key) {
-        if (KNOWN.contains(key) || IneffectiveSettings.isKafkas(key)) {
+        if (KNOWN.contains(key) || IneffectiveSettings.isKafkaKey(key)) {
             return Optional.empty();
         }
-        if (!visible(key).equals(key)
+        if (!escapeInvisible(key).equals(key)
                 && key.codePoints().anyMatch(letter -> letter != ' ' && Character.isSpaceChar(letter))) {
-            return Optional.of(visible(key) + " is not a known key: it has a character that only looks like a space");
+            return Optional.of(
+                    escapeInvisible(key) + " is not a known key: it has a character that only looks like a space");
         }
         String inMs = key.replaceFirst("\\.(hours|minutes)$", ".ms");
         if (!inMs.equals(key) && KNOWN.contains(inMs)) {
@@ -117,21 +118,21 @@ final class SettingKeyCheck {
         }
         boolean ours = key.startsWith(SettingsTable.PREFIX) || key.startsWith("log.") || isOurServerKey(key);
         if (ours) {
-            String advice = nearest(key, MOST_TYPOS)
-                    .or(() -> meant(key))
+            String advice = nearest(key, MAX_TYPOS)
+                    .or(() -> intendedKey(key))
                     .map(known -> " (did you mean " + known + "?)")
                     .orElse("; docs/reference/config.md and docs/reference/config-topics.md list all keys");
-            return Optional.of(visible(key) + " is not a known key" + advice);
+            return Optional.of(escapeInvisible(key) + " is not a known key" + advice);
         }
         return key.length() < SHORT_KEY || key.startsWith("server.")
                 ? Optional.empty()
-                : nearest(key, FEWEST_TYPOS)
-                        .map(known -> visible(key) + " is not a known key (did you mean " + known + "?)");
+                : nearest(key, MAX_FOREIGN_KEY_TYPOS)
+                        .map(known -> escapeInvisible(key) + " is not a known key (did you mean " + known + "?)");
     }
 
     /** The name from which a key that may belong to something else differs by a letter or two. */
     static Optional<String> misspelt(String key, List<String> names) {
-        return key.length() < SHORT_KEY ? Optional.empty() : nearest(names, key, FEWEST_TYPOS);
+        return key.length() < SHORT_KEY ? Optional.empty() : nearest(names, key, MAX_FOREIGN_KEY_TYPOS);
     }
 
     /** Whether a node that goes on without this setting may lose data or let strangers in. */
@@ -142,13 +143,13 @@ final class SettingKeyCheck {
     /** Whether the key is a setting, or some other check reports it. */
     static boolean isChecked(String key) {
         return KNOWN.contains(key)
-                || IneffectiveSettings.isKafkas(key)
+                || IneffectiveSettings.isKafkaKey(key)
                 || key.equals(NodeConfigKeys.SECURITY_MODE)
                 || fault(key).isPresent();
     }
 
     /** The setting that a key or variable stands for if it lacks its first parts, has others in front, or is spelled in another style. */
-    static Optional<String> meant(String given) {
+    static Optional<String> intendedKey(String given) {
         List<String> parts = List.of(given.split("\\.", -1));
         return IntStream.range(0, Math.max(1, parts.size() - 1))
                 .mapToObj(from -> letters(String.join("", parts.subList(from, parts.size()))))
@@ -169,7 +170,7 @@ final class SettingKeyCheck {
     }
 
     /** The variable of a setting that this one resembles, although it does not start with JOFKA_. */
-    static Optional<String> meantVariable(String name) {
+    static Optional<String> intendedVariable(String name) {
         if (name.startsWith(VARIABLE_PREFIX)
                 || VARIABLES.contains(name)
                 || VARIABLES.contains(name.replaceFirst(ValueFiles.SUFFIX + "$", ""))) {
@@ -198,7 +199,7 @@ final class SettingKeyCheck {
         if (known) {
             return Optional.empty();
         }
-        String advice = nearest(VARIABLES, name, MOST_TYPOS)
+        String advice = nearest(VARIABLES, name, MAX_TYPOS)
                 .map(meant -> " (did you mean " + meant + "?)")
                 .orElse("; docs/reference/config.md lists all settings");
         return Optional.of("the environment variable " + name + " is not a known setting" + advice);
@@ -231,7 +232,7 @@ final class SettingKeyCheck {
     }
 
     /** The key with invisible characters, such as a no-break space, replaced by their code points. */
-    private static String visible(String key) {
+    private static String escapeInvisible(String key) {
         StringBuilder text = new StringBuilder();
         key.codePoints().forEach(letter -> {
             if (letter > ' ' && letter < 0x7f) {
@@ -243,10 +244,10 @@ final class SettingKeyCheck {
         return text.toString();
     }
 
-    /** Levenshtein distance; more than {@code most} as soon as it is clear that it exceeds that. */
-    private static int distance(String left, String right, int most) {
-        if (Math.abs(left.length() - right.length()) > most) {
-            return most + 1;
+    /** Levenshtein distance; more than {@code limit} as soon as it is clear that it exceeds that. */
+    private static int distance(String left, String right, int limit) {
+        if (Math.abs(left.length() - right.length()) > limit) {
+            return limit + 1;
         }
         int[] row = new int[right.length() + 1];
         for (int j = 0; j <= right.length(); j++) {
@@ -254,10 +255,10 @@ final class SettingKeyCheck {
         }
         for (int i = 1; i <= left.length(); i++) {
             // all cells further from the diagonal exceed the limit
-            int first = Math.max(1, i - most);
-            int last = Math.min(right.length(), i + most);
+            int first = Math.max(1, i - limit);
+            int last = Math.min(right.length(), i + limit);
             int diagonal = row[first - 1];
-            row[first - 1] = first == 1 ? i : most + 1;
+            row[first - 1] = first == 1 ? i : limit + 1;
             int least = row[first - 1];
             for (int j = first; j <= last; j++) {
                 int replaced = diagonal + (left.charAt(i - 1) == right.charAt(j - 1) ? 0 : 1);
@@ -265,8 +266,8 @@ final class SettingKeyCheck {
                 row[j] = Math.min(replaced, Math.min(row[j], row[j - 1]) + 1);
                 least = Math.min(least, row[j]);
             }
-            if (least > most) {
-                return most + 1;
+            if (least > limit) {
+                return limit + 1;
             }
         }
         return row[right.length()];

@@ -34,7 +34,7 @@ record SettingsFile(Path path, Map<String, String> values, List<String> warnings
         try {
             entries = YamlValues.of(text);
         } catch (RuntimeException failure) {
-            throw refused(file, reason(failure, text));
+            throw rejected(file, reason(failure, text));
         }
         Map<String, YamlValues.Entry> byKey = new LinkedHashMap<>();
         List<String> warnings = new ArrayList<>();
@@ -80,7 +80,7 @@ record SettingsFile(Path path, Map<String, String> values, List<String> warnings
     private static void requireSpaceAfterColon(Path file, String text, Map<String, String> values) {
         values.forEach((key, value) -> {
             if (!value.isBlank() && SettingKeyCheck.isPrefix(key)) {
-                throw refused(
+                throw rejected(
                         file,
                         strangeSpace(text, 1, Integer.MAX_VALUE)
                                 .orElse(key + " has the value '" + value.replaceFirst("(?s)(-key[:=]).*", "$1***")
@@ -125,7 +125,7 @@ record SettingsFile(Path path, Map<String, String> values, List<String> warnings
         return Optional.empty();
     }
 
-    private static Settings.BadSettings refused(Path file, String reason) {
+    private static Settings.BadSettings rejected(Path file, String reason) {
         return new Settings.BadSettings(List.of(file + " cannot be read as YAML: " + reason));
     }
 }

@@ -177,7 +177,7 @@ public final class SettingsSources implements ConfigSourceProvider {
     private static void checkSecure(Config config, Settings settings, StraySettings strays) {
         String mode = AccessSettings.MODE + "=" + settings.text(AccessSettings.MODE);
         String source = sourceName(config, AccessSettings.MODE).orElse("");
-        if (!launcherDefaults().containsKey(AccessSettings.MODE) || AccessSettings.isLoginUsual(settings)) {
+        if (!launcherDefaults().containsKey(AccessSettings.MODE) || AccessSettings.requiresLoginByDefault(settings)) {
             return;
         }
         if (settings.text(AccessSettings.MODE).equals("off") && !source.equals("argument")) {

@@ -18,7 +18,7 @@ final class StartChecks {
     /** Returns all warnings about the settings. Throws {@link StartFailure} or {@link Settings.BadSettings}. */
     static List<String> run(Settings settings, NodeAddresses addresses) {
         JsonLogFormatter.fault(settings)
-                .or(() -> DataFolder.fault(settings.path("jofka.data-dir"), DataFolder::isWritable))
+                .or(() -> DataDirectory.fault(settings.path("jofka.data-dir"), DataDirectory::isWritable))
                 .ifPresent(fault -> {
                     throw new StartFailure(fault, null);
                 });
@@ -41,7 +41,7 @@ final class StartChecks {
             warnings.add("SECURITY: with " + AccessSettings.ALLOW_ANONYMOUS
                     + "=true, callers without a login may do what User:* and allow-if-no-acl allow");
         }
-        needs(
+        warnIfSetWithout(
                 settings,
                 "jofka.oauth.issuer",
                 warnings,
@@ -50,15 +50,15 @@ final class StartChecks {
                 "jofka.oauth.ca",
                 "jofka.oauth.user-claim",
                 "jofka.oauth.groups-claim");
-        needs(settings, "jofka.tls.dir", warnings, "jofka.tls.principal");
-        needs(
+        warnIfSetWithout(settings, "jofka.tls.dir", warnings, "jofka.tls.principal");
+        warnIfSetWithout(
                 settings,
                 "jofka.cluster.id",
                 warnings,
                 "jofka.peer.tls-dir",
                 "jofka.peer.port",
                 "jofka.peer.advertised-address");
-        needs(settings, PEER_TLS, warnings, "jofka.peer.tls-dir");
+        warnIfSetWithout(settings, PEER_TLS, warnings, "jofka.peer.tls-dir");
         if (settings.text(AccessSettings.MODE).equals("off")
                 && (settings.isSet(UserAccess.FIRST_USERS) || settings.isSet("jofka.oauth.issuer"))) {
             warnings.add("SECURITY: there are users, but with " + AccessSettings.MODE
@@ -76,18 +76,18 @@ final class StartChecks {
                 : Optional.empty();
     }
 
-    private static void needs(Settings settings, String needed, List<String> warnings, String... keys) {
+    private static void warnIfSetWithout(Settings settings, String needed, List<String> warnings, String... keys) {
         Stream.of(keys)
                 .filter(key -> settings.isSet(key) && !settings.isSet(needed))
                 .forEach(key -> warnings.add(key + " has no effect without " + needed));
     }
 
-    /** Whoever reaches them without TLS counts as a node, whatever protects the ports for clients. */
+    /** Without TLS, anyone who reaches the internal ports is trusted as a node, even if clients must log in. */
     private static Optional<String> internalPorts(Settings settings) {
         boolean isOpen = !ClusterSettings.of(settings).isAlone(settings.integer("server.node-id"))
                 && !NodeConfigFactory.loopback(settings)
                 && !settings.text(PEER_TLS).equals("true");
-        if (!isOpen || !AccessSettings.isLoginUsual(settings)) {
+        if (!isOpen || !AccessSettings.requiresLoginByDefault(settings)) {
             return Optional.empty();
         }
         String open =

@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Finds what is meant as a setting but would not count. That is a fault if the node could lose data or be open without
+ * Finds misspelled or misplaced settings. Each is an error if the node could lose data or be open without
  * the setting, and otherwise a warning.
  */
 final class StraySettings {
@@ -29,8 +29,8 @@ final class StraySettings {
         return warnings;
     }
 
-    void report(String key, String sentence) {
-        (SettingKeyCheck.isCritical(key) ? faults : warnings).add(sentence);
+    void report(String key, String message) {
+        (SettingKeyCheck.isCritical(key) ? faults : warnings).add(message);
     }
 
     /** A key of the settings file or of the command line. */
@@ -38,7 +38,7 @@ final class StraySettings {
         if (SettingKeyCheck.isOfWebServer(key)) {
             ofWebServer(key, source);
         } else if (!SettingKeyCheck.isChecked(key) && !OF_LIBRARIES.matcher(key).matches()) {
-            Optional<String> meant = SettingKeyCheck.meant(key);
+            Optional<String> meant = SettingKeyCheck.intendedKey(key);
             report(
                     meant.orElse(""),
                     key + " in " + source + " is not a known key"
@@ -64,7 +64,7 @@ final class StraySettings {
         if (name.equals("SERVER_HOST") || name.equals("SERVER_BIND_ADDRESS")) {
             ofWebServer(name.equals("SERVER_HOST") ? "server.host" : "server.bind-address", "the variable " + name);
         } else if (!ServiceVariables.describesService(name, value) && !IneffectiveSettings.isReported(name)) {
-            SettingKeyCheck.meantVariable(name)
+            SettingKeyCheck.intendedVariable(name)
                     .ifPresent(meant -> warnings.add(
                             "the environment variable " + name + " has no effect (did you mean " + meant + "?)"));
         }

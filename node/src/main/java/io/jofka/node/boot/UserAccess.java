@@ -10,13 +10,13 @@ import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.controller.runtime.MetadataPlane;
 import io.jofka.node.metadata.MetadataCommand.UserChange;
 import io.jofka.node.security.AccessControl;
-import io.jofka.node.security.Attestations;
 import io.jofka.node.security.AuditLog;
 import io.jofka.node.security.AuditedOffsets;
 import io.jofka.node.security.Authenticator;
 import io.jofka.node.security.Authorizer;
 import io.jofka.node.security.ClientQuotas;
 import io.jofka.node.security.DenialLog;
+import io.jofka.node.security.ExternalAuthentication;
 import io.jofka.node.security.Sessions;
 import io.jofka.node.security.UserAccounts;
 import io.jofka.node.server.Platform;
@@ -55,11 +55,10 @@ final class UserAccess {
             // otherwise the level of the root logger would turn it off
             AUDIT_LOGGER.setLevel(Level.INFO);
         }
-        Attestations attestations = AttestationSettings.read(settings);
-        attestations
-                .tokens()
+        ExternalAuthentication external = ExternalAuthSettings.read(settings);
+        external.tokens()
                 .ifPresent(tokens -> Thread.ofVirtual().name("jofka-token-keys").start(tokens::prefetch));
-        Authenticator authenticator = new Authenticator(users, attestations, node.clock(), node.random());
+        Authenticator authenticator = new Authenticator(users, external, node.clock(), node.random());
         this.images = metadata.images();
         this.audit = new AuditLog(
                 node.nodeId(),
@@ -99,7 +98,7 @@ final class UserAccess {
     void createFirstUsers() throws InterruptedException, ExecutionException {
         String file = settings.text(FIRST_USERS);
         if (accounts.users().isEmpty() && !file.isEmpty()) {
-            List<FirstUsers.Entry> users = FirstUsers.read(settings.path(FIRST_USERS));
+            List<BootstrapUsers.Entry> users = BootstrapUsers.read(settings.path(FIRST_USERS));
             for (int from = 0; from < users.size(); from += CREATED_AT_ONCE) {
                 create(users.subList(from, Math.min(users.size(), from + CREATED_AT_ONCE)), file);
             }
@@ -110,7 +109,8 @@ final class UserAccess {
                     "SECURITY: there are users, but without --secure or " + AccessSettings.MODE
                             + " anyone may do everything, unless the cluster enforces ACLs");
         }
-        if (AccessSettings.isLoginUsual(settings) && control.authenticator().hasNoUsers()) {
+        if (AccessSettings.requiresLoginByDefault(settings)
+                && control.authenticator().hasNoUsers()) {
             throw new StartFailure(
                     AccessSettings.MODE + "=" + settings.text(AccessSettings.MODE) + ", but there are no users. Set "
                             + FIRST_USERS + " to a file with lines of the form user:password.",
@@ -119,7 +119,7 @@ final class UserAccess {
     }
 
     /** With one change: if the node stopped in between, the next start would find users and create no more. */
-    private void create(List<FirstUsers.Entry> users, String file) throws InterruptedException, ExecutionException {
+    private void create(List<BootstrapUsers.Entry> users, String file) throws InterruptedException, ExecutionException {
         List<UserChange> changes = users.stream()
                 .map(user -> new UserChange(
                         user.name(),
@@ -135,13 +135,13 @@ final class UserAccess {
             String name = users.get(i).name();
             switch (outcomes.get(i)) {
                 case Outcome.Ok<String> _ -> LOGGER.log(System.Logger.Level.INFO, "created user {0}", name);
-                case Outcome.Refused<String> refused when refused.fault() == Fault.PRECONDITION_FAILED -> {
+                case Outcome.Rejected<String> rejected when rejected.fault() == Fault.PRECONDITION_FAILED -> {
                     // another node was faster
                 }
-                case Outcome.Refused<String> refused ->
+                case Outcome.Rejected<String> rejected ->
                     throw new StartFailure(
                             "User " + name + " of " + FIRST_USERS + "=" + file + " cannot be created: "
-                                    + refused.detail(),
+                                    + rejected.detail(),
                             null);
             }
         }

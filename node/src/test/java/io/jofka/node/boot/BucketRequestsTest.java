@@ -38,13 +38,13 @@ final class BucketRequestsTest {
             new HashMap<>(Map.of("url", "s3://records", "access-key", "testkey", "secret-key", "testsecret"));
 
     BucketRequestsTest() throws IOException {
-        server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0, "/", this::answer);
+        server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0, "/", this::respond);
         server.start();
         address = "http://127.0.0.1:" + server.getAddress().getPort();
         given.put("endpoint", address);
     }
 
-    private void answer(HttpExchange exchange) throws IOException {
+    private void respond(HttpExchange exchange) throws IOException {
         try (exchange) {
             exchange.getRequestBody().readAllBytes();
             requests.add(exchange);
@@ -78,8 +78,8 @@ final class BucketRequestsTest {
     }
 
     @Test
-    void replacedKeyFilesAreUsedAtOnce(@TempDir Path folder) throws IOException {
-        Path key = folder.resolve("key");
+    void replacedKeyFilesAreUsedAtOnce(@TempDir Path directory) throws IOException {
+        Path key = directory.resolve("key");
         given.remove("access-key");
         Files.writeString(key, "first\n");
         BlockingStore store = open(

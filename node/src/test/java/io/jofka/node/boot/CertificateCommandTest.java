@@ -37,7 +37,7 @@ final class CertificateCommandTest {
     private final ByteArrayOutputStream printed = new ByteArrayOutputStream();
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private int run(String... arguments) {
         printed.reset();
@@ -46,14 +46,14 @@ final class CertificateCommandTest {
     }
 
     private NodeKeys keys(int node) {
-        return new TlsFolder("jofka.tls.dir", folder.resolve("made/node-" + node), node, InstantSource.system())
+        return new TlsDirectory("jofka.tls.dir", directory.resolve("made/node-" + node), node, InstantSource.system())
                 .keys()
                 .keys();
     }
 
     @Test
     void aNodeCanUseWhatWasCreated() throws Exception {
-        String made = folder.resolve("made").toString();
+        String made = directory.resolve("made").toString();
         assertThat(run(made, "1=kafka.example.com,10.0.0.5", "2", "--cluster", "test"), is(0));
         X509Certificate own = keys(1).certificate();
         own.verify(keys(2).authorities().getFirst().getPublicKey());
@@ -67,7 +67,7 @@ final class CertificateCommandTest {
 
     @Test
     void aSecondCallAddsWhatIsMissingAndRenewsOnDemand() throws IOException {
-        String made = folder.resolve("made").toString();
+        String made = directory.resolve("made").toString();
         run(made, "1");
         X509Certificate first = keys(1).certificate();
         assertThat(run(made, "1", "2"), is(0));
@@ -76,7 +76,7 @@ final class CertificateCommandTest {
         assertThat(keys(2).authorities(), is(keys(1).authorities()));
         run(made, "1", "--renew");
         assertThat(keys(1).certificate(), is(not(first)));
-        try (Stream<Path> files = Files.walk(folder.resolve("made"))) {
+        try (Stream<Path> files = Files.walk(directory.resolve("made"))) {
             for (Path file : files.toList()) {
                 String rights = PosixFilePermissions.toString(Files.getPosixFilePermissions(file));
                 assertThat(file.toString(), rights, is(Files.isDirectory(file) ? "rwx------" : "rw-------"));
@@ -86,7 +86,7 @@ final class CertificateCommandTest {
 
     @Test
     void anAuthorityIsReplacedWhileOldAndNewCertificatesAreAccepted() throws Exception {
-        String made = folder.resolve("made").toString();
+        String made = directory.resolve("made").toString();
         run(made, "1=kafka.example.com", "2");
         NodeKeys old = keys(1);
 
@@ -112,9 +112,9 @@ final class CertificateCommandTest {
 
     @Test
     void aUserGetsACertificateThatNoNodeCanUse() throws Exception {
-        String made = folder.resolve("made").toString();
+        String made = directory.resolve("made").toString();
         assertThat(run(made, "--user", "ann"), is(0));
-        String pem = Files.readString(folder.resolve("made/ann.pem"));
+        String pem = Files.readString(directory.resolve("made/ann.pem"));
         X509Certificate certificate = (X509Certificate) CertificateFactory.getInstance("X.509")
                 .generateCertificate(new ByteArrayInputStream(
                         pem.substring(pem.indexOf("-----BEGIN CERTIFICATE")).getBytes(StandardCharsets.US_ASCII)));
@@ -125,20 +125,20 @@ final class CertificateCommandTest {
 
     @Test
     void theFirstUserKeepsItsPassword() throws IOException {
-        String made = folder.resolve("made").toString();
+        String made = directory.resolve("made").toString();
         assertThat(run(made, "1", "--admin"), is(0));
-        String password = Files.readString(folder.resolve("made/admin.password"));
+        String password = Files.readString(directory.resolve("made/admin.password"));
         assertThat(password, matchesPattern("[0-9a-f]{32}"));
-        assertThat(Files.readString(folder.resolve("made/users")), is("admin:" + password + "\n"));
-        assertThat(Files.readString(folder.resolve("made/mode")), is("enforce\n"));
+        assertThat(Files.readString(directory.resolve("made/users")), is("admin:" + password + "\n"));
+        assertThat(Files.readString(directory.resolve("made/mode")), is("enforce\n"));
         assertThat(run(made, "2", "--admin"), is(0));
-        assertThat(Files.readString(folder.resolve("made/admin.password")), is(password));
+        assertThat(Files.readString(directory.resolve("made/admin.password")), is(password));
         assertThat(printed.toString(StandardCharsets.UTF_8), containsString("password of the user admin (kept)"));
     }
 
     @Test
     void wrongArgumentsCreateNothing() {
-        String made = folder.resolve("made").toString();
+        String made = directory.resolve("made").toString();
         for (List<String> wrong : List.of(
                 List.<String>of(),
                 List.of(made),
@@ -148,12 +148,12 @@ final class CertificateCommandTest {
                 List.of(made, "1", "--x"))) {
             assertThat(wrong.toString(), run(wrong.toArray(String[]::new)), is(2));
         }
-        assertThat(Files.exists(folder.resolve("made")), is(false));
+        assertThat(Files.exists(directory.resolve("made")), is(false));
     }
 
     @Test
     void theFolderRemembersItsClusterAndAddsNames() throws Exception {
-        String made = folder.resolve("made").toString();
+        String made = directory.resolve("made").toString();
         assertThat("a renewal in the wrong folder", run(made, "1", "--renew"), is(2));
         run(made, "1=old.example.com", "--cluster", "orders");
         run(made, "1", "--renew");
@@ -172,12 +172,12 @@ final class CertificateCommandTest {
 
     @Test
     void authoritiesInAFileReplaceThoseOfTheStoreUnlessItIsEmpty() throws IOException {
-        run(folder.resolve("made").toString(), "1", "--cluster", "orders");
-        run(folder.resolve("other").toString(), "1");
+        run(directory.resolve("made").toString(), "1", "--cluster", "orders");
+        run(directory.resolve("other").toString(), "1");
         NodeKeys own = keys(1);
-        Path file = Files.writeString(folder.resolve("made/node-1/ca.crt"), "\n");
+        Path file = Files.writeString(directory.resolve("made/node-1/ca.crt"), "\n");
         assertThat(keys(1).authorities(), is(own.authorities()));
-        Files.writeString(file, Files.readString(folder.resolve("other/ca.crt")), StandardCharsets.UTF_16);
+        Files.writeString(file, Files.readString(directory.resolve("other/ca.crt")), StandardCharsets.UTF_16);
         assertThat(keys(1).authorities(), contains(not(own.authorities().getFirst())));
         assertThat(
                 assertThrows(BadKeys.class, () -> new PeerTls(new ReloadableKeys(keys(1)), "orders", true))

@@ -80,7 +80,7 @@ class JsonLogFormatterTest {
     void anotherFormatIsRejected() {
         Map<String, String> values = Map.of("jofka.logging.format", "xml");
         Settings settings = SettingsReader.read(key -> Optional.ofNullable(values.get(key)), List.of());
-        String refused = JsonLogFormatter.fault(settings).orElse("");
-        assertThat(refused, is("jofka.logging.format=xml must be text or json"));
+        String rejected = JsonLogFormatter.fault(settings).orElse("");
+        assertThat(rejected, is("jofka.logging.format=xml must be text or json"));
     }
 }

@@ -30,13 +30,13 @@ import org.yaml.snakeyaml.constructor.SafeConstructor;
 
 /** The Kubernetes manifests, without a cluster. */
 final class KubernetesFilesTest {
-    private static final Path FOLDER = Path.of("../deploy/kubernetes");
+    private static final Path DIRECTORY = Path.of("../deploy/kubernetes");
     private static final Pattern VARIABLE = Pattern.compile("name: ([A-Z][A-Z_]+)");
 
     private static List<Map<String, Object>> documents(String file) throws IOException {
         List<Map<String, Object>> all = new ArrayList<>();
         Yaml yaml = new Yaml(new SafeConstructor(new LoaderOptions()));
-        yaml.loadAll(Files.readString(FOLDER.resolve(file))).forEach(one -> all.add(cast(one)));
+        yaml.loadAll(Files.readString(DIRECTORY.resolve(file))).forEach(one -> all.add(cast(one)));
         return all;
     }
 
@@ -59,7 +59,7 @@ final class KubernetesFilesTest {
                 .map(setting -> SettingKeyCheck.environmentName(setting.key()))
                 .collect(Collectors.toSet());
         known.addAll(Set.of("POD_NAME", "POD_NAMESPACE"));
-        try (Stream<Path> files = Files.walk(FOLDER)) {
+        try (Stream<Path> files = Files.walk(DIRECTORY)) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
                 List<String> used = VARIABLE.matcher(Files.readString(file))
                         .results()
@@ -100,17 +100,17 @@ final class KubernetesFilesTest {
               - ../../../deploy/kubernetes/components/monitor
               - ../../../deploy/kubernetes/components/tls
             """);
-        assertThat(render(FOLDER.resolve("small")), containsString("replicas: 1"));
+        assertThat(render(DIRECTORY.resolve("small")), containsString("replicas: 1"));
         String all = render(target);
         assertThat(all, containsString("kafka-{node}.example.org:9094"));
         assertThat(all, containsString("kind: ServiceMonitor"));
         assertThat(all, containsString("scheme: HTTPS"));
     }
 
-    private static String render(Path folder) throws IOException, InterruptedException {
+    private static String render(Path directory) throws IOException, InterruptedException {
         Process process;
         try {
-            process = new ProcessBuilder("kubectl", "kustomize", folder.toString())
+            process = new ProcessBuilder("kubectl", "kustomize", directory.toString())
                     .redirectErrorStream(true)
                     .start();
         } catch (IOException missing) {

@@ -22,13 +22,13 @@ final class SettingsFileTest {
     private static final String TEXT = "jofka:\n  rack: Süd\n";
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private Path file(String text, Charset charset) throws IOException {
-        return Files.write(folder.resolve("jofka.yaml"), text.getBytes(charset));
+        return Files.write(directory.resolve("jofka.yaml"), text.getBytes(charset));
     }
 
-    private String refusal(String text, Charset charset) throws IOException {
+    private String rejection(String text, Charset charset) throws IOException {
         Path file = file(text, charset);
         return String.valueOf(assertThrows(Settings.BadSettings.class, () -> SettingsFile.read(file))
                 .getMessage());
@@ -44,27 +44,27 @@ final class SettingsFileTest {
     @Test
     void anotherEncodingIsNamed() throws IOException {
         assertThat(SettingsFile.read(file(TEXT, StandardCharsets.UTF_16)).values(), hasEntry("jofka.rack", "Süd"));
-        assertThat(refusal(TEXT, StandardCharsets.UTF_16LE), containsString("UTF-16 without a byte order mark"));
-        assertThat(refusal(TEXT, StandardCharsets.ISO_8859_1), containsString("line 2 is not UTF-8"));
+        assertThat(rejection(TEXT, StandardCharsets.UTF_16LE), containsString("UTF-16 without a byte order mark"));
+        assertThat(rejection(TEXT, StandardCharsets.ISO_8859_1), containsString("line 2 is not UTF-8"));
     }
 
     @Test
     void theLineThatIsNoYamlIsNamed() throws IOException {
         assertThat(
-                refusal("server:\n\tport: 1\n", StandardCharsets.UTF_8),
+                rejection("server:\n\tport: 1\n", StandardCharsets.UTF_8),
                 containsString("line 2: it is indented with a tab"));
-        assertThat(refusal("```yaml\nserver: 1\n```\n", StandardCharsets.UTF_8), containsString("line 1: "));
-        assertThat(refusal("just text\n", StandardCharsets.UTF_8), containsString("key: value"));
-        assertThat(refusal("just text\n", StandardCharsets.UTF_8), not(containsString("Exception")));
+        assertThat(rejection("```yaml\nserver: 1\n```\n", StandardCharsets.UTF_8), containsString("line 1: "));
+        assertThat(rejection("just text\n", StandardCharsets.UTF_8), containsString("key: value"));
+        assertThat(rejection("just text\n", StandardCharsets.UTF_8), not(containsString("Exception")));
     }
 
     @Test
     void aColonWithoutASpaceBehindItIsNoticed() throws IOException {
         assertThat(
-                refusal("server:\n  port:\u00a018085\n", StandardCharsets.UTF_8),
+                rejection("server:\n  port:\u00a018085\n", StandardCharsets.UTF_8),
                 containsString("line 2 has the character U+00A0, which only looks like a space"));
         assertThat(
-                refusal("jofka:\n  kafka:\n    port:9092\n", StandardCharsets.UTF_8),
+                rejection("jofka:\n  kafka:\n    port:9092\n", StandardCharsets.UTF_8),
                 containsString("jofka.kafka has the value 'port:9092' instead of settings; write a space after"));
     }
 
@@ -108,9 +108,9 @@ final class SettingsFileTest {
 
         String named = "has the character U+00A0";
         assertThat(
-                refusal("server:\n  port:\u00a081\n  node-id: 2\n", StandardCharsets.UTF_8),
+                rejection("server:\n  port:\u00a081\n  node-id: 2\n", StandardCharsets.UTF_8),
                 containsString("line 2 " + named));
-        assertThat(refusal("server.port:\u00a081\n", StandardCharsets.UTF_8), containsString("line 1 " + named));
+        assertThat(rejection("server.port:\u00a081\n", StandardCharsets.UTF_8), containsString("line 1 " + named));
         assertThat(SettingKeyCheck.fault("\u00a0 port").orElse(""), containsString("<U+00A0>"));
     }
 
@@ -146,7 +146,7 @@ final class SettingsFileTest {
                         "x,y")));
         assertThat(read.warnings(), contains(containsString("sets jofka.rack twice, in lines 2 and 7")));
         assertThat(
-                refusal("jofka.security.mode: enforce\njofka:\n  security:\n    mode: off\n", StandardCharsets.UTF_8),
+                rejection("jofka.security.mode: enforce\njofka:\n  security:\n    mode: off\n", StandardCharsets.UTF_8),
                 containsString("in lines 1 and 4"));
     }
 }

@@ -122,26 +122,26 @@ final class SettingsTest {
     }
 
     @Test
-    void aFileCanHoldTheValueOfAVariable(@TempDir Path folder) throws IOException {
-        Path file = Files.writeString(folder.resolve("id"), "orders\n");
+    void aFileCanHoldTheValueOfAVariable(@TempDir Path directory) throws IOException {
+        Path file = Files.writeString(directory.resolve("id"), "orders\n");
         assertThat(
                 ValueFiles.read(Map.of(
                         "JOFKA_CLUSTER_ID_FILE", file.toString(),
                         "JOFKA_KAFKA_PORT", "tcp://10.0.0.7:9092",
                         "JOFKA_KAFKA_PORT_FILE",
-                                Files.writeString(folder.resolve("port"), "9093")
+                                Files.writeString(directory.resolve("port"), "9093")
                                         .toString())),
                 is(Map.of("jofka.cluster.id", "orders", "jofka.kafka.port", "9093")));
         Map<String, String> wrong = Map.of(
                 "JOFKA_CLUSTER_ID_FILE", file.toString(),
                 "JOFKA_CLUSTER_ID", "payments",
-                "JOFKA_RACK_FILE", folder.resolve("absent").toString());
+                "JOFKA_RACK_FILE", directory.resolve("absent").toString());
         assertThat(
                 assertThrows(Settings.BadSettings.class, () -> ValueFiles.read(wrong))
                         .faults(),
                 containsInAnyOrder(
                         "JOFKA_CLUSTER_ID and JOFKA_CLUSTER_ID_FILE are both set; remove one of them",
-                        "JOFKA_RACK_FILE=" + folder.resolve("absent") + " cannot be read"));
+                        "JOFKA_RACK_FILE=" + directory.resolve("absent") + " cannot be read"));
     }
 
     @Test
@@ -175,7 +175,7 @@ final class SettingsTest {
         "jofka.boot.train,yes",
         "jofka.data-dir,''"
     })
-    void nonsenseIsRefused(String key, String value) {
+    void nonsenseIsRejected(String key, String value) {
         assertThat(faults(Map.of(key, value)).size(), is(1));
     }
 

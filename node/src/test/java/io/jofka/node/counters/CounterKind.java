@@ -49,7 +49,7 @@ record CounterKind(long max) implements ShardKind<Increment, Count>, ShardCodec<
     }
 
     @Override
-    public boolean creates(Increment request) {
+    public boolean createsEntry(Increment request) {
         return true;
     }
 
@@ -98,11 +98,11 @@ record CounterKind(long max) implements ShardKind<Increment, Count>, ShardCodec<
         return switch (outcome) {
             case Outcome.Ok<?> ok ->
                 new BytesOut().flag(true).number((Long) ok.value()).toArray();
-            case Outcome.Refused<?> refused ->
+            case Outcome.Rejected<?> rejected ->
                 new BytesOut()
                         .flag(false)
-                        .text(refused.fault().name())
-                        .text(refused.detail())
+                        .text(rejected.fault().name())
+                        .text(rejected.detail())
                         .toArray();
         };
     }
@@ -118,6 +118,6 @@ record CounterKind(long max) implements ShardKind<Increment, Count>, ShardCodec<
         BytesIn in = new BytesIn(bytes);
         return in.flag()
                 ? new Outcome.Ok<>(in.number())
-                : Outcome.refused(Fault.named(in.text()).orElse(Fault.INTERNAL), in.text());
+                : Outcome.rejected(Fault.named(in.text()).orElse(Fault.INTERNAL), in.text());
     }
 }

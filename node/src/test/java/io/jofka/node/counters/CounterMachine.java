@@ -36,7 +36,8 @@ final class CounterMachine<T> implements ShardMachine<T, CounterMachine.Incremen
             return new Effects<>(
                     List.of(),
                     List.of(new Effects.Reply<>(
-                            ticket, Outcome.refused(Fault.POLICY_VIOLATION, "The counter would exceed " + max + "."))));
+                            ticket,
+                            Outcome.rejected(Fault.POLICY_VIOLATION, "The counter would exceed " + max + "."))));
         }
         Count next = new Count(request.name(), before + request.step());
         replay(next);

@@ -52,7 +52,8 @@ public final class Counters implements NodeFeature {
         this.platform = node.platform();
         CounterKind kind = new CounterKind(node.settings().number("jofka.counters.max"));
         this.shards = node.shardedTopic(kind, 4);
-        this.router = shards.router(new ShardClient<>(platform.nodeId(), platform.net(), kind, shards.here()::ask));
+        this.router = shards.router(
+                new ShardClient<>(platform.nodeId(), platform.net(), kind, shards.localCoordinators()::ask));
         node.extensions().routes().add("incrementCounter", this::increment);
         node.extensions().provide(Counters.class, this);
         node.extensions()
@@ -62,7 +63,7 @@ public final class Counters implements NodeFeature {
                         DescribeDelegationTokenRequestData::new,
                         (_, _) -> describe(),
                         "an API that is otherwise unused: lists the counters that have a step")));
-        node.broker().checkAppends(this::refusal);
+        node.broker().addAppendCheck(this::rejection);
     }
 
     private FeatureTable steps() {
@@ -75,7 +76,7 @@ public final class Counters implements NodeFeature {
                 steps().rows().getOrDefault(name, ByteString.copyFromUtf8("1")).toStringUtf8());
         switch (router.ask(new Increment(name, step), TIMEOUT_MS).join()) {
             case Outcome.Ok<?> ok -> response.send(String.valueOf(ok.value()));
-            case Outcome.Refused<?> refused -> throw new ProblemException(refused.fault(), refused.detail());
+            case Outcome.Rejected<?> rejected -> throw new ProblemException(rejected.fault(), rejected.detail());
         }
     }
 
@@ -86,12 +87,12 @@ public final class Counters implements NodeFeature {
                         .toList()));
     }
 
-    private Optional<ProduceOutcome.Refused> refusal(TopicPartition partition, ByteBuffer batches) {
+    private Optional<ProduceOutcome.Rejected> rejection(TopicPartition partition, ByteBuffer batches) {
         return platform.images()
                 .current()
                 .topic(partition.topicId())
                 .filter(topic -> steps().rows().containsKey(topic.name()))
-                .map(_ -> new ProduceOutcome.Refused(
+                .map(_ -> new ProduceOutcome.Rejected(
                         Fault.POLICY_VIOLATION, "The name of the topic belongs to a counter."));
     }
 

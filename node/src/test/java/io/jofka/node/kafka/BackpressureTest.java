@@ -42,7 +42,7 @@ final class BackpressureTest {
                         .setTimeoutMs(timeoutMs));
     }
 
-    private static List<Long> answer(Wire wire, int id) throws IOException {
+    private static List<Long> response(Wire wire, int id) throws IOException {
         var partition = wire.receive(ProduceResponseData.class, ApiKeys.PRODUCE, 9, id)
                 .responses()
                 .iterator()
@@ -60,12 +60,12 @@ final class BackpressureTest {
             }
             assertThat(wire.closedWithin(100), is(false));
             node.log.room.complete(true);
-            List<List<Long>> answers = new ArrayList<>();
+            List<List<Long>> responses = new ArrayList<>();
             for (int id = 0; id < 7; id++) {
-                answers.add(answer(wire, id));
+                responses.add(response(wire, id));
             }
             assertThat(
-                    answers,
+                    responses,
                     contains(
                             List.of(0L, 0L),
                             List.of(0L, 1L),
@@ -83,7 +83,7 @@ final class BackpressureTest {
             wire.send(produce(31, 0, 60_000, "unheard"));
             assertThat(wire.closedWithin(100), is(false));
             node.log.room.complete(true);
-            assertThat(answer(wire.send(produce(32, 1, 60_000, "heard")), 32), is(List.of(0L, 1L)));
+            assertThat(response(wire.send(produce(32, 1, 60_000, "heard")), 32), is(List.of(0L, 1L)));
         }
     }
 
@@ -91,7 +91,7 @@ final class BackpressureTest {
     void whereNoRoomComesTheAnswerComesInTimeAndIsOneToRepeat() throws IOException {
         try (Wire wire = node.connect()) {
             wire.send(produce(5, -1, 300, "late"));
-            assertThat(answer(wire, 5), is(List.of((long) Errors.REQUEST_TIMED_OUT.code(), -1L)));
+            assertThat(response(wire, 5), is(List.of((long) Errors.REQUEST_TIMED_OUT.code(), -1L)));
         }
     }
 }

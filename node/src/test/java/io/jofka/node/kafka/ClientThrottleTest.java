@@ -57,7 +57,7 @@ final class ClientThrottleTest {
     }
 
     private void limit(QuotaKey key, double rate) {
-        QuotaEntity entity = key.isOfAddress()
+        QuotaEntity entity = key.isIpQuota()
                 ? QuotaEntity.ofAddress(Match.named("127.0.0.1"))
                 : QuotaEntity.ofClient(Match.IGNORED, Match.named("wire"));
         var _ = node.cluster.access.alterQuotas(
@@ -139,9 +139,9 @@ final class ClientThrottleTest {
         limit(QuotaKey.CONTROLLER_MUTATION_RATE, 10);
         assertThat(create(7, "many", 105).topics().find("many").errorCode(), is(Errors.NONE.code()));
 
-        CreateTopicsResponseData refused = create(7, "more", 1);
-        assertThat(refused.topics().find("more").errorCode(), is(Errors.THROTTLING_QUOTA_EXCEEDED.code()));
-        expectPause(refused.throttleTimeMs());
+        CreateTopicsResponseData rejected = create(7, "more", 1);
+        assertThat(rejected.topics().find("more").errorCode(), is(Errors.THROTTLING_QUOTA_EXCEEDED.code()));
+        expectPause(rejected.throttleTimeMs());
 
         assertThat("after the wait", create(7, "more", 5).topics().find("more").errorCode(), is(Errors.NONE.code()));
         CreateTopicsResponseData slowed = create(5, "old", 1);
@@ -170,8 +170,8 @@ final class ClientThrottleTest {
                 admitted.call(ApiKeys.API_VERSIONS, 3, new ApiVersionsRequestData());
             }
         }
-        try (Wire refused = node.connect()) {
-            assertThat(refused.closedByServer(), is(true));
+        try (Wire rejected = node.connect()) {
+            assertThat(rejected.closedByServer(), is(true));
         }
         assertThat(node.counter("jofka.kafka.connections.refused"), is(1.0));
     }

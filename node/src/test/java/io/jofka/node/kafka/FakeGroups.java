@@ -6,11 +6,11 @@ import io.jofka.node.groups.coordinator.ClusterGroupTopics;
 import io.jofka.node.groups.coordinator.ConsumerGroups;
 import io.jofka.node.groups.coordinator.CoordinatorConfig;
 import io.jofka.node.groups.machine.GroupMachine;
-import io.jofka.node.groups.message.GroupAnswer;
-import io.jofka.node.groups.message.GroupAnswer.Listing;
 import io.jofka.node.groups.message.GroupRecord;
 import io.jofka.node.groups.message.GroupRequest;
 import io.jofka.node.groups.message.GroupRequest.ListGroups;
+import io.jofka.node.groups.message.GroupResponse;
+import io.jofka.node.groups.message.GroupResponse.Listing;
 import io.jofka.node.groups.message.GroupSettings;
 import io.jofka.node.groups.message.GroupTopics;
 import io.jofka.node.shard.ClockReading;
@@ -44,19 +44,19 @@ final class FakeGroups implements ConsumerGroups {
 
     @Override
     @SuppressWarnings("unchecked") // the machine gives the answer that the request names
-    public synchronized <A extends GroupAnswer> CompletableFuture<Outcome<A>> ask(
+    public synchronized <A extends GroupResponse> CompletableFuture<Outcome<A>> ask(
             GroupRequest<A> request, int timeoutMs) {
         Outcome<?> scripted = next.getAndSet(null);
         if (scripted != null) {
             return CompletableFuture.completedFuture((Outcome<A>) scripted);
         }
-        CompletableFuture<Outcome<?>> answer = new CompletableFuture<>();
-        give(machine.decide(answer, request, ClockReading.of(nowMs), topics()));
-        while (!answer.isDone() && machine.deadlineMs() < Long.MAX_VALUE) {
+        CompletableFuture<Outcome<?>> response = new CompletableFuture<>();
+        give(machine.decide(response, request, ClockReading.of(nowMs), topics()));
+        while (!response.isDone() && machine.deadlineMs() < Long.MAX_VALUE) {
             nowMs = Math.max(nowMs, machine.deadlineMs());
             give(machine.elapsed(ClockReading.of(nowMs), topics()));
         }
-        return answer.thenApply(outcome -> (Outcome<A>) outcome);
+        return response.thenApply(outcome -> (Outcome<A>) outcome);
     }
 
     /** Lets time pass, and runs what is due. */

@@ -2,8 +2,8 @@ package io.jofka.node.kafka;
 
 import io.jofka.api.fault.Fault;
 import io.jofka.node.broker.ProduceOutcome;
-import io.jofka.node.broker.TransactionAdmission.Answer;
 import io.jofka.node.broker.TransactionAdmission.Producer;
+import io.jofka.node.broker.TransactionAdmission.Response;
 import io.jofka.node.broker.TransactionMarkers.Marker;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
@@ -17,15 +17,15 @@ import io.jofka.node.shard.PartitionSet;
 import io.jofka.node.transactions.coordinator.TransactionalProducers;
 import io.jofka.node.transactions.machine.ProducerEpoch;
 import io.jofka.node.transactions.machine.TransactionAction;
-import io.jofka.node.transactions.machine.TransactionAnswer;
-import io.jofka.node.transactions.machine.TransactionAnswer.Listing;
-import io.jofka.node.transactions.machine.TransactionAnswer.Open;
 import io.jofka.node.transactions.machine.TransactionFilter;
 import io.jofka.node.transactions.machine.TransactionMachine;
 import io.jofka.node.transactions.machine.TransactionRecord;
 import io.jofka.node.transactions.machine.TransactionRequest;
 import io.jofka.node.transactions.machine.TransactionRequest.Add;
 import io.jofka.node.transactions.machine.TransactionRequest.ListIds;
+import io.jofka.node.transactions.machine.TransactionResponse;
+import io.jofka.node.transactions.machine.TransactionResponse.Listing;
+import io.jofka.node.transactions.machine.TransactionResponse.Open;
 import io.jofka.node.transactions.machine.TransactionSettings;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -61,16 +61,16 @@ final class FakeTransactions implements TransactionalProducers {
     }
 
     private CompletableFuture<Outcome<?>> send(TransactionRequest<?> request) {
-        CompletableFuture<Outcome<?>> answer = new CompletableFuture<>();
+        CompletableFuture<Outcome<?>> response = new CompletableFuture<>();
         ClusterTopics topics = new ClusterGroupTopics(
                 cluster.current(), CoordinatorConfig.defaults().configs());
-        take(machine.decide(answer, request, NOW, topics));
-        return answer;
+        take(machine.decide(response, request, NOW, topics));
+        return response;
     }
 
     @Override
     @SuppressWarnings("unchecked")
-    public synchronized <A extends TransactionAnswer> CompletableFuture<Outcome<A>> ask(
+    public synchronized <A extends TransactionResponse> CompletableFuture<Outcome<A>> ask(
             TransactionRequest<A> request, int timeoutMs) {
         Outcome<?> planned = next.getAndSet(null);
         if (planned != null) {
@@ -80,13 +80,13 @@ final class FakeTransactions implements TransactionalProducers {
     }
 
     @Override
-    public CompletableFuture<Answer> admit(String group, Producer producer) {
+    public CompletableFuture<Response> admit(String group, Producer producer) {
         ProducerEpoch owner = new ProducerEpoch(producer.producerId(), producer.epoch());
         return ask(new Add(producer.transactionalId(), owner, PartitionSet.NONE, List.of(group)), 1_000)
                 .thenApply(outcome -> switch (outcome) {
-                    case Outcome.Ok<Open>(Open(long number)) -> new Answer.Admitted(number);
-                    case Outcome.Refused<Open>(Fault fault, String detail, String _) ->
-                        new Answer.Refused(fault, detail);
+                    case Outcome.Ok<Open>(Open(long number)) -> new Response.Admitted(number);
+                    case Outcome.Rejected<Open>(Fault fault, String detail, String _) ->
+                        new Response.Rejected(fault, detail);
                 });
     }
 

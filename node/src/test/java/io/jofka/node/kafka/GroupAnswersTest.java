@@ -6,7 +6,7 @@ import static org.hamcrest.Matchers.is;
 
 import io.jofka.node.common.Outcome;
 import io.jofka.node.groups.machine.GroupHistories;
-import io.jofka.node.groups.message.GroupAnswer;
+import io.jofka.node.groups.message.GroupResponse;
 import io.jofka.node.metadata.TopicImage;
 import java.io.IOException;
 import java.util.Collections;
@@ -41,19 +41,20 @@ import org.junit.jupiter.api.Test;
  */
 final class GroupAnswersTest {
     private static final Map<Class<?>, List<ApiKeys>> APIS = Map.ofEntries(
-            Map.entry(GroupAnswer.Joined.class, List.of(ApiKeys.JOIN_GROUP)),
-            Map.entry(GroupAnswer.Synced.class, List.of(ApiKeys.SYNC_GROUP)),
-            Map.entry(GroupAnswer.Beat.class, List.of(ApiKeys.HEARTBEAT)),
-            Map.entry(GroupAnswer.Left.class, List.of(ApiKeys.LEAVE_GROUP)),
-            Map.entry(GroupAnswer.ConsumerBeat.class, List.of(ApiKeys.CONSUMER_GROUP_HEARTBEAT)),
-            Map.entry(GroupAnswer.StreamsBeat.class, List.of(ApiKeys.STREAMS_GROUP_HEARTBEAT)),
-            Map.entry(GroupAnswer.Committed.class, List.of(ApiKeys.OFFSET_COMMIT, ApiKeys.TXN_OFFSET_COMMIT)),
-            Map.entry(GroupAnswer.Offsets.class, List.of(ApiKeys.OFFSET_FETCH)),
-            Map.entry(GroupAnswer.DeletedOffsets.class, List.of(ApiKeys.OFFSET_DELETE)),
-            Map.entry(GroupAnswer.DeletedGroup.class, List.of(ApiKeys.DELETE_GROUPS)),
-            Map.entry(GroupAnswer.Listing.class, List.of(ApiKeys.LIST_GROUPS)),
-            Map.entry(GroupAnswer.Description.class, List.of(ApiKeys.DESCRIBE_GROUPS, ApiKeys.CONSUMER_GROUP_DESCRIBE)),
-            Map.entry(GroupAnswer.StreamsDescription.class, List.of(ApiKeys.STREAMS_GROUP_DESCRIBE)));
+            Map.entry(GroupResponse.Joined.class, List.of(ApiKeys.JOIN_GROUP)),
+            Map.entry(GroupResponse.Synced.class, List.of(ApiKeys.SYNC_GROUP)),
+            Map.entry(GroupResponse.Acknowledged.class, List.of(ApiKeys.HEARTBEAT)),
+            Map.entry(GroupResponse.Left.class, List.of(ApiKeys.LEAVE_GROUP)),
+            Map.entry(GroupResponse.ConsumerHeartbeatResult.class, List.of(ApiKeys.CONSUMER_GROUP_HEARTBEAT)),
+            Map.entry(GroupResponse.StreamsHeartbeatResult.class, List.of(ApiKeys.STREAMS_GROUP_HEARTBEAT)),
+            Map.entry(GroupResponse.Committed.class, List.of(ApiKeys.OFFSET_COMMIT, ApiKeys.TXN_OFFSET_COMMIT)),
+            Map.entry(GroupResponse.Offsets.class, List.of(ApiKeys.OFFSET_FETCH)),
+            Map.entry(GroupResponse.DeletedOffsets.class, List.of(ApiKeys.OFFSET_DELETE)),
+            Map.entry(GroupResponse.DeletedGroup.class, List.of(ApiKeys.DELETE_GROUPS)),
+            Map.entry(GroupResponse.Listing.class, List.of(ApiKeys.LIST_GROUPS)),
+            Map.entry(
+                    GroupResponse.Description.class, List.of(ApiKeys.DESCRIBE_GROUPS, ApiKeys.CONSUMER_GROUP_DESCRIBE)),
+            Map.entry(GroupResponse.StreamsDescription.class, List.of(ApiKeys.STREAMS_GROUP_DESCRIBE)));
 
     private Uuid topicId = Uuid.ZERO_UUID;
     private InitProducerIdResponseData producer = new InitProducerIdResponseData();
@@ -73,20 +74,20 @@ final class GroupAnswersTest {
                     4,
                     new InitProducerIdRequestData().setTransactionalId("t").setTransactionTimeoutMs(60_000));
             for (Outcome<?> outcome : histories.outcomes) {
-                Object answer = outcome instanceof Outcome.Ok<?> done ? done.value() : outcome;
-                seen.add(answer.getClass());
+                Object response = outcome instanceof Outcome.Ok<?> done ? done.value() : outcome;
+                seen.add(response.getClass());
                 for (ApiKeys key : APIS.getOrDefault(
-                        answer.getClass(),
+                        response.getClass(),
                         APIS.values().stream().flatMap(List::stream).toList())) {
                     for (int version = key.oldestVersion(); version <= key.latestVersion(false); version++) {
-                        send(node, wire, outcome, version, request(key, version, results(answer)));
+                        send(node, wire, outcome, version, request(key, version, results(response)));
                     }
                 }
             }
             assertThat("no handler failed", node.counter("jofka.kafka.faults"), is(0.0));
         }
-        assertThat("some requests were refused", seen.remove(Outcome.Refused.class), is(true));
-        assertThat(seen, containsInAnyOrder(GroupAnswer.class.getPermittedSubclasses()));
+        assertThat("some requests were refused", seen.remove(Outcome.Rejected.class), is(true));
+        assertThat(seen, containsInAnyOrder(GroupResponse.class.getPermittedSubclasses()));
     }
 
     private static void send(WholeKafkaNode node, Wire wire, Outcome<?> outcome, int version, ApiMessage request) {
@@ -100,10 +101,10 @@ final class GroupAnswersTest {
         assertThat(key + " " + version + " asked the coordinator", node.groups.next.get() == null);
     }
 
-    private static int results(Object answer) {
-        return switch (answer) {
-            case GroupAnswer.Committed committed -> committed.results().size();
-            case GroupAnswer.Left left -> left.results().size();
+    private static int results(Object response) {
+        return switch (response) {
+            case GroupResponse.Committed committed -> committed.results().size();
+            case GroupResponse.Left left -> left.results().size();
             default -> 1;
         };
     }

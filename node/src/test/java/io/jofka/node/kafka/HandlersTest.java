@@ -125,7 +125,7 @@ final class HandlersTest {
     }
 
     private List<Long> offset(int version, long timestamp) throws IOException {
-        var answer = wire.call(
+        var response = wire.call(
                         ListOffsetsResponseData.class,
                         ApiKeys.LIST_OFFSETS,
                         version,
@@ -134,7 +134,7 @@ final class HandlersTest {
                 .getFirst()
                 .partitions()
                 .getFirst();
-        return List.of((long) answer.errorCode(), answer.offset(), answer.timestamp());
+        return List.of((long) response.errorCode(), response.offset(), response.timestamp());
     }
 
     @Test
@@ -144,12 +144,12 @@ final class HandlersTest {
                 .setTopics(List.of(
                         new MetadataRequestTopic().setName(null).setTopicId(id),
                         new MetadataRequestTopic().setName(null).setTopicId(new Uuid(5, 5))));
-        MetadataResponseData answer = wire.call(MetadataResponseData.class, ApiKeys.METADATA, 13, request);
+        MetadataResponseData response = wire.call(MetadataResponseData.class, ApiKeys.METADATA, 13, request);
         List<Short> errors = new ArrayList<>();
-        answer.topics().forEach(topic -> errors.add(topic.errorCode()));
+        response.topics().forEach(topic -> errors.add(topic.errorCode()));
         assertThat(errors, contains((short) 0, Errors.UNKNOWN_TOPIC_ID.code()));
-        assertThat(answer.topics().find("t").partitions(), hasSize(2));
-        assertThat(answer.clusterId(), is("test-cluster-id-000000"));
+        assertThat(response.topics().find("t").partitions(), hasSize(2));
+        assertThat(response.clusterId(), is("test-cluster-id-000000"));
     }
 
     @Test
@@ -183,11 +183,11 @@ final class HandlersTest {
     void aFetchFromALeaderThatLacksReplicasIsEmptyAsInKafka() throws IOException {
         node.log.unsettled = true;
         try {
-            FetchResponseData answer =
+            FetchResponseData response =
                     wire.call(FetchResponseData.class, ApiKeys.FETCH, 12, PlainData.fetch(node.cluster, "t", 1, 0, 0));
-            assertThat(fetchError(answer), is(Errors.NONE));
+            assertThat(fetchError(response), is(Errors.NONE));
             assertThat(
-                    answer.responses()
+                    response.responses()
                             .getFirst()
                             .partitions()
                             .getFirst()
@@ -199,20 +199,20 @@ final class HandlersTest {
         }
     }
 
-    private static Errors fetchError(FetchResponseData answer) {
+    private static Errors fetchError(FetchResponseData response) {
         return Errors.forCode(
-                answer.responses().getFirst().partitions().getFirst().errorCode());
+                response.responses().getFirst().partitions().getFirst().errorCode());
     }
 
     @Test
     void aProduceToAnUnknownTopicIdSaysSo() throws IOException {
-        ProduceResponseData answer = wire.call(
+        ProduceResponseData response = wire.call(
                 ProduceResponseData.class,
                 ApiKeys.PRODUCE,
                 13,
                 PlainData.produce(node.cluster, "absent", 0, -1, PlainData.records("x")));
         assertThat(
-                answer.responses()
+                response.responses()
                         .iterator()
                         .next()
                         .partitionResponses()
@@ -228,14 +228,14 @@ final class HandlersTest {
                 .setClientSoftwareVersion("1")
                 .setClusterId("another")
                 .setNodeId(1);
-        ApiVersionsResponseData answer = wire.call(ApiVersionsResponseData.class, ApiKeys.API_VERSIONS, 5, request);
-        assertThat(answer.errorCode(), is(Errors.REBOOTSTRAP_REQUIRED.code()));
+        ApiVersionsResponseData response = wire.call(ApiVersionsResponseData.class, ApiKeys.API_VERSIONS, 5, request);
+        assertThat(response.errorCode(), is(Errors.REBOOTSTRAP_REQUIRED.code()));
         request.setClusterId("test-cluster-id-000000");
-        answer = wire.call(ApiVersionsResponseData.class, ApiKeys.API_VERSIONS, 5, request);
-        assertThat(answer.errorCode(), is((short) 0));
-        answer = wire.call(
+        response = wire.call(ApiVersionsResponseData.class, ApiKeys.API_VERSIONS, 5, request);
+        assertThat(response.errorCode(), is((short) 0));
+        response = wire.call(
                 ApiVersionsResponseData.class, ApiKeys.API_VERSIONS, 4, request.setClientSoftwareName("bad name!"));
-        assertThat(answer.errorCode(), is(Errors.INVALID_REQUEST.code()));
+        assertThat(response.errorCode(), is(Errors.INVALID_REQUEST.code()));
     }
 
     @Test
@@ -343,9 +343,9 @@ final class HandlersTest {
                                 .setResourceName("t")
                                 .setConfigurationKeys(List.of("retention.ms", "cleanup.policy")),
                         new DescribeConfigsResource().setResourceType((byte) 4).setResourceName("55")));
-        DescribeConfigsResponseData answer =
+        DescribeConfigsResponseData response =
                 wire.call(DescribeConfigsResponseData.class, ApiKeys.DESCRIBE_CONFIGS, 4, request);
-        var topic = answer.results().getFirst();
+        var topic = response.results().getFirst();
         assertThat(topic.errorCode(), is(Errors.NONE.code()));
         assertThat(topic.configs(), hasSize(2));
         var retention = topic.configs().stream()
@@ -358,7 +358,7 @@ final class HandlersTest {
         assertThat(retention.synonyms().getFirst().source(), is((byte) 1));
         assertThat(topic.configs().getFirst().synonyms().getLast().source(), is((byte) 5));
         assertThat(retention.documentation().isEmpty(), is(false));
-        assertThat(answer.results().get(1).errorCode(), is(Errors.INVALID_REQUEST.code()));
+        assertThat(response.results().get(1).errorCode(), is(Errors.INVALID_REQUEST.code()));
     }
 
     @Test
@@ -398,9 +398,10 @@ final class HandlersTest {
                         new DeleteTopicState().setTopicId(PlainData.id(node.cluster, "other")),
                         new DeleteTopicState().setTopicId(new Uuid(5, 5)),
                         new DeleteTopicState()));
-        DeleteTopicsResponseData answer = wire.call(DeleteTopicsResponseData.class, ApiKeys.DELETE_TOPICS, 6, request);
+        DeleteTopicsResponseData response =
+                wire.call(DeleteTopicsResponseData.class, ApiKeys.DELETE_TOPICS, 6, request);
         List<String> outcomes = new ArrayList<>();
-        answer.responses().forEach(result -> outcomes.add(result.name() + " " + Errors.forCode(result.errorCode())));
+        response.responses().forEach(result -> outcomes.add(result.name() + " " + Errors.forCode(result.errorCode())));
         assertThat(
                 outcomes, contains("null INVALID_REQUEST", "t INVALID_REQUEST", "other NONE", "null UNKNOWN_TOPIC_ID"));
     }

@@ -154,11 +154,11 @@ final class KafkaListenerTest {
                     9,
                     new ApiVersionsRequestData().setClientSoftwareName("x").setClientSoftwareVersion("1"));
             frame[7] = 99;
-            ApiVersionsResponseData answer =
+            ApiVersionsResponseData response =
                     wire.send(frame).receive(ApiVersionsResponseData.class, ApiKeys.API_VERSIONS, 0, 9);
-            assertThat(answer.errorCode(), is(Errors.UNSUPPORTED_VERSION.code()));
+            assertThat(response.errorCode(), is(Errors.UNSUPPORTED_VERSION.code()));
             assertThat(
-                    answer.apiKeys().find(ApiKeys.API_VERSIONS.id).maxVersion(),
+                    response.apiKeys().find(ApiKeys.API_VERSIONS.id).maxVersion(),
                     is(ApiKeys.API_VERSIONS.latestVersion()));
         }
     }

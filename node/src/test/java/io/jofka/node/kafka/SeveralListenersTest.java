@@ -26,8 +26,9 @@ final class SeveralListenersTest {
             node.cluster.advertise(KafkaConfig.LISTENER, "inside.example.com", 1);
             node.cluster.advertise(OUTSIDE, "outside.example.com", 2);
             assertThat(
-                    answers(node.listener.ports().getOrDefault(KafkaConfig.LISTENER, 0)), is(of("inside.example.com")));
-            assertThat(answers(node.listener.ports().getOrDefault(OUTSIDE, 0)), is(of("outside.example.com")));
+                    responses(node.listener.ports().getOrDefault(KafkaConfig.LISTENER, 0)),
+                    is(of("inside.example.com")));
+            assertThat(responses(node.listener.ports().getOrDefault(OUTSIDE, 0)), is(of("outside.example.com")));
         }
     }
 
@@ -35,7 +36,7 @@ final class SeveralListenersTest {
         return List.of(host, host, host);
     }
 
-    private static List<String> answers(int port) throws IOException {
+    private static List<String> responses(int port) throws IOException {
         try (Wire wire = new Wire(port)) {
             var metadata = wire.call(MetadataResponseData.class, ApiKeys.METADATA, 13, new MetadataRequestData());
             var cluster = wire.call(

@@ -64,8 +64,9 @@ final class ToolsTest {
         topic.configs().add(new AlterableConfig().setName("flush.ms").setValue("3"));
         AlterConfigsRequestData request = new AlterConfigsRequestData();
         request.resources().add(topic);
-        AlterConfigsResponseData answer = wire.call(AlterConfigsResponseData.class, ApiKeys.ALTER_CONFIGS, 2, request);
-        assertThat(answer.responses().getFirst().errorCode(), is(Errors.NONE.code()));
+        AlterConfigsResponseData response =
+                wire.call(AlterConfigsResponseData.class, ApiKeys.ALTER_CONFIGS, 2, request);
+        assertThat(response.responses().getFirst().errorCode(), is(Errors.NONE.code()));
         assertThat(
                 node.admin.altered.getFirst().ops(),
                 containsInAnyOrder(
@@ -77,14 +78,14 @@ final class ToolsTest {
 
     @Test
     void theVersionOfTheClusterIsToldAsKafkaTellsIt() throws IOException {
-        ApiVersionsResponseData answer = wire.call(
+        ApiVersionsResponseData response = wire.call(
                 ApiVersionsResponseData.class, ApiKeys.API_VERSIONS, 3, Samples.defaults(ApiKeys.API_VERSIONS));
-        assertThat(answer.finalizedFeatures().find("metadata.version").maxVersionLevel(), is((short) 33));
-        assertThat(answer.finalizedFeatures().find("group.version").maxVersionLevel(), is((short) 1));
-        assertThat(answer.finalizedFeatures().find("transaction.version").maxVersionLevel(), is((short) 2));
-        assertThat(answer.finalizedFeatures().find("streams.version").maxVersionLevel(), is((short) 1));
-        assertThat(answer.finalizedFeatures().find("share.version").maxVersionLevel(), is((short) 2));
-        assertThat(answer.supportedFeatures(), hasSize(5));
+        assertThat(response.finalizedFeatures().find("metadata.version").maxVersionLevel(), is((short) 33));
+        assertThat(response.finalizedFeatures().find("group.version").maxVersionLevel(), is((short) 1));
+        assertThat(response.finalizedFeatures().find("transaction.version").maxVersionLevel(), is((short) 2));
+        assertThat(response.finalizedFeatures().find("streams.version").maxVersionLevel(), is((short) 1));
+        assertThat(response.finalizedFeatures().find("share.version").maxVersionLevel(), is((short) 2));
+        assertThat(response.supportedFeatures(), hasSize(5));
     }
 
     @Test
@@ -146,9 +147,9 @@ final class ToolsTest {
             producer.call(
                     ApiKeys.PRODUCE, 9, PlainData.produce(node.cluster, "bills", 2, 1, PlainData.records("news")));
         }
-        FetchResponseData answer = wire.receive(FetchResponseData.class, ApiKeys.FETCH, 13, 8);
+        FetchResponseData response = wire.receive(FetchResponseData.class, ApiKeys.FETCH, 13, 8);
         assertThat(
-                answer.responses().stream()
+                response.responses().stream()
                         .map(topic ->
                                 Errors.forCode(topic.partitions().getFirst().errorCode()))
                         .toList(),
@@ -218,13 +219,13 @@ final class ToolsTest {
     void whatHasAConfigurationIsListed() throws IOException {
         node.cluster.configure("group:slow", Map.of("consumer.heartbeat.interval.ms", "5000"));
         node.cluster.configure("client-metrics:all", Map.of("metrics", "org.apache.kafka."));
-        ListConfigResourcesResponseData answer = wire.call(
+        ListConfigResourcesResponseData response = wire.call(
                 ListConfigResourcesResponseData.class,
                 ApiKeys.LIST_CONFIG_RESOURCES,
                 1,
                 new ListConfigResourcesRequestData());
         assertThat(
-                answer.configResources().stream()
+                response.configResources().stream()
                         .map(one -> one.resourceType() + " " + one.resourceName())
                         .toList(),
                 contains("2 bills", "4 " + FakeCluster.NODE, "8 " + FakeCluster.NODE, "16 all", "32 slow"));

@@ -8,8 +8,8 @@ import static org.hamcrest.Matchers.nullValue;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.groups.coordinator.CoordinatorConfig;
 import io.jofka.node.transactions.coordinator.TransactionSim;
-import io.jofka.node.transactions.machine.TransactionAnswer;
 import io.jofka.node.transactions.machine.TransactionHistories;
+import io.jofka.node.transactions.machine.TransactionResponse;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -38,10 +38,10 @@ final class TransactionAnswersTest {
     private static final int SEEDS = Integer.getInteger("seeds", 5);
     /** The other answers go to nodes only. */
     private static final Map<Class<?>, List<ApiKeys>> APIS = Map.of(
-            TransactionAnswer.Owner.class, List.of(ApiKeys.INIT_PRODUCER_ID, ApiKeys.END_TXN),
-            TransactionAnswer.Open.class, List.of(ApiKeys.ADD_PARTITIONS_TO_TXN, ApiKeys.ADD_OFFSETS_TO_TXN),
-            TransactionAnswer.Description.class, List.of(ApiKeys.DESCRIBE_TRANSACTIONS),
-            TransactionAnswer.Listing.class, List.of(ApiKeys.LIST_TRANSACTIONS));
+            TransactionResponse.Owner.class, List.of(ApiKeys.INIT_PRODUCER_ID, ApiKeys.END_TXN),
+            TransactionResponse.Open.class, List.of(ApiKeys.ADD_PARTITIONS_TO_TXN, ApiKeys.ADD_OFFSETS_TO_TXN),
+            TransactionResponse.Description.class, List.of(ApiKeys.DESCRIBE_TRANSACTIONS),
+            TransactionResponse.Listing.class, List.of(ApiKeys.LIST_TRANSACTIONS));
 
     @Test
     void everyAnswerIsEncodedInEveryVersion() throws IOException {
@@ -50,22 +50,22 @@ final class TransactionAnswersTest {
             node.cluster.add("t", new UUID(1, 1), 200, Map.of());
             node.cluster.add(CoordinatorConfig.TOPIC, 3, Map.of());
             for (Outcome<?> outcome : outcomes()) {
-                if (outcome instanceof Outcome.Ok<?>(Object answer)) {
-                    seen.add(answer.getClass());
+                if (outcome instanceof Outcome.Ok<?>(Object response)) {
+                    seen.add(response.getClass());
                     try (Wire wire = node.connect()) {
-                        APIS.getOrDefault(answer.getClass(), List.of())
+                        APIS.getOrDefault(response.getClass(), List.of())
                                 .forEach(key ->
                                         versions(key).forEach(version -> send(node, wire, outcome, key, version)));
                     }
                 } else {
-                    seen.add(Outcome.Refused.class);
-                    sendRefusal(node, outcome);
+                    seen.add(Outcome.Rejected.class);
+                    sendRejection(node, outcome);
                 }
             }
             assertThat("no handler failed", node.counter("jofka.kafka.faults"), is(0.0));
         }
         assertThat(seen, hasItems(APIS.keySet().toArray(Class<?>[]::new)));
-        assertThat("some requests were refused", seen.contains(Outcome.Refused.class), is(true));
+        assertThat("some requests were refused", seen.contains(Outcome.Rejected.class), is(true));
     }
 
     /** Without repetitions; of refusals, only the fault is kept. */
@@ -73,18 +73,18 @@ final class TransactionAnswersTest {
         Set<Outcome<?>> outcomes = new LinkedHashSet<>();
         Stream.concat(TransactionHistories.outcomes(SEEDS).stream(), TransactionSim.outcomes(SEEDS).stream())
                 .forEach(outcome -> outcomes.add(
-                        outcome instanceof Outcome.Refused<?> refused
-                                ? new Outcome.Refused<>(refused.fault(), "refused")
+                        outcome instanceof Outcome.Rejected<?> rejected
+                                ? new Outcome.Rejected<>(rejected.fault(), "refused")
                                 : outcome));
         return outcomes;
     }
 
     /** Uses a connection for each request, because some refusals close it. */
-    private static void sendRefusal(WholeKafkaNode node, Outcome<?> refusal) throws IOException {
+    private static void sendRejection(WholeKafkaNode node, Outcome<?> rejection) throws IOException {
         for (ApiKeys key : APIS.values().stream().flatMap(List::stream).toList()) {
             for (short version : versions(key)) {
                 try (Wire wire = node.connect()) {
-                    send(node, wire, refusal, key, version);
+                    send(node, wire, rejection, key, version);
                 }
             }
         }

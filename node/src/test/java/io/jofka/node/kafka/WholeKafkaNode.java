@@ -5,7 +5,7 @@ import io.jofka.node.groups.Groups;
 import io.jofka.node.queues.NoQueues;
 import io.jofka.node.records.kafka.RecordApis;
 import io.jofka.node.security.AccessPolicy.Enforcement;
-import io.jofka.node.security.Attestations;
+import io.jofka.node.security.ExternalAuthentication;
 import io.jofka.node.transactions.Transactions;
 import java.io.IOException;
 import java.util.List;
@@ -28,10 +28,11 @@ final class WholeKafkaNode extends TestNode {
     }
 
     WholeKafkaNode(KafkaLimits limits, List<BindAddress> binds, Enforcement enforcement) throws IOException {
-        this(limits, binds, enforcement, Attestations.NONE);
+        this(limits, binds, enforcement, ExternalAuthentication.NONE);
     }
 
-    WholeKafkaNode(KafkaLimits limits, List<BindAddress> binds, Enforcement enforcement, Attestations attestations)
+    WholeKafkaNode(
+            KafkaLimits limits, List<BindAddress> binds, Enforcement enforcement, ExternalAuthentication attestations)
             throws IOException {
         super(limits, binds, enforcement, attestations);
         with(_ -> {

@@ -39,8 +39,8 @@ class LabResourceTest {
         assertThat(node.post(LAB + "/heal", "").statusCode(), is(200));
     }
 
-    private static JsonNode json(HttpResponse<String> answer) throws Exception {
-        return new ObjectMapper().readTree(answer.body());
+    private static JsonNode json(HttpResponse<String> response) throws Exception {
+        return new ObjectMapper().readTree(response.body());
     }
 
     private static JsonNode faults() throws Exception {
@@ -95,9 +95,9 @@ class LabResourceTest {
                 "PUT|links/2/1|{}|503|Node 2 cannot be reached"
             })
     void badInputChangesNothing(String method, String path, String body, int status, String told) throws Exception {
-        HttpResponse<String> answer = node.send(method, LAB + "/" + path, body);
-        assertThat(answer.body(), answer.statusCode(), is(status));
-        assertThat(answer.body(), containsString(told));
+        HttpResponse<String> response = node.send(method, LAB + "/" + path, body);
+        assertThat(response.body(), response.statusCode(), is(status));
+        assertThat(response.body(), containsString(told));
         assertThat(faults().size(), is(0));
     }
 
@@ -107,10 +107,10 @@ class LabResourceTest {
             JsonNode lab = json(off.get(LAB));
             assertThat(lab.path("enabled").asBoolean(), is(false));
             assertThat(lab.path("note").asText(), containsString("jofka.lab.enabled=true"));
-            HttpResponse<String> refused = off.post(LAB + "/nodes/1/kill", "");
-            assertThat(refused.statusCode(), is(501));
-            assertThat(json(refused).path("code").asText(), is("FEATURE_OFF"));
-            assertThat(json(refused).path("detail").asText(), containsString("jofka.lab.enabled=true"));
+            HttpResponse<String> rejected = off.post(LAB + "/nodes/1/kill", "");
+            assertThat(rejected.statusCode(), is(501));
+            assertThat(json(rejected).path("code").asText(), is("FEATURE_OFF"));
+            assertThat(json(rejected).path("detail").asText(), containsString("jofka.lab.enabled=true"));
         }
     }
 

@@ -193,11 +193,11 @@ final class AccessMatrixTest {
                 continue;
             }
             spellings.forEach((name, spelling) -> {
-                int answer = spelling.apply(operation.path()).equals(operation.path())
+                int response = spelling.apply(operation.path()).equals(operation.path())
                         ? 403
                         : status(operation, ANN, spelling);
-                if (answer != 403 && answer != 404 && answer != 405) {
-                    open.add(operation.id() + " with " + name + " answers " + answer);
+                if (response != 403 && response != 404 && response != 405) {
+                    open.add(operation.id() + " with " + name + " answers " + response);
                 }
             });
         }

@@ -47,18 +47,18 @@ class EdgeTest {
     }
 
     private static JsonNode problem(int status, String method, String path, String body, String... headers) {
-        HttpResponse<String> answer = node.send(method, path, body, headers);
-        assertThat(method + " " + path + ": " + answer.body(), answer.statusCode(), is(status));
-        assertThat(answer.headers().firstValue("Content-Type").orElse(""), is("application/problem+json"));
+        HttpResponse<String> response = node.send(method, path, body, headers);
+        assertThat(method + " " + path + ": " + response.body(), response.statusCode(), is(status));
+        assertThat(response.headers().firstValue("Content-Type").orElse(""), is("application/problem+json"));
         try {
-            JsonNode problem = new ObjectMapper().readTree(answer.body());
+            JsonNode problem = new ObjectMapper().readTree(response.body());
             assertThat(problem.path("status").asInt(), is(status));
             assertThat(
                     problem.path("requestId").asText(),
-                    is(answer.headers().firstValue("X-Request-Id").orElse("")));
+                    is(response.headers().firstValue("X-Request-Id").orElse("")));
             return problem;
         } catch (IOException e) {
-            throw new AssertionError(answer.body(), e);
+            throw new AssertionError(response.body(), e);
         }
     }
 
@@ -88,9 +88,9 @@ class EdgeTest {
             {"TRACE", "/api/v1/raft/", "GET, HEAD, OPTIONS"},
         };
         for (String[] one : cases) {
-            HttpResponse<String> answer = node.send(one[0], one[1], "");
-            assertThat(one[0] + " " + one[1], answer.statusCode(), is(405));
-            assertThat(one[1], answer.headers().firstValue("Allow").orElse(""), is(one[2]));
+            HttpResponse<String> response = node.send(one[0], one[1], "");
+            assertThat(one[0] + " " + one[1], response.statusCode(), is(405));
+            assertThat(one[1], response.headers().firstValue("Allow").orElse(""), is(one[2]));
             problem(405, one[0], one[1], "");
         }
     }
@@ -128,9 +128,9 @@ class EdgeTest {
     @Test
     void healthMetricsAndPagesAnswer() {
         for (String path : new String[] {"/health", "/health/started", "/health/ready", "/health/live", "/metrics"}) {
-            HttpResponse<String> answer = node.get(path);
-            assertThat(path, answer.statusCode(), is(200));
-            assertThat(path, CONTRACT.faults("GET", path, answer), empty());
+            HttpResponse<String> response = node.get(path);
+            assertThat(path, response.statusCode(), is(200));
+            assertThat(path, CONTRACT.faults("GET", path, response), empty());
         }
         assertThat(node.get("/").body(), containsString("/openapi/ui"));
         HttpResponse<String> page = node.get("/openapi/ui");
@@ -162,9 +162,9 @@ class EdgeTest {
             "/api/v1/nodes/default/configs",
             "/api/v1/raft"
         }) {
-            HttpResponse<String> answer = node.get(path);
-            assertThat(path + answer.body(), answer.statusCode(), is(200));
-            assertThat(answer.body(), CONTRACT.faults("GET", path, answer), empty());
+            HttpResponse<String> response = node.get(path);
+            assertThat(path + response.body(), response.statusCode(), is(200));
+            assertThat(response.body(), CONTRACT.faults("GET", path, response), empty());
         }
         HttpResponse<String> written = node.post("/api/v1/raft/snapshots", "");
         assertThat(written.statusCode(), is(201));
@@ -191,9 +191,9 @@ class EdgeTest {
             String origin = one[1].contains(":443") ? proxied + ":443" : proxied;
             problem(422, "POST", "/api/v1/topics", "{}", "Origin", origin, one[0], one[1]);
         }
-        JsonNode refused =
+        JsonNode rejected =
                 problem(403, "POST", "/api/v1/topics", "{}", "Origin", proxied, "X-Forwarded-Host", "other.example");
-        assertThat(refused.path("detail").asText(), containsString("jofka.rest.allowed-origins"));
+        assertThat(rejected.path("detail").asText(), containsString("jofka.rest.allowed-origins"));
         String rebound = raw("GET /api/v1/topics HTTP/1.1\r\nHost: evil.example:8080\r\nConnection: close\r\n\r\n");
         assertThat(rebound, containsString("HTTP/1.1 403"));
         assertThat(rebound, containsString("jofka.rest.allowed-hosts"));
@@ -212,18 +212,18 @@ class EdgeTest {
             {JSON_POST + "Content-Length: 99999999\r\n\r\n", "HTTP/1.1 413"},
         };
         for (String[] one : cases) {
-            String answer = raw(one[0]);
-            assertThat(one[1], answer, containsString(one[1]));
-            assertThat(answer, containsString("application/problem+json"));
-            assertThat(answer, containsString("\"requestId\""));
-            assertThat(answer, not(containsString("io.helidon")));
+            String response = raw(one[0]);
+            assertThat(one[1], response, containsString(one[1]));
+            assertThat(response, containsString("application/problem+json"));
+            assertThat(response, containsString("\"requestId\""));
+            assertThat(response, not(containsString("io.helidon")));
         }
     }
 
     @Test
     void anAddressBeyondTheLimitEndsTheConnection() throws IOException {
-        String answer = raw("GET /" + "a".repeat(9_000) + " HTTP/1.1\r\nHost: localhost\r\n\r\n");
-        assertThat(answer, containsString("HTTP/1.1 414"));
+        String response = raw("GET /" + "a".repeat(9_000) + " HTTP/1.1\r\nHost: localhost\r\n\r\n");
+        assertThat(response, containsString("HTTP/1.1 414"));
         assertThat(node.get("/health").statusCode(), is(200));
     }
 
@@ -235,11 +235,11 @@ class EdgeTest {
             out.write(request.getBytes(StandardCharsets.ISO_8859_1));
             out.flush();
             InputStream in = socket.getInputStream();
-            ByteArrayOutputStream answer = new ByteArrayOutputStream();
+            ByteArrayOutputStream response = new ByteArrayOutputStream();
             for (int next = in.read(); next >= 0; next = in.read()) {
-                answer.write(next);
+                response.write(next);
                 if (next == '}' || next == '>') {
-                    String text = answer.toString(StandardCharsets.UTF_8);
+                    String text = response.toString(StandardCharsets.UTF_8);
                     Matcher length = CONTENT_LENGTH.matcher(text);
                     int body = text.indexOf("\r\n\r\n") + 4;
                     if (length.find() && text.length() - body >= Integer.parseInt(length.group(1))) {
@@ -247,7 +247,7 @@ class EdgeTest {
                     }
                 }
             }
-            return answer.toString(StandardCharsets.UTF_8);
+            return response.toString(StandardCharsets.UTF_8);
         }
     }
 }

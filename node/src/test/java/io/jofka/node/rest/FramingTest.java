@@ -44,15 +44,15 @@ class FramingTest {
 
     /** Everything that the node sends before it closes the connection. */
     private static String raw(String request) throws IOException {
-        ByteArrayOutputStream answer = new ByteArrayOutputStream();
+        ByteArrayOutputStream response = new ByteArrayOutputStream();
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), node.server.port())) {
             socket.setSoTimeout(60_000);
             socket.getOutputStream().write(request.getBytes(StandardCharsets.UTF_8));
-            socket.getInputStream().transferTo(answer);
+            socket.getInputStream().transferTo(response);
         } catch (SocketTimeoutException open) {
-            throw new AssertionError("The node left the connection open after:\n" + answer, open);
+            throw new AssertionError("The node left the connection open after:\n" + response, open);
         }
-        return answer.toString(StandardCharsets.UTF_8);
+        return response.toString(StandardCharsets.UTF_8);
     }
 
     private static String head(String line, String... headers) {
@@ -62,7 +62,7 @@ class FramingTest {
     @Test
     void noByteOfARefusedRequestIsARequest() throws IOException {
         String length = "Content-Length: " + INNER.length() + "\r\n";
-        String[] refused = {
+        String[] rejected = {
             head("POST /api/v1/topics/t/records HTTP/1.1", "Content-Encoding: br\r\n", length),
             head("POST /api/v1/topics/none/records HTTP/1.1", "Expect: 100-continue\r\n", length),
             head("POST /api/v1/topics/none/records HTTP/1.1", "Connection: close\r\n", length),
@@ -73,10 +73,10 @@ class FramingTest {
             head("POST /api/v1/topics/none/records HTTP/1.0", length),
             head("GET /health HTTP/1.1", "Connection: close\r\n"),
         };
-        for (String request : refused) {
-            String answer = raw(request + INNER);
-            assertThat(request, answer, startsWith("HTTP/1.1 "));
-            assertThat(request, answer.indexOf("HTTP/1.1", 1), is(-1));
+        for (String request : rejected) {
+            String response = raw(request + INNER);
+            assertThat(request, response, startsWith("HTTP/1.1 "));
+            assertThat(request, response.indexOf("HTTP/1.1", 1), is(-1));
             assertThat(request, node.get("/api/v1/topics/smuggled").statusCode(), is(404));
         }
     }
@@ -84,12 +84,12 @@ class FramingTest {
     @Test
     void aCallerThatIsStillSendingGetsItsRefusal() throws IOException {
         int length = 3 << 20;
-        String answer = raw(head(
+        String response = raw(head(
                         "POST /api/v1/topics/none/records HTTP/1.1",
                         "Connection: close\r\nContent-Length: " + length + "\r\n")
                 + "x".repeat(length));
-        assertThat(answer, startsWith("HTTP/1.1 404"));
-        assertThat(answer, endsWith("}"));
+        assertThat(response, startsWith("HTTP/1.1 404"));
+        assertThat(response, endsWith("}"));
     }
 
     @Test
@@ -125,9 +125,9 @@ class FramingTest {
             "/openapi/ui/swagger-ui-bundle.js"
         }) {
             String get = raw(head("GET " + path + " HTTP/1.1", "Connection: close\r\n"));
-            String answer =
+            String response =
                     raw(head("HEAD " + path + " HTTP/1.1") + head("GET /health HTTP/1.1", "Connection: close\r\n"));
-            String[] parts = answer.split("\r\n\r\n", 2);
+            String[] parts = response.split("\r\n\r\n", 2);
             assertThat(path, parts[0].lines().findFirst(), is(get.lines().findFirst()));
             assertThat(path, parts[1], startsWith("HTTP/1.1 200"));
             if (!path.equals("/metrics")) {
@@ -136,8 +136,8 @@ class FramingTest {
         }
     }
 
-    private static String contentLength(String answer) {
-        return answer.lines()
+    private static String contentLength(String response) {
+        return response.lines()
                 .filter(line -> line.startsWith("Content-Length"))
                 .findFirst()
                 .orElse("");
@@ -146,9 +146,9 @@ class FramingTest {
     @Test
     void headOfAStreamEndsWithItsHeaders() throws IOException {
         for (String path : new String[] {"/api/v1/topics/t/records", "/api/v1/events", "/api/v1/live"}) {
-            String answer =
+            String response =
                     raw(head("HEAD " + path + " HTTP/1.1", "Accept: text/event-stream\r\nConnection: close\r\n"));
-            assertThat(answer, allOf(containsString("text/event-stream"), endsWith("\r\n\r\n")));
+            assertThat(response, allOf(containsString("text/event-stream"), endsWith("\r\n\r\n")));
         }
     }
 
@@ -160,24 +160,24 @@ class FramingTest {
         };
         for (String[] body : bodies) {
             String chunk = Integer.toHexString(body[1].length()) + " ;name=\"a value\"\r\n" + body[1] + "\r\n";
-            String answer = raw("\r\n"
+            String response = raw("\r\n"
                     + head(
                             "POST /api/v1/topics/t/records HTTP/1.1",
                             "Connection: close\r\nTransfer-Encoding: chunked\r\nTrailer: X-Sum\r\nContent-Type: "
                                     + body[0] + "\r\n")
                     + chunk + "0;last\r\nX-Sum: 17\r\nX-More: 18\r\n\r\n");
             assertThat(
-                    answer, allOf(startsWith("HTTP/1.1 200"), containsString("offset"), not(containsString("code"))));
+                    response, allOf(startsWith("HTTP/1.1 200"), containsString("offset"), not(containsString("code"))));
         }
     }
 
     @Test
     void linesThatWereStoredAreToldWhenTheRestCannotBeRead() throws IOException {
-        String answer = raw(head(
+        String response = raw(head(
                         "POST /api/v1/topics/t/records HTTP/1.1",
                         "Transfer-Encoding: chunked\r\nContent-Type: application/x-ndjson\r\n")
                 + "c\r\n{\"value\":1}\n\r\nnonsense\r\n");
-        assertThat(answer, allOf(containsString("{\"line\":1"), containsString("MALFORMED_REQUEST")));
+        assertThat(response, allOf(containsString("{\"line\":1"), containsString("MALFORMED_REQUEST")));
     }
 
     @Test
@@ -201,9 +201,9 @@ class FramingTest {
     @Test
     void clientsThatOfferAnUpgradeToHttp2StayWithHttp11() throws Exception {
         try (HttpClient client = HttpClient.newHttpClient()) {
-            HttpResponse<String> answer = client.send(
+            HttpResponse<String> response = client.send(
                     HttpRequest.newBuilder(node.uri("/health")).build(), HttpResponse.BodyHandlers.ofString());
-            assertThat(answer.version(), is(HttpClient.Version.HTTP_1_1));
+            assertThat(response.version(), is(HttpClient.Version.HTTP_1_1));
         }
     }
 }

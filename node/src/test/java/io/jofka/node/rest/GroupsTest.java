@@ -10,9 +10,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
-import io.jofka.node.groups.message.GroupAnswer.Committed;
 import io.jofka.node.groups.message.GroupRequest.CommitOffsets;
 import io.jofka.node.groups.message.GroupRequest.NewOffset;
+import io.jofka.node.groups.message.GroupResponse.Committed;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.util.List;
@@ -50,13 +50,13 @@ class GroupsTest {
 
     /** The body of an answer with this status, held against the contract. */
     private static JsonNode call(int status, String method, String path, String body) {
-        HttpResponse<String> answer = node.send(method, "/api/v1" + path, body);
-        assertThat(answer.body(), answer.statusCode(), is(status));
-        assertThat(answer.body(), CONTRACT.faults(method, "/api/v1" + path, answer), empty());
+        HttpResponse<String> response = node.send(method, "/api/v1" + path, body);
+        assertThat(response.body(), response.statusCode(), is(status));
+        assertThat(response.body(), CONTRACT.faults(method, "/api/v1" + path, response), empty());
         try {
-            return JSON.readTree(answer.body().isEmpty() ? "{}" : answer.body());
+            return JSON.readTree(response.body().isEmpty() ? "{}" : response.body());
         } catch (IOException e) {
-            throw new AssertionError(answer.body(), e);
+            throw new AssertionError(response.body(), e);
         }
     }
 
@@ -136,8 +136,8 @@ class GroupsTest {
     @Test
     void aResetShowsItsPlanAndIsMadeOnlyInAnEmptyGroup() {
         String busy = group("busy");
-        JsonNode refused = call(409, "PATCH", "/groups/busy/offsets", "{\"to\":\"earliest\"}");
-        assertThat(busy + refused.path("code").asText(), containsString("NON_EMPTY_GROUP"));
+        JsonNode rejected = call(409, "PATCH", "/groups/busy/offsets", "{\"to\":\"earliest\"}");
+        assertThat(busy + rejected.path("code").asText(), containsString("NON_EMPTY_GROUP"));
         String group = vacated("reset");
         JsonNode plan = call(200, "PATCH", group + "/offsets?dryRun=true", "{\"to\":\"earliest\"}");
         assertThat(plan.path("moves").size(), is(2));

@@ -39,53 +39,53 @@ final class SessionTest {
     }
 
     private static HttpResponse<String> logIn(String password, String... headers) {
-        HttpResponse<String> answer =
+        HttpResponse<String> response =
                 node.post(SESSION, "{\"user\":\"ann\",\"password\":\"" + password + "\"}", headers);
-        assertThat(CONTRACT.faults("POST", SESSION, answer), empty());
-        return answer;
+        assertThat(CONTRACT.faults("POST", SESSION, response), empty());
+        return response;
     }
 
-    private static String setCookie(HttpResponse<String> answer) {
-        return answer.headers().firstValue("Set-Cookie").orElseThrow();
+    private static String setCookie(HttpResponse<String> response) {
+        return response.headers().firstValue("Set-Cookie").orElseThrow();
     }
 
     /** As the browser sends it. */
-    private static String cookie(HttpResponse<String> answer) {
-        return "theme=dark; " + setCookie(answer).replaceAll(";.*", "");
+    private static String cookie(HttpResponse<String> response) {
+        return "theme=dark; " + setCookie(response).replaceAll(";.*", "");
     }
 
-    private static String challenge(HttpResponse<String> answer) {
-        assertThat(answer.statusCode(), is(401));
-        return answer.headers().firstValue("WWW-Authenticate").orElse("");
+    private static String challenge(HttpResponse<String> response) {
+        assertThat(response.statusCode(), is(401));
+        return response.headers().firstValue("WWW-Authenticate").orElse("");
     }
 
     @Test
     void aBrowserLogsInWithACookieThatScriptsCannotRead() {
-        HttpResponse<String> answer = logIn("secret of ann");
-        assertThat(answer.body(), is("{\"mechanism\":\"Session\",\"name\":\"ann\"}"));
+        HttpResponse<String> response = logIn("secret of ann");
+        assertThat(response.body(), is("{\"mechanism\":\"Session\",\"name\":\"ann\"}"));
         assertThat(
-                setCookie(answer),
+                setCookie(response),
                 allOf(startsWith("jofka-"), containsString("; HttpOnly"), containsString("; SameSite=Strict")));
-        assertThat(setCookie(answer), not(containsString("Secure")));
-        assertThat(node.get("/api/v1/whoami", "Cookie", cookie(answer)).body(), containsString("\"ann\""));
+        assertThat(setCookie(response), not(containsString("Secure")));
+        assertThat(node.get("/api/v1/whoami", "Cookie", cookie(response)).body(), containsString("\"ann\""));
     }
 
     @Test
     void behindAProxyWithTlsTheCookieNeedsTls() {
-        HttpResponse<String> answer = logIn("secret of ann", "X-Forwarded-Proto", "https");
-        assertThat(setCookie(answer), allOf(startsWith("__Host-jofka-"), containsString("; Secure")));
+        HttpResponse<String> response = logIn("secret of ann", "X-Forwarded-Proto", "https");
+        assertThat(setCookie(response), allOf(startsWith("__Host-jofka-"), containsString("; Secure")));
         assertThat(
-                node.get("/api/v1/whoami", "Cookie", cookie(answer), "X-Forwarded-Proto", "https")
+                node.get("/api/v1/whoami", "Cookie", cookie(response), "X-Forwarded-Proto", "https")
                         .statusCode(),
                 is(200));
-        assertThat(node.get("/api/v1/whoami", "Cookie", cookie(answer)).statusCode(), is(401));
+        assertThat(node.get("/api/v1/whoami", "Cookie", cookie(response)).statusCode(), is(401));
     }
 
     @Test
     void aWrongPasswordIsNoLogin() {
-        HttpResponse<String> answer = logIn("guess", "Sec-Fetch-Mode", "cors");
-        assertThat(challenge(answer), startsWith("Session "));
-        assertThat(answer.headers().firstValue("Set-Cookie"), is(Optional.empty()));
+        HttpResponse<String> response = logIn("guess", "Sec-Fetch-Mode", "cors");
+        assertThat(challenge(response), startsWith("Session "));
+        assertThat(response.headers().firstValue("Set-Cookie"), is(Optional.empty()));
     }
 
     @Test
@@ -103,8 +103,9 @@ final class SessionTest {
                 is(403));
         String own = node.uri("").toString();
         for (List<String> proof : List.of(List.of("Origin", own), List.of("Sec-Fetch-Site", "same-origin"))) {
-            HttpResponse<String> answer = node.post(topics, TOPIC, "Cookie", cookie, proof.getFirst(), proof.getLast());
-            assertThat(answer.body(), answer.statusCode(), is(200));
+            HttpResponse<String> response =
+                    node.post(topics, TOPIC, "Cookie", cookie, proof.getFirst(), proof.getLast());
+            assertThat(response.body(), response.statusCode(), is(200));
         }
     }
 
@@ -133,9 +134,9 @@ final class SessionTest {
     @Test
     void loggingOutRemovesTheCookie() {
         for (String cookie : List.of(cookie(logIn("secret of ann")), "none=1")) {
-            HttpResponse<String> answer = node.send("DELETE", SESSION, "", "Cookie", cookie);
-            assertThat(answer.statusCode(), is(204));
-            assertThat(setCookie(answer), allOf(containsString("=;"), containsString("Max-Age=0")));
+            HttpResponse<String> response = node.send("DELETE", SESSION, "", "Cookie", cookie);
+            assertThat(response.statusCode(), is(204));
+            assertThat(setCookie(response), allOf(containsString("=;"), containsString("Max-Age=0")));
         }
     }
 

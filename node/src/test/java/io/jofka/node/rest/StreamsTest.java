@@ -21,9 +21,10 @@ final class StreamsTest {
         node.close();
     }
 
-    private static String report(String arrows, String answers) {
+    private static String report(String arrows, String responses) {
         return "{\"tasks\":1,\"ownTasks\":1,\"steps\":[{\"kind\":\"topic\",\"name\":\"lines\",\"in\":0,\"out\":5,"
-                + "\"errors\":0,\"lag\":3}],\"arrows\":" + arrows + ",\"taskFigures\":[],\"answers\":" + answers + "}";
+                + "\"errors\":0,\"lag\":3}],\"arrows\":" + arrows + ",\"taskFigures\":[],\"answers\":" + responses
+                + "}";
     }
 
     @Test
@@ -60,9 +61,9 @@ final class StreamsTest {
         String tooLong = "x".repeat(250);
         for (String path :
                 List.of(EXCHANGE.replace("/app/", "/" + tooLong + "/"), EXCHANGE.replace("/m/", "/" + tooLong + "/"))) {
-            HttpResponse<String> answer = node.post(path, report("[]", "[]"));
-            assertThat(answer.statusCode(), is(400));
-            assertThat(answer.body(), containsString("at most 249 characters"));
+            HttpResponse<String> response = node.post(path, report("[]", "[]"));
+            assertThat(response.statusCode(), is(400));
+            assertThat(response.body(), containsString("at most 249 characters"));
         }
         assertThat(node.get("/api/v1/streams").body(), containsString("\"items\":[]"));
     }
@@ -93,9 +94,9 @@ final class StreamsTest {
 
     @Test
     void aReportThatCannotBeDrawnIsRefused() {
-        HttpResponse<String> refused = node.post(EXCHANGE, report("[{\"from\":0,\"to\":1,\"lookup\":false}]", "[]"));
-        assertThat(refused.statusCode(), is(422));
-        assertThat(refused.body(), containsString("An arrow leads to a step that is not in the report."));
+        HttpResponse<String> rejected = node.post(EXCHANGE, report("[{\"from\":0,\"to\":1,\"lookup\":false}]", "[]"));
+        assertThat(rejected.statusCode(), is(422));
+        assertThat(rejected.body(), containsString("An arrow leads to a step that is not in the report."));
         assertThat(node.get("/api/v1/streams/app").statusCode(), is(404));
     }
 }

@@ -56,8 +56,8 @@ class TextTest {
     void addressesThatAreNotUtf8AreRefusedWithTheirPlace() throws IOException {
         byte[] value = {'v'};
         for (String key : new String[] {"%FF", "ab%FE", "%80", "%C0%A0", "%ED%A0%80", "x%C3", "\u00fc"}) {
-            String answer = send(RAW + "?acks=all&key=" + key, "", value);
-            assertThat(key, answer, allOf(startsWith("HTTP/1.1 400"), containsString("\"?key\"")));
+            String response = send(RAW + "?acks=all&key=" + key, "", value);
+            assertThat(key, response, allOf(startsWith("HTTP/1.1 400"), containsString("\"?key\"")));
         }
         for (String path : new String[] {"/api/v1/topics/%FF", "/api/v1/topics/%FF/records", "/api/v1/groups/g%80"}) {
             assertThat(path, send("GET " + path, "", new byte[0]), startsWith("HTTP/1.1 400"));
@@ -83,8 +83,8 @@ class TextTest {
     void headersThatAreNotUtf8AreRefusedWithTheirPlace() throws IOException {
         for (String header :
                 new String[] {"Jofka-Header-City: Z\u00fcrich\r\n", "Content-Type: text/Z\u00fcrich\r\n"}) {
-            String answer = send(RAW, header, new byte[1]);
-            assertThat(answer, allOf(startsWith("HTTP/1.1 422"), containsString("at byte ")));
+            String response = send(RAW, header, new byte[1]);
+            assertThat(response, allOf(startsWith("HTTP/1.1 422"), containsString("at byte ")));
         }
     }
 
@@ -110,10 +110,10 @@ class TextTest {
             ByteArrayOutputStream body = new ByteArrayOutputStream();
             body.writeBytes(MARK);
             body.writeBytes(request[2].getBytes(StandardCharsets.UTF_8));
-            String answer = send(request[0], "Content-Type: " + request[1] + "\r\n", body.toByteArray());
-            assertThat(answer, startsWith("HTTP/1.1 20"));
+            String response = send(request[0], "Content-Type: " + request[1] + "\r\n", body.toByteArray());
+            assertThat(response, startsWith("HTTP/1.1 20"));
             if (request[1].endsWith("ndjson")) {
-                assertThat(answer, containsString("\"failed\":0"));
+                assertThat(response, containsString("\"failed\":0"));
             }
         }
     }
@@ -124,8 +124,8 @@ class TextTest {
             byte[] marked = "\ufeff{\"records\":[{\"value\":1}]}\n".getBytes(StandardCharsets.UTF_16LE);
             byte[] bare = "{\"records\":[{\"value\":1}]}\n".getBytes(StandardCharsets.UTF_16BE);
             for (byte[] body : new byte[][] {marked, bare}) {
-                String answer = send("POST /api/v1/topics/t/records", "Content-Type: " + type + "\r\n", body);
-                assertThat(answer, containsString("UTF-16"));
+                String response = send("POST /api/v1/topics/t/records", "Content-Type: " + type + "\r\n", body);
+                assertThat(response, containsString("UTF-16"));
             }
         }
     }

@@ -34,8 +34,8 @@ class TopicFiguresTest {
     }
 
     private static JsonNode first(RestNode node, String query) throws IOException {
-        HttpResponse<String> answer = node.get("/api/v1/topics" + query);
-        assertThat(ContractCheck.SHARED.faults("GET", "/api/v1/topics", answer), empty());
-        return new ObjectMapper().readTree(answer.body()).at("/items/0");
+        HttpResponse<String> response = node.get("/api/v1/topics" + query);
+        assertThat(ContractCheck.SHARED.faults("GET", "/api/v1/topics", response), empty());
+        return new ObjectMapper().readTree(response.body()).at("/items/0");
     }
 }

@@ -50,7 +50,7 @@ public final class WholeRestNode extends RestNode {
     }
 
     private WholeRestNode(Optional<LabService> lab, boolean login, LivePlane live) {
-        super(login, live.figures());
+        super(login, live.clusterMetrics());
         this.live = live;
         log.admitting(transactions::admit);
         live.start(cluster, cluster, cluster, groups, () -> 0, new NoNetwork());

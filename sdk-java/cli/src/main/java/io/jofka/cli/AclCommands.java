@@ -68,7 +68,7 @@ final class AclCommands {
                 description = "Only callers with this IP address, or in a range such as 10.9.0.0/16.")
         private String host;
 
-        /** Distinguished names contain commas, too. */
+        /** Splits at commas or semicolons; distinguished names contain commas, so they are split only at semicolons. */
         static List<String> principals(String principal) {
             return Stream.of(principal.split(principal.contains("=") ? ";" : "[,;]", -1))
                     .map(String::strip)
@@ -76,7 +76,7 @@ final class AclCommands {
                     .toList();
         }
 
-        /** Nodes compare IPv6 addresses with all their groups. */
+        /** Expands an abbreviated IPv6 address, because nodes compare the full form. */
         private @Nullable String address() {
             try {
                 return host != null && host.matches("[0-9a-fA-F]*:[0-9a-fA-F:]+")
@@ -89,12 +89,12 @@ final class AclCommands {
 
         private List<String> names() {
             if (type.equalsIgnoreCase(CLUSTER)) {
-                Usage.reject(
+                Usage.rejectIf(
                         !List.of("", "*", "kafka-cluster").contains(name),
                         "the cluster has no name in ACLs; leave out '" + name + "'");
                 return List.of("kafka-cluster");
             }
-            Usage.reject(name.isEmpty(), "the name of the " + type + " is missing");
+            Usage.rejectIf(name.isEmpty(), "the name of the " + type + " is missing");
             return type.equalsIgnoreCase("topic")
                     ? Stream.of(name.split(",", -1)).map(String::strip).toList()
                     : List.of(name);
@@ -183,7 +183,7 @@ final class AclCommands {
     }
 
     private void create(List<Acl> acls) {
-        acls.stream().flatMap(acl -> AclDoubts.of(acl).stream()).distinct().forEach(main::note);
+        acls.stream().flatMap(acl -> AclWarnings.of(acl).stream()).distinct().forEach(main::note);
         show(acls().create(acls));
     }
 
@@ -201,7 +201,7 @@ final class AclCommands {
                     null)));
         }
         if (deleted.isEmpty()) {
-            main.out().say("There is no such ACL.");
+            main.out().printMessage("There is no such ACL.");
         } else {
             show(deleted);
         }
@@ -210,14 +210,14 @@ final class AclCommands {
     @Command(description = "Explain whether a user may do something, for example: acl check ann read topic orders")
     void check(@Mixin Subject subject) {
         for (Acl asked : subject.acls("allow")) {
-            AccessAnswer answer = acls().check(new AccessQuestion(
+            AccessAnswer response = acls().check(new AccessQuestion(
                     asked.principal(), asked.host(), asked.resourceType(), asked.resourceName(), asked.operation()));
             if (subject.acls("allow").size() > 1) {
                 main.out()
-                        .say("# " + asked.principal() + " " + asked.operation() + " " + asked.resourceType() + " "
-                                + asked.resourceName());
+                        .printMessage("# " + asked.principal() + " " + asked.operation() + " " + asked.resourceType()
+                                + " " + asked.resourceName());
             }
-            main.out().details(answer);
+            main.out().details(response);
         }
     }
 }

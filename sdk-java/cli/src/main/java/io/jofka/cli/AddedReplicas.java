@@ -45,7 +45,7 @@ final class AddedReplicas {
                 moves.add(new ReplicaMove(topic, partition.partition(), replicas));
             }
         }
-        Usage.reject(moves.isEmpty(), topic + " has at least " + NumberFormat.of(wanted, "replica") + " already");
+        Usage.rejectIf(moves.isEmpty(), topic + " has at least " + NumberFormat.of(wanted, "replica") + " already");
         return moves;
     }
 }

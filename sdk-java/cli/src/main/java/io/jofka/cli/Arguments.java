@@ -38,7 +38,7 @@ final class Arguments {
         int before = typed.size() - given.length;
         String[] read = given.clone();
         for (int i = 0; i < given.length; i++) {
-            if (before >= 0 && Utf8.wrongByte(typed.get(before + i)) < 0) {
+            if (before >= 0 && Utf8.indexOfInvalidByte(typed.get(before + i)) < 0) {
                 read[i] = new String(typed.get(before + i), StandardCharsets.UTF_8);
             } else if (given[i].indexOf(REPLACEMENT) >= 0) {
                 throw new IllegalArgumentException("argument '" + given[i] + "' is not UTF-8");

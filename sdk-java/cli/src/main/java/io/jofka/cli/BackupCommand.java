@@ -5,7 +5,7 @@ import static io.jofka.cli.Column.text;
 
 import io.jofka.api.model.BackupChoice;
 import io.jofka.api.model.BackupInfo;
-import io.jofka.cli.backup.BackupFolder;
+import io.jofka.cli.backup.BackupDirectory;
 import io.jofka.cli.backup.BackupResult;
 import io.jofka.cli.backup.ClusterBackup;
 import io.jofka.cli.backup.Manifest;
@@ -56,10 +56,10 @@ final class BackupCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         Path target = folder;
         if (target == null) {
-            rejectFolderOptions();
+            rejectDirectoryOptions();
             return print("Saved", main.admin().backups().create());
         }
-        Usage.reject(
+        Usage.rejectIf(
                 target.toString().matches("(?s)[A-Za-z][A-Za-z0-9+]+:/.*"),
                 "the FOLDER is a URL. Name a local folder, or leave it out to back up to the jofka.tier.url of the nodes");
         BackupResult saved;
@@ -79,15 +79,15 @@ final class BackupCommand implements Callable<Integer> {
         return source.startsWith("s3://") || source.startsWith("file:/");
     }
 
-    private void rejectFolderOptions() {
-        Usage.reject(
+    private void rejectDirectoryOptions() {
+        Usage.rejectIf(
                 folder != null || !topics.isEmpty() || withoutAccess,
                 "a FOLDER, --topic and --no-access are only for a backup into a folder");
     }
 
     @Command(description = "List the backups in an object store.")
     void list(@Parameters(paramLabel = "URL", arity = "0..1", description = STORE) @Nullable String url) {
-        rejectFolderOptions();
+        rejectDirectoryOptions();
         main.out()
                 .list(
                         main.admin().backups().list(url),
@@ -102,7 +102,7 @@ final class BackupCommand implements Callable<Integer> {
 
     @Command(description = "Show the time of the last backup to the store, and the progress of a restore.")
     void status() {
-        rejectFolderOptions();
+        rejectDirectoryOptions();
         main.out().details(main.admin().backups().status());
     }
 
@@ -114,13 +114,13 @@ final class BackupCommand implements Callable<Integer> {
             @Option(names = "--generation", paramLabel = "ID", description = GENERATION) @Nullable String generation,
             @Option(names = "--at", paramLabel = "TIME", description = AT) @Nullable String at)
             throws IOException {
-        rejectFolderOptions();
+        rejectDirectoryOptions();
         if (url != null && !isStore(url)) {
-            Usage.reject(generation != null || at != null, "--generation and --at are only for a backup in a store");
+            Usage.rejectIf(generation != null || at != null, "--generation and --at are only for a backup in a store");
             return print(
                     main,
                     "Verified",
-                    new BackupResult(BackupFolder.open(Path.of(url)).manifest(), List.of(), false));
+                    new BackupResult(BackupDirectory.open(Path.of(url)).manifest(), List.of(), false));
         }
         return print("Read", main.admin().backups().verify(new BackupChoice(url, generation, at)));
     }
@@ -130,11 +130,12 @@ final class BackupCommand implements Callable<Integer> {
             main.out().json(backup);
         } else {
             main.out()
-                    .say(verb + " the backup of " + backup.createdAt() + " in generation " + backup.generation()
-                            + " with "
-                            + NumberFormat.of(backup.topics(), "topic") + " and "
-                            + NumberFormat.of(backup.bytes(), "byte") + ". It is " + backup.state() + ".");
-            Stream.concat(backup.damage().stream(), backup.notes().stream()).forEach(main.out()::say);
+                    .printMessage(
+                            verb + " the backup of " + backup.createdAt() + " in generation " + backup.generation()
+                                    + " with "
+                                    + NumberFormat.of(backup.topics(), "topic") + " and "
+                                    + NumberFormat.of(backup.bytes(), "byte") + ". It is " + backup.state() + ".");
+            Stream.concat(backup.damage().stream(), backup.notes().stream()).forEach(main.out()::printMessage);
         }
         return (backup.damage().isEmpty() ? ExitCode.DONE : ExitCode.PARTLY).number();
     }
@@ -146,11 +147,11 @@ final class BackupCommand implements Callable<Integer> {
             main.out().json(backup);
         } else {
             main.out()
-                    .say(verb + " " + NumberFormat.of(backup.topics().size(), "topic") + " with "
+                    .printMessage(verb + " " + NumberFormat.of(backup.topics().size(), "topic") + " with "
                             + NumberFormat.of(backup.records(), "record") + ", and the offsets of "
                             + NumberFormat.of(backup.groups().size(), "group") + ".");
         }
-        result.notes().forEach(main.out().json() ? main::warn : main.out()::say);
+        result.notes().forEach(main.out().json() ? main::warn : main.out()::printMessage);
         return (result.isPartial() ? ExitCode.PARTLY : ExitCode.DONE).number();
     }
 }

@@ -18,12 +18,14 @@ record Column<T>(String heading, boolean right, Function<T, @Nullable Object> va
 
     /** Shows unknown values as a dash and joins lists with commas. */
     String cell(T row) {
-        return shown(value.apply(row));
+        return formatValue(value.apply(row));
     }
 
-    static String shown(@Nullable Object value) {
+    static String formatValue(@Nullable Object value) {
         if (value instanceof Collection<?> items) {
-            return items.isEmpty() ? "-" : items.stream().map(Column::shown).collect(Collectors.joining(","));
+            return items.isEmpty()
+                    ? "-"
+                    : items.stream().map(Column::formatValue).collect(Collectors.joining(","));
         }
         return value == null || value.toString().isEmpty() ? "-" : VisibleText.of(value.toString());
     }

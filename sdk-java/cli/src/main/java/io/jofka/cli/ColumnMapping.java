@@ -36,17 +36,18 @@ final class ColumnMapping {
     /** Throws if the options do not fit the header. */
     void check(List<String> columns) {
         Stream.concat(renames.keySet().stream(), dropped.stream())
-                .forEach(name -> Usage.reject(
+                .forEach(name -> Usage.rejectIf(
                         !columns.contains(name),
                         "there is no column '" + name + "'; the columns are " + String.join(", ", columns)));
         Set<String> fields = new HashSet<>();
         for (String column : columns) {
             String field = renames.getOrDefault(column, column);
-            Usage.reject(
+            Usage.rejectIf(
                     dropped.contains(column) && renames.containsKey(column),
                     "the column '" + column + "' is both renamed and dropped");
-            Usage.reject(field.isEmpty(), "the column '" + column + "' needs a name; --drop leaves it out");
-            Usage.reject(!dropped.contains(column) && !fields.add(field), "two columns would be named '" + field + "'");
+            Usage.rejectIf(field.isEmpty(), "the column '" + column + "' needs a name; --drop leaves it out");
+            Usage.rejectIf(
+                    !dropped.contains(column) && !fields.add(field), "two columns would be named '" + field + "'");
         }
     }
 

@@ -115,7 +115,7 @@ final class ConfigCommands {
             return;
         }
         main.out()
-                .say(
+                .printMessage(
                         effect.expiredRecords() == 0
                                 ? "The change is valid, and no stored record would expire."
                                 : String.format(
@@ -125,7 +125,7 @@ final class ConfigCommands {
                                         NumberFormat.of(effect.records(), "record")));
         if (effect.compactedRecords() > 0) {
             main.out()
-                    .say("Of " + NumberFormat.of(effect.compactedRecords(), "record")
+                    .printMessage("Of " + NumberFormat.of(effect.compactedRecords(), "record")
                             + ", only the newest for each key would stay.");
         }
         if (effect.unavailablePartitions() > 0) {

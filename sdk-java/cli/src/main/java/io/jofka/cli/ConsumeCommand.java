@@ -86,15 +86,15 @@ final class ConsumeCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        RecordFormat shown = output.format(main);
-        Usage.reject(
+        RecordFormat recordFormat = output.format(main);
+        Usage.rejectIf(
                 readerVersion.isPresent() && !output.decodes(main),
                 "--raw and dumps have the stored bytes, so they exclude --reader-version");
         StartOffset start = StartOffset.of(Objects.requireNonNullElse(from, "earliest"));
-        Usage.reject(
+        Usage.rejectIf(
                 !group.isEmpty() && partitions != null,
                 "--group excludes --partition: the group assigns the partitions");
-        Usage.reject(most < 1, "--max must be at least 1");
+        Usage.rejectIf(most < 1, "--max must be at least 1");
         ConsumerConfig settings = new ConsumerConfig(group)
                 .autoCommit(false)
                 .from(start.atEnd() ? ConsumerConfig.From.LATEST : ConsumerConfig.From.EARLIEST)
@@ -108,8 +108,8 @@ final class ConsumeCommand implements Callable<Integer> {
                 checkGroup();
                 reading.subscribe(topics, start);
             }
-            main.out().records(shown.heading());
-            print(consumer, reading, shown);
+            main.out().records(recordFormat.heading());
+            print(consumer, reading, recordFormat);
         }
         return ExitCode.DONE.number();
     }
@@ -152,7 +152,7 @@ final class ConsumeCommand implements Callable<Integer> {
         }
     }
 
-    private void print(Consumer<byte[], byte[]> consumer, StartPosition reading, RecordFormat shown) {
+    private void print(Consumer<byte[], byte[]> consumer, StartPosition reading, RecordFormat recordFormat) {
         PlainRecords plain = new PlainRecords(main, readerVersion);
         long left = most;
         boolean ended = false;
@@ -162,7 +162,7 @@ final class ConsumeCommand implements Callable<Integer> {
             List<ConsumerRecord<byte[], byte[]>> records = consumer.poll(WAIT);
             List<ConsumerRecord<byte[], byte[]>> wanted = records.subList(0, (int) Math.min(left, records.size()));
             for (ConsumerRecord<byte[], byte[]> record : output.decodes(main) ? plain.of(wanted) : wanted) {
-                text.writeBytes(shown.bytes(record));
+                text.writeBytes(recordFormat.bytes(record));
             }
             main.out().records(text.toByteArray());
             // commit only what was printed: the next consumer gets the rest again

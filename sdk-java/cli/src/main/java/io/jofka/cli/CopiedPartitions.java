@@ -40,7 +40,7 @@ final class CopiedPartitions {
         if (repartitions || (source != null && count(source) != 0 && count(source) != count)) {
             return key == null ? Integer.valueOf(partition % count) : null;
         }
-        Usage.reject(
+        Usage.rejectIf(
                 partition >= count,
                 target + " has no partition " + partition + "; add --repartition to let the keys choose");
         if (source != null && key != null && (Murmur2.hash(key) & Integer.MAX_VALUE) % count != partition) {

@@ -31,7 +31,7 @@ final class CsvDump implements RecordFormat {
             "keyBase64",
             "valueBase64");
 
-    /** With apostrophes in front too, so that reading can remove exactly one. */
+    /** Also matches formulas that already start with apostrophes, so that escaping is reversible. */
     private static final Pattern FORMULA =
             Pattern.compile("'*([\\t\\r\\n]|[\\s\\p{Z}\\ufeff]*[-=+@\uff1d\uff0b\uff0d\uff20])");
 

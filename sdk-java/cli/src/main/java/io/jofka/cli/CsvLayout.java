@@ -64,8 +64,8 @@ record CsvLayout(char delimiter, long headerLine, boolean isPadded, boolean hasN
     }
 
     private static int header(List<CsvRecord> rows) {
-        Usage.reject(rows.getFirst().getField(0).startsWith("{\""), "this is JSON: use --format values");
-        int width = usual(rows, CsvLayout::extent);
+        Usage.rejectIf(rows.getFirst().getField(0).startsWith("{\""), "this is JSON: use --format values");
+        int width = mostFrequentSize(rows, CsvLayout::extent);
         int at = IntStream.range(0, rows.size())
                 .filter(i -> isHeader(rows.get(i), width))
                 .findFirst()
@@ -74,11 +74,11 @@ record CsvLayout(char delimiter, long headerLine, boolean isPadded, boolean hasN
         long line = header.getStartingLineNumber();
         String advice =
                 ". Give the line of the header with --header-line, name the columns with --columns, or set --delimiter";
-        Usage.reject(hasNumber(header), "line " + line + " looks like data, not like a header" + advice);
-        Usage.reject(
+        Usage.rejectIf(hasNumber(header), "line " + line + " looks like data, not like a header" + advice);
+        Usage.rejectIf(
                 at > 0 && rows.get(at - 1).getStartingLineNumber() == line - 1 && mayBeHeader(rows.get(at - 1), header),
                 "line " + (line - 1) + " is a title, or a header with fewer cells than the rows" + advice);
-        Usage.reject(
+        Usage.rejectIf(
                 isSecondHeader(rows.subList(at, rows.size())),
                 "line " + line + " or the next one may be the header" + advice);
         return at;
@@ -112,13 +112,13 @@ record CsvLayout(char delimiter, long headerLine, boolean isPadded, boolean hasN
                                                 .matches()));
     }
 
-    /** The one with which most rows have the same number of cells. Text often has commas, so they come last. */
+    /** Chooses the delimiter that gives the most rows of equal width. The comma loses ties, because text often contains it. */
     private static char delimiter(String sample, long first) {
         char best = ',';
         long bestRows = 0;
         for (char candidate : new char[] {'\t', ';', '|', ','}) {
             List<CsvRecord> rows = rows(sample, candidate, first);
-            int cells = usual(rows, CsvRecord::getFieldCount);
+            int cells = mostFrequentSize(rows, CsvRecord::getFieldCount);
             long fitting = cells < 2
                     ? 0
                     : rows.stream().filter(row -> row.getFieldCount() == cells).count();
@@ -144,7 +144,7 @@ record CsvLayout(char delimiter, long headerLine, boolean isPadded, boolean hasN
     }
 
     /** The most frequent size; of equally frequent ones the largest. */
-    private static int usual(List<CsvRecord> rows, Function<CsvRecord, Integer> size) {
+    private static int mostFrequentSize(List<CsvRecord> rows, Function<CsvRecord, Integer> size) {
         return rows.stream().collect(Collectors.groupingBy(size, Collectors.counting())).entrySet().stream()
                 .max(Map.Entry.<Integer, Long>comparingByValue().thenComparing(Map.Entry.comparingByKey()))
                 .map(Map.Entry::getKey)

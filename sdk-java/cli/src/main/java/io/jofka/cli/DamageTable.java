@@ -36,16 +36,17 @@ record DamageTable(Output out) {
             return;
         }
         if (!acceptedLoss) {
-            out.say("The replicas are being checked. Damage that is found is repaired from the other replicas.");
+            out.printMessage(
+                    "The replicas are being checked. Damage that is found is repaired from the other replicas.");
         } else if (report.givenUp().isEmpty()) {
-            out.say(
+            out.printMessage(
                     "No records were given up. To look for damage that no read has met, run the command without --accept-loss.");
         }
         report.givenUp()
-                .forEach(
-                        lost -> out.say("Gave up the records at offsets " + offsets(lost) + ": " + lost.cause() + "."));
+                .forEach(lost -> out.printMessage(
+                        "Gave up the records at offsets " + offsets(lost) + ": " + lost.cause() + "."));
         if (!report.givenUp().isEmpty() && report.topic().equals("__consumer_offsets")) {
-            out.say(
+            out.printMessage(
                     "Groups may have lost commits. If the members of a group do not start, set its offsets with 'jofka group reset'.");
         }
         show(List.of(report));

@@ -31,8 +31,8 @@ import java.util.stream.Stream;
  */
 final class DeadLetters {
     private static final Duration WAIT = Duration.ofMillis(500);
-    /** They are about the last attempt. */
-    private static final Set<String> ABOUT_THE_ERROR = Set.of("jofka-step", "jofka-kind", "jofka-text");
+    /** Headers that describe the last failure. They are removed when a record is resent. */
+    private static final Set<String> ERROR_HEADERS = Set.of("jofka-step", "jofka-kind", "jofka-text");
 
     private final JofkaClient client;
     private final String errors;
@@ -40,12 +40,12 @@ final class DeadLetters {
     /** For each partition of the dead-letter topic, where its last error came from. */
     private final Map<Integer, String> lastOrigins = new HashMap<>();
 
-    private final Duration patience;
+    private final Duration stallTimeout;
 
-    /** @param patience how long to wait for a partition that nobody serves */
-    DeadLetters(JofkaClient client, String application, Duration patience) {
+    /** @param stallTimeout how long to wait for a partition that nobody serves */
+    DeadLetters(JofkaClient client, String application, Duration stallTimeout) {
         this.client = client;
-        this.patience = patience;
+        this.stallTimeout = stallTimeout;
         this.errors = application + ".errors";
         this.resent = application + ".resent";
     }
@@ -75,7 +75,7 @@ final class DeadLetters {
                     if (record.offset() < ends.getOrDefault(record.topicPartition(), 0L)
                             && isError(record)
                             && !isRepetition(record)) {
-                        stored.add(send(producer, again(record)));
+                        stored.add(send(producer, toResendRecord(record)));
                     }
                 }
                 stored.forEach(DeadLetters::await);
@@ -85,7 +85,7 @@ final class DeadLetters {
                     // at once, so that after a failure these are not sent again
                     consumer.commit(after);
                     movedNanos = System.nanoTime();
-                } else if (System.nanoTime() - movedNanos > patience.toNanos()) {
+                } else if (System.nanoTime() - movedNanos > stallTimeout.toNanos()) {
                     throw new UnreachableException(
                             "Cannot read " + errors + " any further. " + sent + " records were sent.", null);
                 }
@@ -134,14 +134,14 @@ final class DeadLetters {
                 && !"-1".equals(record.header("jofka-offset"));
     }
 
-    /** Late records would be late again, and without a topic nobody knows where a record belongs. */
+    /** Only errors with a known source topic are resent. Late records would only be late again. */
     private static boolean isError(ConsumerRecord<?, ?> record) {
         return "error".equals(record.header("jofka-kind")) && record.header("jofka-topic") != null;
     }
 
-    private ProducerRecord<byte[], byte[]> again(ConsumerRecord<byte[], byte[]> record) {
+    private ProducerRecord<byte[], byte[]> toResendRecord(ConsumerRecord<byte[], byte[]> record) {
         List<Header> headers = record.headers().stream()
-                .filter(header -> !ABOUT_THE_ERROR.contains(header.name()))
+                .filter(header -> !ERROR_HEADERS.contains(header.name()))
                 .toList();
         int partition = Integer.parseInt(String.valueOf(record.header("jofka-partition")));
         return new ProducerRecord<>(resent, partition, null, record.key(), record.value(), headers);

@@ -44,7 +44,7 @@ final class EndpointOptions {
                 .lines()
                 .filter(line -> !line.isBlank())
                 .map(line -> line.split(":", 2))
-                .forEach(parts -> Usage.reject(
+                .forEach(parts -> Usage.rejectIf(
                         parts.length != 2 || headers.put(parts[0].strip(), parts[1].strip()) != null,
                         "each line of --headers-file must be 'Name: value' with a name of its own"));
         return headers;

@@ -12,7 +12,7 @@ import picocli.CommandLine.ParentCommand;
 
 @Command(name = "events", description = "Show cluster events.")
 final class EventsCommand implements Callable<Integer> {
-    private static final Duration LOOK = Duration.ofMillis(300);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(300);
 
     @SuppressWarnings("NullAway.Init")
     @ParentCommand
@@ -41,7 +41,7 @@ final class EventsCommand implements Callable<Integer> {
             page.items().forEach(this::show);
             boolean more = page.lastId() > last && !page.items().isEmpty();
             last = page.lastId();
-            if (!more && (!follow || !main.interruption().pause(LOOK))) {
+            if (!more && (!follow || !main.interruption().pause(POLL_INTERVAL))) {
                 return ExitCode.DONE.number();
             }
         }

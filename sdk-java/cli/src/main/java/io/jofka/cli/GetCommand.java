@@ -42,12 +42,12 @@ final class GetCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        RecordFormat shown = output.format(main);
+        RecordFormat recordFormat = output.format(main);
         KeyLookup lookup = isBase64 ? new KeyLookup(topic, Base64.getDecoder().decode(key)) : new KeyLookup(topic, key);
         if ("all".equals(partition)) {
             lookup.allPartitions();
         } else if (partition != null) {
-            Usage.reject(!partition.matches("\\d{1,9}"), "--partition must be a number or all");
+            Usage.rejectIf(!partition.matches("\\d{1,9}"), "--partition must be a number or all");
             lookup.partition(Integer.parseInt(partition));
         }
         ConsumerRecord<byte[], byte[]> record = main.client()
@@ -56,8 +56,8 @@ final class GetCommand implements Callable<Integer> {
                         ExitCode.NOT_FOUND,
                         "The key '" + key + "' is not in " + topic + ", or has been deleted.",
                         null));
-        main.out().records(shown.heading());
-        main.out().records(shown.bytes(record));
+        main.out().records(recordFormat.heading());
+        main.out().records(recordFormat.bytes(record));
         return ExitCode.DONE.number();
     }
 }

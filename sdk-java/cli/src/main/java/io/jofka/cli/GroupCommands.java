@@ -112,7 +112,7 @@ final class GroupCommands {
                     @Nullable
                     List<Integer> partitions,
             @Option(names = "--dry-run", description = "Only show what would change.") boolean dryRun) {
-        Usage.reject(
+        Usage.rejectIf(
                 partitions != null && (topics == null || topics.size() != 1), "--partition needs exactly one --topic");
         OffsetReset reset = new OffsetReset(target(group, target.to, topics), target.shiftBy, topics, null, partitions);
         OffsetResetResult result = dryRun ? groups().planReset(group, reset) : groups().resetOffsets(group, reset);
@@ -144,13 +144,13 @@ final class GroupCommands {
     void delete(@Parameters(paramLabel = GROUP, arity = "1..*") List<String> names) {
         for (String group : names) {
             groups().delete(group);
-            main.out().say("Deleted " + group + ".");
+            main.out().printMessage("Deleted " + group + ".");
         }
     }
 
     @Command(name = "remove-member", description = "Remove a member from a group and reassign its partitions.")
     void removeMember(@Parameters(paramLabel = GROUP) String group, @Parameters(paramLabel = "MEMBER") String member) {
         groups().removeMember(group, member);
-        main.out().say("Removed " + member + " from " + group + ".");
+        main.out().printMessage("Removed " + member + " from " + group + ".");
     }
 }

@@ -54,7 +54,7 @@ final class Histogram {
     }
 
     /** Draws a bar for each doubling of the duration, and lists the usual percentiles. */
-    String drawn() {
+    String render() {
         long all = count();
         StringBuilder text = new StringBuilder();
         long most = 1;
@@ -68,7 +68,7 @@ final class Histogram {
                 text.append(String.format(
                         Locale.ROOT,
                         "<= %9s  %-" + BAR + "s %5.1f %%%n",
-                        shown(end(power * SUB + SUB - 1)),
+                        formatMicros(end(power * SUB + SUB - 1)),
                         bar,
                         100.0 * here / all));
             }
@@ -85,11 +85,12 @@ final class Histogram {
     }
 
     String summary() {
-        return "p50 " + shown(percentile(0.5)) + ", p90 " + shown(percentile(0.9)) + ", p99 " + shown(percentile(0.99))
-                + ", p99.9 " + shown(percentile(0.999)) + ", max " + shown(percentile(1));
+        return "p50 " + formatMicros(percentile(0.5)) + ", p90 " + formatMicros(percentile(0.9)) + ", p99 "
+                + formatMicros(percentile(0.99)) + ", p99.9 " + formatMicros(percentile(0.999)) + ", max "
+                + formatMicros(percentile(1));
     }
 
-    static String shown(long micros) {
+    static String formatMicros(long micros) {
         return micros < 1000
                 ? micros + " us"
                 : String.format(Locale.ROOT, micros < 10_000_000 ? "%.1f ms" : "%.0f ms", micros / 1000.0);

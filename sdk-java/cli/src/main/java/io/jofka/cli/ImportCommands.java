@@ -59,10 +59,11 @@ final class ImportCommands {
         private Optional<Path> certificate = Optional.empty();
 
         ClientConfig config() {
-            Usage.reject(address.isBlank(), "--from needs the address of a registry");
-            Usage.reject(user.isEmpty() != password.isEmpty(), "--from-user and --from-password-file need each other");
-            Usage.reject(token.isPresent() && !user.isEmpty(), "--from-token-file excludes --from-user");
-            Usage.reject(
+            Usage.rejectIf(address.isBlank(), "--from needs the address of a registry");
+            Usage.rejectIf(
+                    user.isEmpty() != password.isEmpty(), "--from-user and --from-password-file need each other");
+            Usage.rejectIf(token.isPresent() && !user.isEmpty(), "--from-token-file excludes --from-user");
+            Usage.rejectIf(
                     address.startsWith("http://") && (authorities.isPresent() || certificate.isPresent()),
                     "--from-cacert and --from-certificate need an address with https");
             return new Profile(address, authorities, user, password, token, certificate).config();
@@ -107,14 +108,14 @@ final class ImportCommands {
         if (main.out().json()) {
             main.out().json(Map.of("versions", copy.added()));
         }
-        main.out().say((isDryRun ? "Would import " : "Imported ") + copy.summary() + ".");
+        main.out().printMessage((isDryRun ? "Would import " : "Imported ") + copy.summary() + ".");
     }
 
     private static SavedRegistry read(RegistryReader reader, String address, Progress progress) {
         try {
             return reader.read(subject -> progress.show("Reading " + subject));
         } catch (JofkaException e) {
-            String why = Main.sentence(e).replace("A gateway between this client and the node", "It");
+            String why = Main.errorMessage(e).replace("A gateway between this client and the node", "It");
             throw new StoppedException(
                     e.isRetriable() ? ExitCode.UNREACHABLE : ExitCode.of(e),
                     "The registry at " + address + " cannot be read, so nothing was imported. " + why,
@@ -126,7 +127,7 @@ final class ImportCommands {
         try {
             copy.run(subject -> progress.show("Importing " + subject));
         } catch (IOException | JofkaException e) {
-            String why = e instanceof JofkaException refused ? Main.sentence(refused) : e.getMessage();
+            String why = e instanceof JofkaException rejected ? Main.errorMessage(rejected) : e.getMessage();
             throw new StoppedException(
                     ExitCode.PARTLY, why + " Not everything is imported; repeat the command to continue.", e);
         }

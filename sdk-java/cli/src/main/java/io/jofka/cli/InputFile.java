@@ -114,7 +114,7 @@ final class InputFile implements Closeable {
         if (!allowsBytes
                 && controls > 1
                 && controls * 50 > start.length()
-                && Utf8.wrongByte(start.getBytes(StandardCharsets.ISO_8859_1)) >= 0) {
+                && Utf8.indexOfInvalidByte(start.getBytes(StandardCharsets.ISO_8859_1)) >= 0) {
             throw new IOException("it is binary: " + WHOLE + ", or cut it at line feeds with --format lines");
         }
     }

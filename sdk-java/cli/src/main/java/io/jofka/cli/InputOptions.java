@@ -111,29 +111,29 @@ final class InputOptions {
     void check() {
         Format used = Objects.requireNonNullElse(format(""), Format.lines);
         boolean isTable = used == Format.csv || used == Format.tsv;
-        Usage.reject(
+        Usage.rejectIf(
                 separator != null && used != Format.lines,
                 "--key-separator is only for --format lines; --key-field names a column or a member");
-        Usage.reject(
+        Usage.rejectIf(
                 keyField != null && !isTable && used != Format.values,
                 "--key-field is only for --format csv, tsv and values");
-        Usage.reject(
+        Usage.rejectIf(
                 (headerLine != null || columns != null || withoutQuotes) && !isTable,
                 "--header-line, --columns and --no-quotes are only for --format csv and tsv");
-        Usage.reject(mapping.isUsed() && !isTable, "--rename, --drop and --null are only for --format csv and tsv");
-        Usage.reject(hasDecimalPoints && used != Format.csv, "--decimal-point is only for --format csv");
-        Usage.reject(delimiter != null && used != Format.csv, "--delimiter is only for --format csv");
-        Usage.reject(
+        Usage.rejectIf(mapping.isUsed() && !isTable, "--rename, --drop and --null are only for --format csv and tsv");
+        Usage.rejectIf(hasDecimalPoints && used != Format.csv, "--decimal-point is only for --format csv");
+        Usage.rejectIf(delimiter != null && used != Format.csv, "--delimiter is only for --format csv");
+        Usage.rejectIf(
                 headerLine != null && columns != null,
                 "--columns is for files without a header, so it excludes --header-line");
-        Usage.reject(headerLine != null && headerLine < 1, "--header-line must be at least 1");
-        Usage.reject(
+        Usage.rejectIf(headerLine != null && headerLine < 1, "--header-line must be at least 1");
+        Usage.rejectIf(
                 encoding != null && used == Format.whole,
                 "--format whole stores the bytes unchanged, so it excludes --encoding");
-        Usage.reject(
+        Usage.rejectIf(
                 delimiter != null && !delimiter.matches("\\\\t|[\\t -!#-~]"),
                 "--delimiter must be one ASCII character other than a quote, or \\t");
-        Usage.reject(separator != null && separator.isEmpty(), "the key separator must not be empty");
+        Usage.rejectIf(separator != null && separator.isEmpty(), "the key separator must not be empty");
     }
 
     /** Throws if the content cannot be of this format. Not for {@link Format#whole}. */
@@ -166,7 +166,7 @@ final class InputOptions {
         };
     }
 
-    /** Lines, with a note if another format may be meant. JSON that spans lines would be cut to pieces. */
+    /** Detects multi-line JSON. Anything else is read as lines, with a warning if it looks like another format. */
     private static Format guess(InputFile file, Consumer<String> notes) throws IOException {
         String start = file.sample();
         if (SEVERAL_LINES_OF_JSON.matcher(start).lookingAt()) {

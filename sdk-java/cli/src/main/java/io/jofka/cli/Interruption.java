@@ -10,7 +10,7 @@ import java.util.function.IntSupplier;
  * immediately that its member has left. Thread-safe.
  */
 final class Interruption {
-    private static final int MOMENT_SECONDS = 5;
+    private static final int GRACE_SECONDS = 5;
 
     private final CountDownLatch ended = new CountDownLatch(1);
     private final CountDownLatch requested = new CountDownLatch(1);
@@ -19,7 +19,7 @@ final class Interruption {
     private volatile Duration extra = Duration.ZERO;
 
     /** Gives the command more time to finish. */
-    void allow(Duration time) {
+    void extendGracePeriod(Duration time) {
         extra = time;
     }
 
@@ -39,7 +39,7 @@ final class Interruption {
     }
 
     /** Runs a command, and handles Ctrl-C while it runs. */
-    int during(IntSupplier command) {
+    int runWithShutdownHook(IntSupplier command) {
         Runtime.getRuntime().addShutdownHook(new Thread(this::request, "interruption"));
         try {
             return command.getAsInt();
@@ -52,7 +52,7 @@ final class Interruption {
         requested.countDown();
         wake.run();
         try {
-            if (!ended.await(MOMENT_SECONDS + extra.toSeconds(), TimeUnit.SECONDS)) {
+            if (!ended.await(GRACE_SECONDS + extra.toSeconds(), TimeUnit.SECONDS)) {
                 System.err.println("jofka: stopped before the command was finished");
             }
         } catch (InterruptedException e) {

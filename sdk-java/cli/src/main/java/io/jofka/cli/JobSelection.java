@@ -37,7 +37,7 @@ final class JobSelection {
     private @Nullable String key;
 
     DeadRecords records(boolean resends, boolean includesCancelled) {
-        Usage.reject(
+        Usage.rejectIf(
                 Stream.of(isAll, !listed.isEmpty(), state != null || key != null)
                                 .filter(given -> given)
                                 .count()
@@ -56,7 +56,7 @@ final class JobSelection {
 
     static RecordAddress address(String text) {
         Matcher parts = ADDRESS.matcher(text);
-        Usage.reject(!parts.matches(), "'" + text + "' is not " + RECORD);
+        Usage.rejectIf(!parts.matches(), "'" + text + "' is not " + RECORD);
         return new RecordAddress(parts.group(1), Integer.parseInt(parts.group(2)), Long.parseLong(parts.group(3)));
     }
 }

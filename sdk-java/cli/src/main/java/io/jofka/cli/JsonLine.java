@@ -114,7 +114,7 @@ final class JsonLine {
         if (members.containsKey("valueTruncated") || members.containsKey("unreadable")) {
             throw new IllegalArgumentException("the dump does not have the whole record");
         }
-        Usage.reject(
+        Usage.rejectIf(
                 members.containsKey("keySchemaId") || members.containsKey("valueSchemaId"),
                 "the dump has decoded records instead of their bytes; read it with format=base64, or post it to REST as NDJSON");
         boolean ofKcat = members.containsKey("payload") && members.containsKey("offset");
@@ -195,7 +195,7 @@ final class JsonLine {
     static byte @Nullable [] text(String json) {
         return json.equals("null")
                 ? null
-                : (json.startsWith("\"") ? string(json) : JsonTexts.oneLine(json)).getBytes(StandardCharsets.UTF_8);
+                : (json.startsWith("\"") ? string(json) : JsonSplitter.oneLine(json)).getBytes(StandardCharsets.UTF_8);
     }
 
     /** Objects with a name and a value, names and values in turn as kcat prints them, or the members of an object. */
@@ -242,7 +242,7 @@ final class JsonLine {
 
     private static String string(String json) {
         if (Json.value(json) instanceof String text) {
-            Usage.reject(
+            Usage.rejectIf(
                     text.codePoints().anyMatch(c -> c >= Character.MIN_SURROGATE && c <= Character.MAX_SURROGATE),
                     "a string has half of a surrogate pair, which UTF-8 cannot store");
             return text;

@@ -16,14 +16,14 @@ import org.jspecify.annotations.Nullable;
 /** Records as {@code consume}, REST and {@code kcat -J} print them. */
 final class JsonRecords implements RecordInput {
     private final String topic;
-    private final JsonTexts texts;
+    private final JsonSplitter texts;
     private final Consumer<String> notes;
     /** Records of a page that is being read. */
     private final Deque<String> page = new ArrayDeque<>();
 
     JsonRecords(String topic, InputStream in, Consumer<String> notes) {
         this.topic = topic;
-        this.texts = new JsonTexts(in, true);
+        this.texts = new JsonSplitter(in, true);
         this.notes = notes;
     }
 

@@ -13,12 +13,12 @@ import org.jspecify.annotations.Nullable;
 /** One record for each JSON value, or for each element of an array. */
 final class JsonValues implements RecordInput {
     private final String topic;
-    private final JsonTexts texts;
+    private final JsonSplitter texts;
     private final @Nullable String keyField;
 
     JsonValues(String topic, InputStream in, @Nullable String keyField) {
         this.topic = topic;
-        this.texts = new JsonTexts(in, false);
+        this.texts = new JsonSplitter(in, false);
         this.keyField = keyField;
     }
 
@@ -40,7 +40,7 @@ final class JsonValues implements RecordInput {
                             new IllegalArgumentException("the value has no member '" + keyField + "' for the key")));
         }
         return new InputRecord(
-                new ProducerRecord<>(topic, key, JsonTexts.oneLine(json).getBytes(StandardCharsets.UTF_8)), null);
+                new ProducerRecord<>(topic, key, JsonSplitter.oneLine(json).getBytes(StandardCharsets.UTF_8)), null);
     }
 
     /** The member with this name as it is written, or else a nested one such as {@code customer.id}. */

@@ -8,12 +8,12 @@ import org.jspecify.annotations.Nullable;
 /** Reads lines as bytes, without their line breaks (LF or CR LF).  */
 final class LineInput {
     /** More than the size of any record that a cluster accepts. */
-    static final int LONGEST = 64 << 20;
+    static final int MAX_LINE_BYTES = 64 << 20;
 
     private final InputStream in;
     private final ByteArrayOutputStream line = new ByteArrayOutputStream();
     private long number;
-    private boolean isPartedByReturns;
+    private boolean usesCrLineEndings;
 
     LineInput(InputStream in) {
         this.in = in;
@@ -30,8 +30,8 @@ final class LineInput {
         number++;
         while (b >= 0 && b != '\n') {
             line.write(b);
-            if (line.size() > LONGEST) {
-                throw new IOException("the line is longer than " + NumberFormat.bytes(LONGEST));
+            if (line.size() > MAX_LINE_BYTES) {
+                throw new IOException("the line is longer than " + NumberFormat.bytes(MAX_LINE_BYTES));
             }
             b = in.read();
         }
@@ -39,7 +39,7 @@ final class LineInput {
         if (b == '\n' && bytes.length > 0 && bytes[bytes.length - 1] == '\r') {
             return Bytes.part(bytes, 0, bytes.length - 1);
         }
-        isPartedByReturns = b < 0 && number == 1 && Bytes.indexOf(bytes, new byte[] {'\r'}) >= 0;
+        usesCrLineEndings = b < 0 && number == 1 && Bytes.indexOf(bytes, new byte[] {'\r'}) >= 0;
         return bytes;
     }
 
@@ -47,7 +47,7 @@ final class LineInput {
      * Whether the whole input was one line that contains CR: a file with the line breaks of an old Mac, or a message
      * that uses CR itself.
      */
-    boolean isPartedByReturns() {
-        return isPartedByReturns;
+    boolean usesCrLineEndings() {
+        return usesCrLineEndings;
     }
 }

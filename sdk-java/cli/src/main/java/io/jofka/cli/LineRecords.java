@@ -26,7 +26,7 @@ final class LineRecords implements RecordInput {
             line++;
             byte[] bytes = lines.next();
             if (bytes == null) {
-                if (lines.isPartedByReturns()) {
+                if (lines.usesCrLineEndings()) {
                     notes.accept("it is one line: it has carriage returns (CR) but no line feeds (LF)");
                 }
                 return null;

@@ -37,7 +37,7 @@ final class Login {
     @SuppressWarnings("SystemConsoleNull") // null before Java 22, if there is no terminal
     private static char @Nullable [] ask(String question) {
         Console console = System.console();
-        return console == null || !Terminal.types() ? null : console.readPassword("%s", question);
+        return console == null || !Terminal.isStdinTerminal() ? null : console.readPassword("%s", question);
     }
 
     /** The first line of the file. */

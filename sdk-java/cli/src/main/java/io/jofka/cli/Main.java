@@ -162,7 +162,7 @@ final class Main {
         PrintStream out = new PrintStream(new StandardOutput(), false, StandardCharsets.UTF_8);
         PrintStream err = new PrintStream(new FileOutputStream(FileDescriptor.err), true, StandardCharsets.UTF_8);
         Main main = new Main(System.in, out, err);
-        int exit = main.interruption.during(() -> main.runTyped(arguments));
+        int exit = main.interruption.runWithShutdownHook(() -> main.runTyped(arguments));
         System.exit(exit);
     }
 
@@ -183,8 +183,8 @@ final class Main {
         line.setExpandAtFiles(!List.of(arguments).containsAll(List.of("queue", "work")));
         line.setOut(new PrintWriter(printed, true, StandardCharsets.UTF_8));
         line.setErr(new PrintWriter(err, true, StandardCharsets.UTF_8));
-        line.setParameterExceptionHandler((failure, given) -> wrong(failure));
-        line.setExecutionExceptionHandler((failure, command, given) -> failed(failure));
+        line.setParameterExceptionHandler((failure, given) -> handleUsageError(failure));
+        line.setExecutionExceptionHandler((failure, command, given) -> handleFailure(failure));
         line.setExecutionStrategy(this::execute);
         try {
             return line.execute(arguments);
@@ -203,15 +203,15 @@ final class Main {
                     && parsed.subcommand().commandSpec().name().equals("completion");
             for (String option : List.of(
                     "--server", "--cacert", "--output", "--timeout", "--user", "--password-file", "--profile")) {
-                Usage.reject(isLocal && Usage.isGiven(parsed, option), "completion has no use for " + option);
+                Usage.rejectIf(isLocal && Usage.isGiven(parsed, option), "completion has no use for " + option);
             }
-            Usage.reject(
+            Usage.rejectIf(
                     Usage.isGiven(parsed, "--password-file")
                             && user.isEmpty()
                             && (profile.isEmpty()
                                     || Profile.read(profile).user().isEmpty()),
                     "--password-file needs --user");
-            Usage.reject(
+            Usage.rejectIf(
                     Usage.isGiven(parsed, "--cacert") && server.startsWith("http://") && !server.contains("https://"),
                     "--cacert needs an address with https");
         } catch (IllegalArgumentException e) {
@@ -250,19 +250,19 @@ final class Main {
         return method.getName().replaceAll("([A-Z])", "-$1").toLowerCase(Locale.ROOT);
     }
 
-    private int wrong(ParameterException failure) {
+    private int handleUsageError(ParameterException failure) {
         String command = failure.getCommandLine().getCommandSpec().qualifiedName();
         return error(failure.getMessage() + ". Try '" + command + " --help'.", ExitCode.USAGE);
     }
 
-    private int failed(Exception failure) throws Exception {
+    private int handleFailure(Exception failure) throws Exception {
         return switch (failure) {
             case Output.ClosedException gone -> ExitCode.CLOSED.number();
             case StoppedException stopped -> error(stopped.getMessage(), stopped.code());
             case JofkaException silent
-            when !(silent instanceof ProblemException) && sentence(silent).contains("did not respond to GET") ->
-                error(sentence(silent) + " Is this the REST port, and not Kafka's?", ExitCode.UNREACHABLE);
-            case JofkaException refused -> error(sentence(refused), ExitCode.of(refused));
+            when !(silent instanceof ProblemException) && errorMessage(silent).contains("did not respond to GET") ->
+                error(errorMessage(silent) + " Is this the REST port, and not Kafka's?", ExitCode.UNREACHABLE);
+            case JofkaException rejected -> error(errorMessage(rejected), ExitCode.of(rejected));
             case InterruptedException stopped -> ExitCode.INTERRUPTED.number();
             case IllegalArgumentException wrong -> error(wrong.getMessage(), ExitCode.USAGE);
             case IOException file -> error(TextFiles.describe(file), ExitCode.INPUT);
@@ -275,13 +275,13 @@ final class Main {
     }
 
     /** Describes a failure for the user. */
-    static String sentence(JofkaException failure) {
-        return failure instanceof ProblemException refused
-                ? sentence(refused.problem())
+    static String errorMessage(JofkaException failure) {
+        return failure instanceof ProblemException rejected
+                ? errorMessage(rejected.problem())
                 : String.valueOf(failure.getMessage());
     }
 
-    private static String sentence(Problem problem) {
+    private static String errorMessage(Problem problem) {
         String place = problem.errors().isEmpty()
                 ? ""
                 : " " + problem.errors().getFirst().detail();
@@ -345,7 +345,7 @@ final class Main {
     }
 
     Progress progress() {
-        return new Progress(err, Terminal.shows());
+        return new Progress(err, Terminal.isStderrTerminal());
     }
 
     /** Prints a line to standard error. */

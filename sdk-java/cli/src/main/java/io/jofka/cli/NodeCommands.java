@@ -38,7 +38,7 @@ final class NodeCommands {
     private static final String NODE = "NODE";
     private static final String TOPIC = "TOPIC";
     private static final String PARTITION = "PARTITION";
-    private static final Duration LOOK = Duration.ofMillis(500);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
     @SuppressWarnings("NullAway.Init")
     @ParentCommand
@@ -89,7 +89,7 @@ final class NodeCommands {
         Resilience found = nodes().resilience();
         while (!found.survivesAnyNode()
                 && System.nanoTime() - endNanos < 0
-                && main.interruption().pause(LOOK)) {
+                && main.interruption().pause(POLL_INTERVAL)) {
             found = nodes().resilience();
         }
         print(found);
@@ -157,15 +157,15 @@ final class NodeCommands {
                         .sum();
                 boolean isConfirmed = behind > 0 || TopicCommands.hasController(main);
                 if (behind == 0 && isConfirmed) {
-                    main.out().say("All replicas are in sync.");
+                    main.out().printMessage("All replicas are in sync.");
                     return ExitCode.DONE.number();
                 }
                 String state = isConfirmed
                         ? NumberFormat.of(behind, "partition") + " still under-replicated or offline"
                         : "No controller confirms the state of the replicas";
                 progress.show(state);
-                if (System.nanoTime() - endNanos >= 0 || !main.interruption().pause(LOOK)) {
-                    main.out().say(state + ".");
+                if (System.nanoTime() - endNanos >= 0 || !main.interruption().pause(POLL_INTERVAL)) {
+                    main.out().printMessage(state + ".");
                     return ExitCode.TIMED_OUT.number();
                 }
             }
@@ -187,13 +187,13 @@ final class NodeCommands {
     @Command(description = "Move all partition leaders off a node, for example before you restart it.")
     void drain(@Parameters(paramLabel = NODE) int node) {
         Node now = nodes().drain(node);
-        main.out().say("Node " + node + " now leads " + NumberFormat.of(now.leaders(), "partition") + ".");
+        main.out().printMessage("Node " + node + " now leads " + NumberFormat.of(now.leaders(), "partition") + ".");
     }
 
     @Command(description = "Let a drained node lead again, or cancel a decommission.")
     void resume(@Parameters(paramLabel = NODE) int node) {
         nodes().resume(node);
-        main.out().say("Node " + node + " is back in service.");
+        main.out().printMessage("Node " + node + " is back in service.");
     }
 
     @Command(description = "Move all replicas off a node, so that you can remove it permanently.")
@@ -202,11 +202,11 @@ final class NodeCommands {
             @Option(names = "--wait", description = "Wait until the node has no replicas left.") boolean wait,
             @Option(names = "--dry-run", description = "Only show what would be moved.") boolean dryRun)
             throws InterruptedException {
-        Usage.reject(wait && dryRun, "--dry-run moves nothing, so it excludes --wait");
+        Usage.rejectIf(wait && dryRun, "--dry-run moves nothing, so it excludes --wait");
         Decommission now = dryRun ? nodes().planDecommission(node) : nodes().beginDecommission(node);
         int all = now.replicas();
         try (Progress progress = main.progress()) {
-            while (wait && now.replicas() > 0 && main.interruption().pause(LOOK)) {
+            while (wait && now.replicas() > 0 && main.interruption().pause(POLL_INTERVAL)) {
                 progress.show(all - now.replicas(), all, "partitions moved, " + now.stuck() + " stuck");
                 now = nodes().decommission(node);
             }
@@ -249,7 +249,7 @@ final class NodeCommands {
     @Command(name = "cancel-move", description = "Cancel the move of a partition, and pin it where it was.")
     void cancelMove(@Parameters(paramLabel = TOPIC) String topic, @Parameters(paramLabel = PARTITION) int partition) {
         reassignments().cancel(topic, partition);
-        main.out().say("Cancelled the move of " + partitions(topic, partition) + ".");
+        main.out().printMessage("Cancelled the move of " + partitions(topic, partition) + ".");
     }
 
     @Command(description = "Show the balancer's state and proposed moves, or set its mode.")
@@ -287,7 +287,7 @@ final class NodeCommands {
             @Parameters(paramLabel = PARTITION, arity = "0..1", description = "Default: all.") @Nullable
                     Integer partition) {
         reassignments().pin(topic, partition);
-        main.out().say("Pinned " + partitions(topic, partition) + ".");
+        main.out().printMessage("Pinned " + partitions(topic, partition) + ".");
     }
 
     @Command(description = "Let the balancer move pinned partitions again.")
@@ -296,7 +296,7 @@ final class NodeCommands {
             @Parameters(paramLabel = PARTITION, arity = "0..1", description = "Default: all.") @Nullable
                     Integer partition) {
         reassignments().release(topic, partition);
-        main.out().say("Released " + partitions(topic, partition) + ".");
+        main.out().printMessage("Released " + partitions(topic, partition) + ".");
     }
 
     private static String partitions(String topic, @Nullable Integer partition) {

@@ -66,7 +66,7 @@ final class Output {
                     && !(member instanceof Map && value instanceof QueueInfo)
                     && !(member instanceof Collection<?> items && holdsRecords(items));
             if (member != null && plain && !member.toString().isEmpty()) {
-                facts.add(Map.entry(words(component.getName()), Column.shown(member)));
+                facts.add(Map.entry(words(component.getName()), Column.formatValue(member)));
             }
         }
         int width =
@@ -101,9 +101,9 @@ final class Output {
     }
 
     /** Prints a sentence about what was done. Omitted in JSON output. */
-    void say(String sentence) {
+    void printMessage(String message) {
         if (!json()) {
-            line(VisibleText.of(sentence));
+            line(VisibleText.of(message));
         }
     }
 
@@ -113,7 +113,7 @@ final class Output {
 
     /** Prints keys and values: unchanged for programs, and with visible control characters on a terminal. */
     void records(byte[] bytes) {
-        if (Terminal.prints()) {
+        if (Terminal.isStdoutTerminal()) {
             print(TEXT.matcher(new String(bytes, StandardCharsets.UTF_8).replace("\r\n", "\n"))
                     .replaceAll(text -> Matcher.quoteReplacement(VisibleText.of(text.group()))));
         } else {

@@ -27,11 +27,12 @@ final class OutputOptions {
     private boolean isRaw;
 
     RecordFormat format(Main main) {
-        Usage.reject(
+        Usage.rejectIf(
                 main.out().json() && (columns != null || (format != null && !format.equals("json"))),
                 "--output json excludes other formats");
-        Usage.reject(columns != null && format != null && !format.equals("csv"), "--columns is only for --format csv");
-        Usage.reject(
+        Usage.rejectIf(
+                columns != null && format != null && !format.equals("csv"), "--columns is only for --format csv");
+        Usage.rejectIf(
                 isRaw && isDump(main), "--format json and csv always have the stored bytes, so they exclude --raw");
         return columns != null
                 ? new CsvDump(columns, main::note)

@@ -68,10 +68,10 @@ final class PerfCommands {
         byte[] value = new byte[size];
         new Random(1).nextBytes(value);
         ProducerConfig settings = new ProducerConfig().acks(acks).compression(compression);
-        PerfStats figures;
+        PerfStats stats;
         try (Progress progress = main.progress();
                 Producer<byte[], byte[]> producer = main.client().producer(settings, Serde.bytes(), Serde.bytes())) {
-            figures = new PerfStats(progress, records);
+            stats = new PerfStats(progress, records);
             RecordSender sending = new RecordSender(producer, new Progress(main.err(), false), 0);
             long start = System.nanoTime();
             for (long i = 0; i < records && !main.interruption().requested(); i++) {
@@ -82,17 +82,17 @@ final class PerfCommands {
                 long sent = System.nanoTime();
                 producer.send(new ProducerRecord<>(topic, null, value), (place, failure) -> {
                     if (failure == null) {
-                        figures.done(size, (System.nanoTime() - sent) / 1000);
+                        stats.done(size, (System.nanoTime() - sent) / 1000);
                     } else {
                         sending.failed(failure);
                     }
                 });
-                figures.show();
+                stats.show();
             }
             producer.flush();
             sending.throwFailure();
         }
-        report(figures, true);
+        report(stats, true);
     }
 
     private static void awaitTurn(long nanoTime) {
@@ -110,36 +110,36 @@ final class PerfCommands {
                             paramLabel = "N",
                             description = "Stop after N records or at the current end of the topic; default: 1000000.")
                     long records) {
-        PerfStats figures;
+        PerfStats stats;
         ConsumerConfig settings = new ConsumerConfig().maxRecords(10_000);
         try (Progress progress = main.progress();
                 Consumer<byte[], byte[]> consumer = main.client().consumer(settings, Serde.bytes(), Serde.bytes())) {
             main.interruption().onRequest(consumer::wakeUp);
             StartPosition reading = new StartPosition(consumer, main);
             reading.assign(List.of(topic), null, StartOffset.of("earliest"));
-            figures = new PerfStats(progress, records);
+            stats = new PerfStats(progress, records);
             do {
                 List<ConsumerRecord<byte[], byte[]>> page = consumer.poll(WAIT);
                 for (ConsumerRecord<byte[], byte[]> record :
-                        page.subList(0, Math.clamp(records - figures.count(), 0, page.size()))) {
+                        page.subList(0, Math.clamp(records - stats.count(), 0, page.size()))) {
                     byte[] value = record.value();
-                    figures.done(value == null ? 0 : value.length, 0);
+                    stats.done(value == null ? 0 : value.length, 0);
                 }
-                figures.show();
-            } while (figures.count() < records
+                stats.show();
+            } while (stats.count() < records
                     && !reading.atEnd()
                     && !main.interruption().requested());
         }
-        report(figures, false);
+        report(stats, false);
     }
 
-    private void report(PerfStats figures, boolean times) {
+    private void report(PerfStats stats, boolean times) {
         if (main.out().json()) {
-            main.out().json(figures.result(times));
+            main.out().json(stats.result(times));
         } else {
-            main.out().line(figures.rates());
+            main.out().line(stats.rates());
             if (times) {
-                main.out().print(figures.times().drawn());
+                main.out().print(stats.times().render());
             }
         }
     }

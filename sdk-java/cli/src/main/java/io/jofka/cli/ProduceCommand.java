@@ -124,7 +124,7 @@ final class ProduceCommand implements Callable<Integer> {
         Optional<TypedTopic> typed = schemaId == null
                 ? PlainRecords.lookUp(main, topic).filter(PlainRecords::isTyped)
                 : Optional.of(main.client().typed(topic));
-        Usage.reject(
+        Usage.rejectIf(
                 message != null && typed.filter(this::encodesValues).isEmpty(),
                 "--message needs a topic with typed values, or --schema-id");
         if (typed.isEmpty() || (compression != Compression.NONE && input.format("") == Format.json)) {
@@ -142,23 +142,23 @@ final class ProduceCommand implements Callable<Integer> {
         });
         ProducerConfig settings = new ProducerConfig().acks(acks).compression(compression);
         RecordSender sending;
-        IOException wrong;
+        IOException inputError;
         try (Progress progress = main.progress();
                 Producer<byte[], byte[]> producer = main.client().producer(settings, Serde.bytes(), Serde.bytes())) {
             sending = new RecordSender(producer, progress, size);
-            wrong = readAll((record, bytes, origin) -> sending.send(complete(record, partitions), bytes, origin));
+            inputError = readAll((record, bytes, origin) -> sending.send(complete(record, partitions), bytes, origin));
             producer.flush();
         }
         RecordSender.Failure failure = sending.failure();
         if (failure != null) {
             throw RecordSender.stopped(failure, sending.stored(), sending.sent());
         }
-        report(sending.stored(), wrong);
+        report(sending.stored(), inputError);
     }
 
     private void sendTyped(TypedTopic typed, long size, CopiedPartitions partitions) throws IOException {
         hasTypedValues = encodesValues(typed);
-        Usage.reject(
+        Usage.rejectIf(
                 compression != Compression.NONE,
                 "the node encodes these records, so --compression has no effect; set compression.type of the topic");
         try (TypedSender checking = new TypedSender(typed, true)) {
@@ -166,12 +166,12 @@ final class ProduceCommand implements Callable<Integer> {
             checking.finish();
         }
         long stored;
-        IOException wrong;
+        IOException inputError;
         try (Progress progress = main.progress();
                 TypedSender sending = new TypedSender(typed, false)) {
             Sink sink = typedSink(typed, sending, partitions);
             AtomicLong shown = new AtomicLong();
-            wrong = readAll((record, bytes, origin) -> {
+            inputError = readAll((record, bytes, origin) -> {
                 if (size > 0 && shown.getAndSet(bytes) != bytes) {
                     progress.show(bytes, size, "bytes");
                 }
@@ -179,7 +179,7 @@ final class ProduceCommand implements Callable<Integer> {
             });
             stored = sending.finish();
         }
-        report(stored, wrong);
+        report(stored, inputError);
     }
 
     private boolean encodesValues(TypedTopic typed) {
@@ -203,21 +203,21 @@ final class ProduceCommand implements Callable<Integer> {
     private void check() {
         input.check();
         Format format = Objects.requireNonNullElse(input.format(""), Format.lines);
-        Usage.reject(
+        Usage.rejectIf(
                 key != null && input.hasKeys(),
                 "--key is for records without keys, so it excludes --key-separator and --key-field");
-        Usage.reject(
+        Usage.rejectIf(
                 tombstones && format != Format.lines && format != Format.json && format != Format.whole,
                 "--tombstones is only for --format lines, json and whole");
-        Usage.reject(
+        Usage.rejectIf(
                 repartitions
                         && (partition != null || input.hasKeys() || (format != Format.json && format != Format.csv)),
                 "--repartition is only for dumps, with --format json or csv, and excludes --partition and --key-field");
-        Usage.reject(
+        Usage.rejectIf(
                 format == Format.json && (schemaId != null || message != null),
                 "--format json stores a dump byte for byte, so it excludes --schema-id and --message");
         headers.forEach(header ->
-                Usage.reject(header.indexOf('=') < 1, "the header '" + header + "' is not of the form NAME=VALUE"));
+                Usage.rejectIf(header.indexOf('=') < 1, "the header '" + header + "' is not of the form NAME=VALUE"));
     }
 
     /** Reads files once without sending, so that a fault in one stores nothing. Of lines without a schema, it checks only the kind of file. */
@@ -236,7 +236,7 @@ final class ProduceCommand implements Callable<Integer> {
         }
     }
 
-    /** Compression may let any record fit. */
+    /** Checks max.message.bytes, unless compression is on: the compressed size is not known yet. */
     private void requireFits(ProducerRecord<byte[], byte[]> record) {
         long size = Stream.of(record.key(), record.value())
                 .mapToLong(bytes -> bytes == null ? 0 : bytes.length)
@@ -260,7 +260,7 @@ final class ProduceCommand implements Callable<Integer> {
 
     /** Returns what is wrong with the input; null if nothing is. */
     private @Nullable IOException readAll(Sink sink) {
-        if (files.contains(STANDARD_INPUT) && Terminal.types()) {
+        if (files.contains(STANDARD_INPUT) && Terminal.isStdinTerminal()) {
             main.err().println("Enter one record per line; press Ctrl-D to finish.");
         }
         long before = 0;
@@ -295,19 +295,19 @@ final class ProduceCommand implements Callable<Integer> {
     }
 
     /** Prints what was sent, or throws the failure together with the number of stored records. */
-    private void report(long stored, @Nullable IOException wrong) throws IOException {
-        if (wrong == null) {
+    private void report(long stored, @Nullable IOException inputError) throws IOException {
+        if (inputError == null) {
             if (main.out().json()) {
                 main.out().json(new TreeMap<>(Map.of("topic", topic, "records", stored)));
             }
-            main.out().say("Sent " + NumberFormat.of(stored, "record") + " to " + topic + ".");
+            main.out().printMessage("Sent " + NumberFormat.of(stored, "record") + " to " + topic + ".");
             return;
         }
         if (stored == 0) {
-            throw wrong;
+            throw inputError;
         }
-        String why = String.valueOf(wrong.getMessage()).replaceFirst("\\.$", "");
-        throw new StoppedException(ExitCode.PARTLY, why + ". " + RecordSender.storedBefore(stored), wrong);
+        String why = String.valueOf(inputError.getMessage()).replaceFirst("\\.$", "");
+        throw new StoppedException(ExitCode.PARTLY, why + ". " + RecordSender.storedBefore(stored), inputError);
     }
 
     /** Takes a record, the number of bytes read so far and its place; returns whether to go on. */
@@ -317,9 +317,9 @@ final class ProduceCommand implements Callable<Integer> {
 
     private void read(InputFile in, boolean withLines, Sink sink) throws IOException {
         if (input.format("") == Format.whole) {
-            byte[] value = in.stream().readNBytes(LineInput.LONGEST + 1);
-            if (value.length > LineInput.LONGEST) {
-                throw new IOException(in.name() + " is larger than " + NumberFormat.bytes(LineInput.LONGEST)
+            byte[] value = in.stream().readNBytes(LineInput.MAX_LINE_BYTES + 1);
+            if (value.length > LineInput.MAX_LINE_BYTES) {
+                throw new IOException(in.name() + " is larger than " + NumberFormat.bytes(LineInput.MAX_LINE_BYTES)
                         + " and cannot be sent as one record");
             }
             sink.take(new InputRecord(new ProducerRecord<>(topic, null, value), null), in.consumed(), in::name);

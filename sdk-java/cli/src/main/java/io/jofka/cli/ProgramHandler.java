@@ -32,7 +32,7 @@ final class ProgramHandler implements Job.Handler<byte[], byte[]> {
     /** Replaces bytes that are not UTF-8. */
     private static final int NOT_TEXT = 0xFFFD;
 
-    /** Of a program that SIGHUP, SIGINT or SIGTERM has ended. A terminal sends them to this process, too. */
+    /** Exit codes after SIGHUP, SIGINT or SIGTERM. A terminal sends these signals to this process, too. */
     private static final Set<Integer> SIGNALLED = Set.of(129, 130, 143);
 
     private final Interruption interruption;
@@ -52,8 +52,8 @@ final class ProgramHandler implements Job.Handler<byte[], byte[]> {
         Stream<Path> places = name.contains("/") || name.contains(File.separator)
                 ? Stream.of(Path.of(name))
                 : Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator, -1))
-                        .map(folder -> Path.of(folder, name));
-        Usage.reject(
+                        .map(directory -> Path.of(directory, name));
+        Usage.rejectIf(
                 places.noneMatch(file -> Files.isRegularFile(file) && Files.isExecutable(file)),
                 "'" + name + "' is not an executable program");
         this.command = List.copyOf(command);

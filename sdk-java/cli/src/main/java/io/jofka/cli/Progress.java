@@ -14,12 +14,12 @@ final class Progress implements AutoCloseable {
     private static final String CLEAR = "\r\u001B[K";
 
     private final PrintStream err;
-    private final boolean watched;
+    private final boolean isTerminal;
     private boolean shown;
 
-    Progress(PrintStream err, boolean watched) {
+    Progress(PrintStream err, boolean isTerminal) {
         this.err = err;
-        this.watched = watched;
+        this.isTerminal = isTerminal;
     }
 
     /** Shows a bar for {@code done} of {@code all}. */
@@ -37,7 +37,7 @@ final class Progress implements AutoCloseable {
     }
 
     void show(String line) {
-        if (watched) {
+        if (isTerminal) {
             err.print(CLEAR + NO_WRAP + VisibleText.of(line) + WRAP);
             err.flush();
             shown = true;
@@ -46,7 +46,7 @@ final class Progress implements AutoCloseable {
 
     /** Makes room for a message. */
     void clear() {
-        if (watched) {
+        if (isTerminal) {
             err.print(CLEAR);
             err.flush();
         }

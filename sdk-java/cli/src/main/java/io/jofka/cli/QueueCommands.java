@@ -168,7 +168,7 @@ final class QueueCommands {
                             defaultValue = "20",
                             description = "At most so many records; default: 20.")
                     int max) {
-        Usage.reject(max < 1, "--max must be at least 1");
+        Usage.rejectIf(max < 1, "--max must be at least 1");
         main.out()
                 .list(
                         queues().peek(queue, state, key, max),
@@ -221,7 +221,7 @@ final class QueueCommands {
         }
         Long locked = count.locked();
         main.out()
-                .say(verb
+                .printMessage(verb
                         + NumberFormat.of(count.records(), "record")
                         + (locked == null ? "." : ", but not " + locked + " that workers have."));
     }
@@ -254,13 +254,16 @@ final class QueueCommands {
 
     @Command(description = "Stop delivering records. Locked ones can still be acknowledged.")
     void pause(@Parameters(paramLabel = QUEUE) String queue) {
-        main.out().say("Paused " + change(queue, Map.of("queue.paused", "true")).name() + ".");
+        main.out()
+                .printMessage("Paused "
+                        + change(queue, Map.of("queue.paused", "true")).name() + ".");
     }
 
     @Command(description = "Deliver records again after a pause.")
     void resume(@Parameters(paramLabel = QUEUE) String queue) {
         main.out()
-                .say("Resumed " + change(queue, Map.of("queue.paused", "false")).name() + ".");
+                .printMessage("Resumed "
+                        + change(queue, Map.of("queue.paused", "false")).name() + ".");
     }
 
     @Command(description = "Post the records to a webhook. A new secret is shown only once.")
@@ -319,14 +322,14 @@ final class QueueCommands {
     @Command(name = "stop-push", description = "Stop posting records to the webhook, and forget its secret.")
     void stopPush(@Parameters(paramLabel = QUEUE) String queue) {
         queues().deletePush(queue);
-        main.out().say("Stopped the push of " + queue + ".");
+        main.out().printMessage("Stopped the push of " + queue + ".");
     }
 
     @Command(description = "Delete queues. Their topics and records stay.")
     void delete(@Parameters(paramLabel = QUEUE, arity = "1..*") List<String> names) {
         for (String queue : names) {
             queues().delete(queue);
-            main.out().say("Deleted " + queue + ".");
+            main.out().printMessage("Deleted " + queue + ".");
         }
     }
 
@@ -361,7 +364,7 @@ final class QueueCommands {
                                     "Pass on keys and values with a schema as they are stored, not as plain JSON.")
                     boolean isRaw)
             throws IOException, InterruptedException {
-        main.interruption().allow(maxJobTime);
+        main.interruption().extendGracePeriod(maxJobTime);
         ProgramHandler handler = new ProgramHandler(
                 program, main.interruption(), isRaw ? null : new PlainRecords(main, Optional.empty()));
         queues().get(queue);

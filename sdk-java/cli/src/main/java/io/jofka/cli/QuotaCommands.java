@@ -92,7 +92,8 @@ final class QuotaCommands {
         Map<String, @Nullable Object> rates = new TreeMap<>();
         limits.forEach((name, rate) -> {
             String plain = Units.ofConfig(name, rate);
-            Usage.reject(!plain.matches("-?\\d+(\\.\\d+)?([eE]\\d+)?"), name + " must be a number, not '" + rate + "'");
+            Usage.rejectIf(
+                    !plain.matches("-?\\d+(\\.\\d+)?([eE]\\d+)?"), name + " must be a number, not '" + rate + "'");
             rates.put(name, Double.valueOf(plain));
         });
         show(List.of(quotas().alter(clients.with(rates))));
@@ -109,13 +110,13 @@ final class QuotaCommands {
                     .filter(quota -> clients.with(quota.limits()).equals(quota))
                     .forEach(quota -> quota.limits().keySet().forEach(name -> removed.put(name, null)));
             if (removed.isEmpty()) {
-                main.out().say("There are no limits for these clients.");
+                main.out().printMessage("There are no limits for these clients.");
                 return;
             }
         } else {
             names.forEach(name -> removed.put(name, null));
         }
         quotas().alter(clients.with(removed));
-        main.out().say("Deleted " + String.join(", ", removed.keySet()) + ".");
+        main.out().printMessage("Deleted " + String.join(", ", removed.keySet()) + ".");
     }
 }

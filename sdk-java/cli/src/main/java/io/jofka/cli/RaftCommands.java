@@ -64,7 +64,7 @@ final class RaftCommands {
                     "Let the cluster use the metadata formats of this version, after which no node can go back to an"
                             + " earlier one.")
     void finishUpgrade() {
-        main.out().say("The metadata is at level " + quorum().finishUpgrade() + ".");
+        main.out().printMessage("The metadata is at level " + quorum().finishUpgrade() + ".");
     }
 
     @Command(description = "Transfer the leadership of the quorum to another node.")

@@ -16,7 +16,7 @@ import picocli.CommandLine.Option;
 
 /** Asks the cluster to copy records, page by page, and reports what it could not copy. */
 final class RecordCopy {
-    private static final Pattern PLACE = Pattern.compile("([0-9]{1,9}):([0-9]{1,18})");
+    private static final Pattern PARTITION_OFFSET = Pattern.compile("([0-9]{1,9}):([0-9]{1,18})");
 
     @Option(names = "--record", paramLabel = "PARTITION:OFFSET", description = "Only this record; can be repeated.")
     private List<String> selected = new ArrayList<>();
@@ -44,12 +44,12 @@ final class RecordCopy {
     public record Summary(long copied, long failed, long missedOffsets, long heldBackOffsets) {}
 
     ExitCode run(Main main, String topic, String target, Map<String, String> filters) {
-        Usage.reject(!selected.isEmpty() && !filters.isEmpty(), "give either --record or filters");
+        Usage.rejectIf(!selected.isEmpty() && !filters.isEmpty(), "give either --record or filters");
         CopySpec spec = new CopySpec(
                 target,
                 selected.isEmpty()
                         ? null
-                        : selected.stream().map(RecordCopy::place).toList(),
+                        : selected.stream().map(RecordCopy::parseRecordAddress).toList(),
                 keepsPartitions ? Boolean.TRUE : null);
         boolean atEnd = false;
         try (Progress progress = main.progress()) {
@@ -63,7 +63,7 @@ final class RecordCopy {
             if (copied == 0 || dryRun) {
                 throw e;
             }
-            throw new StoppedException(ExitCode.PARTLY, Main.sentence(e) + " " + howToContinue(), e);
+            throw new StoppedException(ExitCode.PARTLY, Main.errorMessage(e) + " " + howToContinue(), e);
         }
         if (!atEnd) {
             main.warn(howToContinue());
@@ -72,9 +72,9 @@ final class RecordCopy {
         return report(main, target);
     }
 
-    private static PartitionRecord place(String text) {
-        Matcher parts = PLACE.matcher(text);
-        Usage.reject(!parts.matches(), "'" + text + "' is not PARTITION:OFFSET");
+    private static PartitionRecord parseRecordAddress(String text) {
+        Matcher parts = PARTITION_OFFSET.matcher(text);
+        Usage.rejectIf(!parts.matches(), "'" + text + "' is not PARTITION:OFFSET");
         return new PartitionRecord(Integer.parseInt(parts.group(1)), Long.parseLong(parts.group(2)));
     }
 
@@ -111,7 +111,8 @@ final class RecordCopy {
             main.out().json(new Summary(copied, failed, missed, heldBack));
         }
         main.out()
-                .say((dryRun ? "Would copy " : "Copied ") + NumberFormat.of(copied, "record") + " to " + target + ".");
+                .printMessage((dryRun ? "Would copy " : "Copied ") + NumberFormat.of(copied, "record") + " to " + target
+                        + ".");
         if (failed > 0) {
             main.warn("The filter failed on " + NumberFormat.of(failed, "record") + ". " + firstFailure);
         }

@@ -10,23 +10,23 @@ import org.jspecify.annotations.Nullable;
  * not text. Blank lines are skipped unless a line is just a value.
  */
 final class RecordParser {
-    private static final byte[] MARK = "\uFEFF".getBytes(StandardCharsets.UTF_8);
+    private static final byte[] BYTE_ORDER_MARK = "\uFEFF".getBytes(StandardCharsets.UTF_8);
 
     private final String topic;
 
     private final byte @Nullable [] separator;
 
-    private final Consumer<String> remarks;
-    private boolean isRemarked;
+    private final Consumer<String> warnings;
+    private boolean hasWarnedOfEncoding;
     private boolean hasQuotes;
 
     /** {@code separator} is between key and value; null if lines contain only values. */
-    RecordParser(String topic, @Nullable String separator, Consumer<String> remarks) {
+    RecordParser(String topic, @Nullable String separator, Consumer<String> warnings) {
         this.topic = topic;
 
         this.separator = separator == null ? null : bytes(separator);
 
-        this.remarks = remarks;
+        this.warnings = warnings;
     }
 
     /** Tab and zero may be written as in a format of {@code consume}. */
@@ -46,10 +46,12 @@ final class RecordParser {
     @Nullable
     ProducerRecord<byte[], byte[]> record(byte[] line, Location location) {
         if (separator == null) {
-            return valued(null, line, location);
+            return toRecord(null, line, location);
         }
         // joined files have byte order marks in the middle
-        byte[] text = Bytes.indexOf(line, MARK) == 0 ? Bytes.part(line, MARK.length, line.length) : line;
+        byte[] text = Bytes.indexOf(line, BYTE_ORDER_MARK) == 0
+                ? Bytes.part(line, BYTE_ORDER_MARK.length, line.length)
+                : line;
 
         int at = Bytes.indexOf(text, separator);
         if (at < 0) {
@@ -65,10 +67,10 @@ final class RecordParser {
                 && ((at > 0 && text[0] == '"')
                         || (value < text.length && text[value] == '"' && text[text.length - 1] == '"'))) {
             hasQuotes = true;
-            remarks.accept(location.text()
+            warnings.accept(location.text()
                     + " has quotes, which --key-separator keeps; -f csv with --key-field removes those of cells");
         }
-        return valued(key, Bytes.part(text, at + separator.length, text.length), location);
+        return toRecord(key, Bytes.part(text, at + separator.length, text.length), location);
     }
 
     /** Names the place of a line, only when needed. */
@@ -76,10 +78,10 @@ final class RecordParser {
         String text();
     }
 
-    private ProducerRecord<byte[], byte[]> valued(byte @Nullable [] key, byte[] value, Location location) {
-        if (!isRemarked && Utf8.wrongByte(value) >= 0) {
-            isRemarked = true;
-            remarks.accept(location.text() + " is not UTF-8; values are stored unchanged, unless you add --encoding");
+    private ProducerRecord<byte[], byte[]> toRecord(byte @Nullable [] key, byte[] value, Location location) {
+        if (!hasWarnedOfEncoding && Utf8.indexOfInvalidByte(value) >= 0) {
+            hasWarnedOfEncoding = true;
+            warnings.accept(location.text() + " is not UTF-8; values are stored unchanged, unless you add --encoding");
         }
         return new ProducerRecord<>(topic, key, value);
     }

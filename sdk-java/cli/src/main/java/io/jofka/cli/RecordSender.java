@@ -36,8 +36,8 @@ final class RecordSender {
     record Failure(long number, String origin, JofkaException why) {
         /** Whether the record itself is invalid, rather than a problem of the topic or the cluster. */
         boolean isOfRecord() {
-            return why instanceof ProblemException refused
-                    ? refused.problem().status() == 413 || refused.problem().status() == 422
+            return why instanceof ProblemException rejected
+                    ? rejected.problem().status() == 413 || rejected.problem().status() == 422
                     : !why.isRetriable();
         }
 
@@ -98,7 +98,7 @@ final class RecordSender {
     }
 
     static StoppedException stopped(Failure failure, long stored, long sent) {
-        String why = Main.sentence(failure.why());
+        String why = Main.errorMessage(failure.why());
         if (stored == 0) {
             return new StoppedException(
                     ExitCode.of(failure.why()),

@@ -3,10 +3,10 @@ package io.jofka.cli;
 import io.jofka.api.model.BackupChoice;
 import io.jofka.api.model.BackupRestoreSpec;
 import io.jofka.api.model.RestoreReport;
-import io.jofka.cli.backup.BackupFolder;
+import io.jofka.cli.backup.BackupDirectory;
 import io.jofka.cli.backup.BackupResult;
 import io.jofka.cli.backup.ClusterRestore;
-import io.jofka.cli.backup.Obstacles;
+import io.jofka.cli.backup.PreflightErrors;
 import io.jofka.cli.backup.RestoreOptions;
 import io.jofka.cli.backup.TopicSelection;
 import io.jofka.sdk.admin.BackupAdmin;
@@ -119,7 +119,7 @@ final class RestoreCommand implements Callable<Integer> {
             return restoreFromStore();
         }
         reject("a store", "--generation", "--accept-loss", "--at", "--as", "--later-records");
-        Usage.reject(
+        Usage.rejectIf(
                 offsetGap != null && (offsetGap < 0 || offsetGap > RestoreOptions.MAX_GAP),
                 "--offset-gap must be between 0 and " + RestoreOptions.MAX_GAP);
         BackupResult restored;
@@ -128,7 +128,7 @@ final class RestoreCommand implements Callable<Integer> {
                 Progress progress = main.progress()) {
             progress.show("Checking the backup and the cluster");
             ClusterRestore restore = new ClusterRestore(main.admin(), nodes, main.timeout());
-            restored = restore(BackupFolder.open(Path.of(source), new TopicSelection(topics)), restore, progress);
+            restored = restore(BackupDirectory.open(Path.of(source), new TopicSelection(topics)), restore, progress);
             gap = restore.gap();
         }
         if (gap > 0) {
@@ -176,13 +176,13 @@ final class RestoreCommand implements Callable<Integer> {
 
     private void reject(String otherSource, String... options) {
         for (String option : options) {
-            Usage.reject(
+            Usage.rejectIf(
                     Usage.isGiven(command.commandLine().getParseResult(), option),
                     option + " is only for a backup in " + otherSource);
         }
     }
 
-    private BackupResult restore(BackupFolder files, ClusterRestore restore, Progress progress)
+    private BackupResult restore(BackupDirectory files, ClusterRestore restore, Progress progress)
             throws IOException, InterruptedException {
         RestoreOptions options = new RestoreOptions(
                 new TopicSelection(topics),
@@ -199,15 +199,15 @@ final class RestoreCommand implements Callable<Integer> {
                     files,
                     options,
                     all -> (topic, records) -> progress.show(Math.min(records, all), all, "records, now " + topic));
-        } catch (Obstacles.Found e) {
+        } catch (PreflightErrors.PreflightException e) {
             progress.close();
-            e.sentences().forEach(main::warn);
+            e.messages().forEach(main::warn);
             throw e;
         } catch (IOException | JofkaException e) {
             if (!restore.hasChanged()) {
                 throw e;
             }
-            String why = e instanceof JofkaException refused ? Main.sentence(refused) : e.getMessage();
+            String why = e instanceof JofkaException rejected ? Main.errorMessage(rejected) : e.getMessage();
             throw new StoppedException(
                     ExitCode.PARTLY, why + " Not everything is restored; repeat the command to continue.", e);
         }

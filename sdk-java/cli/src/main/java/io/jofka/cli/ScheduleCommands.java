@@ -112,6 +112,6 @@ final class ScheduleCommands {
     @Command(description = "Delete a schedule. Its records stay.")
     void delete(@Parameters(paramLabel = "QUEUE") String queue, @Parameters(paramLabel = "NAME") String name) {
         main.admin().queues().deleteSchedule(queue, name);
-        main.out().say("Deleted " + name + ".");
+        main.out().printMessage("Deleted " + name + ".");
     }
 }

@@ -111,7 +111,7 @@ final class SchemaCommands {
         report(
                 new TreeMap<>(Map.of("compatible", reasons.isEmpty(), "messages", reasons)),
                 "The schema is " + (reasons.isEmpty() ? "" : "not ") + "compatible with " + file.subject() + ".");
-        reasons.forEach(main.out()::say);
+        reasons.forEach(main.out()::printMessage);
         return (reasons.isEmpty() ? ExitCode.DONE : ExitCode.REFUSED).number();
     }
 
@@ -130,7 +130,8 @@ final class SchemaCommands {
         report(
                 versions,
                 (permanent ? "Permanently deleted " : "Soft-deleted ")
-                        + (versions.size() == 1 ? "version " : "versions ") + Column.shown(versions) + " of " + subject
+                        + (versions.size() == 1 ? "version " : "versions ") + Column.formatValue(versions) + " of "
+                        + subject
                         + ".");
     }
 
@@ -144,7 +145,7 @@ final class SchemaCommands {
                     @Nullable
                     String level,
             @Option(names = "--reset", description = RESET) boolean resets) {
-        Usage.reject(resets && level != null, "--set excludes --reset");
+        Usage.rejectIf(resets && level != null, "--set excludes --reset");
         if (level != null) {
             schemas().setCompatibility(subject, level.toUpperCase(Locale.ROOT));
         } else if (resets) {
@@ -164,8 +165,8 @@ final class SchemaCommands {
                     String mode,
             @Option(names = "--force", description = "Set IMPORT although there are versions.") boolean force,
             @Option(names = "--reset", description = RESET) boolean resets) {
-        Usage.reject(resets && mode != null, "--set excludes --reset");
-        Usage.reject(force && !"IMPORT".equalsIgnoreCase(mode), "--force is only for --set IMPORT");
+        Usage.rejectIf(resets && mode != null, "--set excludes --reset");
+        Usage.rejectIf(force && !"IMPORT".equalsIgnoreCase(mode), "--force is only for --set IMPORT");
         if (mode != null) {
             schemas().setMode(subject, mode.toUpperCase(Locale.ROOT), force);
         } else if (resets) {
@@ -181,10 +182,10 @@ final class SchemaCommands {
                         + ".");
     }
 
-    private void report(Object result, String sentence) {
+    private void report(Object result, String message) {
         if (main.out().json()) {
             main.out().json(result);
         }
-        main.out().say(sentence);
+        main.out().printMessage(message);
     }
 }

@@ -55,7 +55,7 @@ final class SchemaFile {
 
     SchemaSpec read(Main main) throws IOException {
         String text = file.toString().equals("-")
-                ? TextFiles.decode(main.in().readNBytes(LineInput.LONGEST))
+                ? TextFiles.decode(main.in().readNBytes(LineInput.MAX_LINE_BYTES))
                 : TextFiles.read(file);
         if (text.isBlank()) {
             throw new IOException(file + ": it is empty");
@@ -84,7 +84,7 @@ final class SchemaFile {
             boolean isAvro = AVRO_MEMBERS.stream().anyMatch(members::containsKey);
             boolean isJson =
                     JSON_MEMBERS.stream().anyMatch(members::containsKey) || "object".equals(members.get("type"));
-            Usage.reject(isAvro == isJson, "the type of the schema is not clear; add --type avro or --type json");
+            Usage.rejectIf(isAvro == isJson, "the type of the schema is not clear; add --type avro or --type json");
             return isAvro ? Type.AVRO : Type.JSON;
         } catch (DataException e) {
             throw new IOException(file + ": " + e.getMessage(), e);
@@ -93,7 +93,7 @@ final class SchemaFile {
 
     private static SchemaReference reference(SchemaAdmin schemas, String name, String target) {
         Matcher parts = REFERENCE.matcher(target);
-        Usage.reject(
+        Usage.rejectIf(
                 name.isEmpty() || !parts.matches(), "a reference has the form NAME=SUBJECT or NAME=SUBJECT:VERSION");
         String version = Objects.requireNonNullElse(parts.group(2), "latest");
         return new SchemaReference(

@@ -63,17 +63,17 @@ final class SearchCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        RecordFormat shown = output.format(main);
+        RecordFormat recordFormat = output.format(main);
         Search<byte[], byte[]> search = main.client().search(config(), Serde.bytes(), Serde.bytes());
         try (Progress progress = main.progress()) {
-            byte[] heading = shown.heading();
+            byte[] heading = recordFormat.heading();
             while (!search.atEnd() && found < most && !main.interruption().requested()) {
                 List<ConsumerRecord<byte[], byte[]>> matches =
                         search.next().stream().limit(most - found).toList();
                 ByteArrayOutputStream lines = new ByteArrayOutputStream();
                 lines.writeBytes(heading);
                 heading = new byte[0];
-                matches.forEach(record -> lines.writeBytes(shown.bytes(record)));
+                matches.forEach(record -> lines.writeBytes(recordFormat.bytes(record)));
                 progress.clear();
                 main.out().records(lines.toByteArray());
                 found += matches.size();
@@ -84,13 +84,13 @@ final class SearchCommand implements Callable<Integer> {
             if (search.cursor().isEmpty()) {
                 throw e;
             }
-            throw new StoppedException(ExitCode.UNREACHABLE, incomplete(search) + " " + Main.sentence(e), e);
+            throw new StoppedException(ExitCode.UNREACHABLE, incomplete(search) + " " + Main.errorMessage(e), e);
         }
         return report(search).number();
     }
 
     private SearchConfig config() {
-        Usage.reject(most < 1, "--max must be at least 1");
+        Usage.rejectIf(most < 1, "--max must be at least 1");
         SearchConfig config = new SearchConfig(topic).maxRecords((int) Math.min(most, PAGE));
         expression.ifPresent(config::where);
         filters.addTo(config);

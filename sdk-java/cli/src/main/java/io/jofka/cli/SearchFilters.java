@@ -58,7 +58,7 @@ final class SearchFilters {
 
     private void checkTimes() {
         Instant first = from.map(SearchFilters::time).orElse(Instant.MIN);
-        Usage.reject(first.isAfter(to.map(SearchFilters::time).orElse(Instant.MAX)), "--from is later than --to");
+        Usage.rejectIf(first.isAfter(to.map(SearchFilters::time).orElse(Instant.MAX)), "--from is later than --to");
     }
 
     private static Instant time(String typed) {

@@ -9,7 +9,7 @@ final class Seconds implements CommandLine.ITypeConverter<Duration> {
     @Override
     public Duration convert(String text) {
         try {
-            Usage.reject(text.startsWith("-"), "'" + text + "' is negative");
+            Usage.rejectIf(text.startsWith("-"), "'" + text + "' is negative");
             return Duration.ofMillis(Units.durationMs(text.matches("[\\d.]+") ? text + "s" : text));
         } catch (IllegalArgumentException e) {
             throw new CommandLine.TypeConversionException(e.getMessage());

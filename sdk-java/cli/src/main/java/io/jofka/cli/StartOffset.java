@@ -46,7 +46,7 @@ record StartOffset(String text) {
     }
 
     /** Whether the consumer's own setting for a missing offset is enough. */
-    boolean isUsual() {
+    boolean isEarliestOrLatest() {
         return atEnd() || text.equals("earliest");
     }
 
@@ -68,12 +68,13 @@ record StartOffset(String text) {
             return new StartOffset(Instant.ofEpochMilli(offset()).toString());
         }
         Map.Entry<TopicPartition, Span> one = spans.entrySet().iterator().next();
-        throw new IllegalArgumentException("offset " + text + " does not exist: " + words(one.getKey(), one.getValue())
-                + (spans.size() > 1 ? ", and the other partitions do not have it either" : "")
-                + ". Write a time as 2026-01-31T08:00:00Z");
+        throw new IllegalArgumentException(
+                "offset " + text + " does not exist: " + describeRange(one.getKey(), one.getValue())
+                        + (spans.size() > 1 ? ", and the other partitions do not have it either" : "")
+                        + ". Write a time as 2026-01-31T08:00:00Z");
     }
 
-    private static String words(TopicPartition partition, Span span) {
+    private static String describeRange(TopicPartition partition, Span span) {
         return "partition " + partition.partition() + " of " + partition.topic() + " has "
                 + (span.first() == span.end()
                         ? "no records, and its next offset is " + span.end()
@@ -87,7 +88,7 @@ record StartOffset(String text) {
     /** Moves the consumer to this offset. Prints a note for each partition that does not have it. */
     void seek(Consumer<?, ?> consumer, Map<TopicPartition, Span> spans, Main main) {
         Set<TopicPartition> all = spans.keySet();
-        if (isUsual()) {
+        if (isEarliestOrLatest()) {
             return;
         }
         if (text.startsWith("-")) {
@@ -98,7 +99,7 @@ record StartOffset(String text) {
             spans.forEach((partition, span) -> {
                 if (!span.has(offset())) {
                     main.err()
-                            .println("note: " + words(partition, span) + "; reading starts at its "
+                            .println("note: " + describeRange(partition, span) + "; reading starts at its "
                                     + (offset() < span.first() ? "first record" : "end"));
                 }
                 consumer.seek(partition, Math.clamp(offset(), span.first(), span.end()));

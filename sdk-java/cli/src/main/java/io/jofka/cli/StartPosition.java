@@ -30,7 +30,7 @@ final class StartPosition {
     void assign(List<String> names, @Nullable List<Integer> partitions, StartOffset start) {
         spans.putAll(spans(topics, names, partitions));
         for (int partition : partitions == null ? List.<Integer>of() : partitions) {
-            Usage.reject(
+            Usage.rejectIf(
                     spans.keySet().stream().noneMatch(one -> one.partition() == partition),
                     "no such partition: " + partition);
         }
@@ -41,7 +41,7 @@ final class StartPosition {
 
     /** Joins the group. The start offset applies to partitions without a committed offset. */
     void subscribe(List<String> names, StartOffset start) {
-        if (start.isUsual()) {
+        if (start.isEarliestOrLatest()) {
             consumer.subscribe(names.toArray(String[]::new));
             return;
         }

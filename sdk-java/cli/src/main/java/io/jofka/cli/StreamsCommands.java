@@ -101,7 +101,7 @@ final class StreamsCommands {
             @Option(names = "--limit", paramLabel = "N", description = "Without a key, how many rows; default: 20.")
                     @Nullable
                     Integer given) {
-        Usage.reject(key != null && given != null, "a key has one row, so it excludes --limit");
+        Usage.rejectIf(key != null && given != null, "a key has one row, so it excludes --limit");
         int limit = Objects.requireNonNullElse(given, 20);
         if (limit < 1) {
             throw new IllegalArgumentException("--limit must be at least 1, not " + limit);

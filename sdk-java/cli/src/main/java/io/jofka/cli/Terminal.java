@@ -9,17 +9,17 @@ final class Terminal {
     private Terminal() {}
 
     /** Whether the input is typed by a user. */
-    static boolean types() {
+    static boolean isStdinTerminal() {
         return KNOWN.contains("in");
     }
 
     /** Whether a user sees the messages. */
-    static boolean shows() {
+    static boolean isStderrTerminal() {
         return KNOWN.contains("err");
     }
 
     /** Whether a user sees the output. */
-    static boolean prints() {
+    static boolean isStdoutTerminal() {
         return KNOWN.contains("out");
     }
 }

@@ -57,7 +57,7 @@ final class TierCommands {
     @Command(description = "Check that a restored cluster no longer needs its source. Changes nothing.")
     void adopt(@Option(names = "--force", description = "Has no effect.") boolean force) {
         main.admin().tier().adopt(force);
-        main.out().say("This cluster no longer needs the source of its restore.");
+        main.out().printMessage("This cluster no longer needs the source of its restore.");
     }
 
     /** Prints the result of a restore from the store. */
@@ -67,7 +67,8 @@ final class TierCommands {
             return;
         }
         List<RestoredPartition> all = report.partitions();
-        out.say(verb + " the backup of " + report.metadataSavedAt() + " from generation " + report.generation() + ": "
+        out.printMessage(verb + " the backup of " + report.metadataSavedAt() + " from generation " + report.generation()
+                + ": "
                 + NumberFormat.of(
                         all.stream().map(RestoredPartition::topic).distinct().count(), "topic") + ", "
                 + NumberFormat.of(report.users(), "user") + ", and the offsets of "
@@ -78,12 +79,12 @@ final class TierCommands {
                 number("PARTITION", RestoredPartition::partition),
                 number("START", RestoredPartition::startOffset),
                 number("END", RestoredPartition::endOffset));
-        out.say("Records and changes after that time are not restored."
+        out.printMessage("Records and changes after that time are not restored."
                 + (all.stream().anyMatch(RestoredPartition::tiered)
                         ? " For those that tiering has uploaded, add --topic NAME --as OTHER --later-records --generation "
                                 + report.generation() + " --at " + report.metadataSavedAt() + "."
                         : ""));
-        report.damage().forEach(sentence -> out.say("Damage: " + sentence));
-        report.notes().forEach(out::say);
+        report.damage().forEach(message -> out.printMessage("Damage: " + message));
+        report.notes().forEach(out::printMessage);
     }
 }

@@ -64,7 +64,7 @@ final class TopicCommands {
         noteSingleReplicas(all);
     }
 
-    /** Without one, nobody notices that replicas are gone. True if the user may not know. */
+    /** Whether a controller is active; without one, replica states are stale. True if the user lacks permission to check. */
     static boolean hasController(Main main) {
         try {
             return main.admin().nodes().list().controller() != null;
@@ -192,7 +192,7 @@ final class TopicCommands {
             main.out().json(made);
         } else {
             main.out()
-                    .say("Created " + topic + " with " + NumberFormat.of(made.partitions(), "partition")
+                    .printMessage("Created " + topic + " with " + NumberFormat.of(made.partitions(), "partition")
                             + " and replication factor " + made.replicationFactor() + ".");
         }
         noteSingleReplicas(List.of(made));
@@ -203,7 +203,7 @@ final class TopicCommands {
             @Parameters(paramLabel = TOPIC) String topic,
             @Parameters(paramLabel = "PARTITIONS", description = "The new number of partitions.") int partitions) {
         Topic changed = topics().update(topic, new TopicPatch(partitions, null));
-        main.out().say(topic + " now has " + NumberFormat.of(changed.partitions(), "partition") + ".");
+        main.out().printMessage(topic + " now has " + NumberFormat.of(changed.partitions(), "partition") + ".");
     }
 
     @Command(description = "Delete topics and all their records.")
@@ -215,7 +215,7 @@ final class TopicCommands {
                 main.out().details(topics().planDelete(topic));
             } else {
                 topics().delete(topic);
-                main.out().say("Deleted " + topic + ".");
+                main.out().printMessage("Deleted " + topic + ".");
             }
         }
     }
@@ -229,8 +229,8 @@ final class TopicCommands {
             main.out().json(result);
         }
         main.out()
-                .say((dryRun ? "Would delete " : "Deleted ") + NumberFormat.of(result.deletedOffsets(), "record")
-                        + " of " + topic + ".");
+                .printMessage((dryRun ? "Would delete " : "Deleted ")
+                        + NumberFormat.of(result.deletedOffsets(), "record") + " of " + topic + ".");
     }
 
     @Command(

@@ -21,7 +21,7 @@ final class Training {
 
     public static void main(String[] arguments) throws IOException {
         HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        server.createContext("/", Training::answer);
+        server.createContext("/", Training::respond);
         server.start();
         String address = "http://127.0.0.1:" + server.getAddress().getPort();
         run("topic", "list", "--server", address);
@@ -39,7 +39,7 @@ final class Training {
                 .run(arguments);
     }
 
-    private static void answer(HttpExchange exchange) throws IOException {
+    private static void respond(HttpExchange exchange) throws IOException {
         byte[] body = TOPICS.getBytes(StandardCharsets.UTF_8);
         exchange.getResponseHeaders().add("Content-Type", "application/json");
         exchange.sendResponseHeaders(200, body.length);

@@ -92,18 +92,18 @@ final class TypedSender implements AutoCloseable {
                 count(topic.send(records.subList(0, count), encoding));
             }
         } catch (JofkaException e) {
-            if (e instanceof ProblemException refused && !e.isOutcomeUnknown()) {
-                stopAtInvalid(refused, count);
+            if (e instanceof ProblemException rejected && !e.isOutcomeUnknown()) {
+                stopAtInvalid(rejected, count);
             }
-            String why = Main.sentence(e)
+            String why = Main.errorMessage(e)
                     + (count == 1 ? "" : " The request had " + NumberFormat.of(count, "record") + " from there on.");
             throw stopped(0, why, ExitCode.of(e), e);
         }
     }
 
     /** Returns only if the problem points to no record. */
-    private void stopAtInvalid(ProblemException refused, int count) {
-        for (Problem.Pointer error : refused.problem().errors()) {
+    private void stopAtInvalid(ProblemException rejected, int count) {
+        for (Problem.Pointer error : rejected.problem().errors()) {
             Matcher pointer = POINTER.matcher(error.pointer());
             int index = pointer.matches() ? Integer.parseInt(pointer.group(1)) : count;
             if (index < count) {
@@ -113,7 +113,7 @@ final class TypedSender implements AutoCloseable {
                         : "";
                 String detail =
                         error.detail().replace("valueSchemaId", "--schema-id").replace("valueMessage", "--message");
-                throw stopped(index, detail.replaceFirst("\\.?$", ".") + advice, ExitCode.REFUSED, refused);
+                throw stopped(index, detail.replaceFirst("\\.?$", ".") + advice, ExitCode.REFUSED, rejected);
             }
         }
     }

@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 
 /** Gives partitions without a leader the replica with the most records. */
 record UncleanElections(Main main) {
-    private static final ElectionSpec MOST_RECORDS = new ElectionSpec(null, true, null);
+    private static final ElectionSpec MAX_RECORDS = new ElectionSpec(null, true, null);
 
     /** Returns whether no partition was skipped. */
     boolean run(boolean acceptsLoss) {
@@ -48,7 +48,7 @@ record UncleanElections(Main main) {
                     brokers.stream().filter(Node::fenced).map(Node::id).forEach(missing::add);
                 }
                 if (online.containsAll(missing)) {
-                    ElectionResult plan = topics.planElection(partition.topic(), partition.partition(), MOST_RECORDS);
+                    ElectionResult plan = topics.planElection(partition.topic(), partition.partition(), MAX_RECORDS);
                     plan.candidates().stream()
                             .filter(candidate -> candidate.logEndOffset() != null)
                             .map(ElectionCandidate::node)

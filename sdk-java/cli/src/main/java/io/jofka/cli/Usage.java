@@ -11,7 +11,7 @@ import picocli.CommandLine.ParseResult;
 final class Usage {
     private Usage() {}
 
-    static void reject(boolean isWrong, String reason) {
+    static void rejectIf(boolean isWrong, String reason) {
         if (isWrong) {
             throw new IllegalArgumentException(reason);
         }
@@ -26,7 +26,7 @@ final class Usage {
                         ? argument.originalStringValues()
                         : List.<String>of()) {
                     String name = pair.split("=", 2)[0];
-                    reject(!names.add(name), name + " is given twice");
+                    rejectIf(!names.add(name), name + " is given twice");
                 }
             }
         }

@@ -47,7 +47,7 @@ final class UserCommands {
     @Command(description = "Delete a user.")
     void delete(@Parameters(paramLabel = USER) String user) {
         users().delete(user);
-        main.out().say("User " + user + " was deleted.");
+        main.out().printMessage("User " + user + " was deleted.");
     }
 
     @Command(description = "Show as whom you are logged in.")

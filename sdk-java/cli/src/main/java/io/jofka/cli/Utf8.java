@@ -10,7 +10,7 @@ final class Utf8 {
     private Utf8() {}
 
     /** Returns the position of the first invalid byte; -1 if there is none. */
-    static int wrongByte(byte[] bytes) {
+    static int indexOfInvalidByte(byte[] bytes) {
         if (isAscii(bytes)) {
             return -1;
         }
@@ -39,7 +39,7 @@ final class Utf8 {
 
     /** @throws IllegalArgumentException if the bytes are not UTF-8, for example because they use an old code page */
     static String text(byte[] bytes) {
-        int wrong = wrongByte(bytes);
+        int wrong = indexOfInvalidByte(bytes);
         if (wrong >= 0) {
             throw new IllegalArgumentException(String.format(
                     "byte %,d (0x%02x) is not UTF-8. Name the encoding, for example with --encoding windows-1252",

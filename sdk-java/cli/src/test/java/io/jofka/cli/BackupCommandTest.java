@@ -32,15 +32,15 @@ class BackupCommandTest {
     private final AtomicInteger fetches = new AtomicInteger();
 
     @Test
-    void aLowerLastStableOffsetDoesNotShortenTheBackup(@TempDir Path folder) throws IOException {
+    void aLowerLastStableOffsetDoesNotShortenTheBackup(@TempDir Path directory) throws IOException {
         HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        server.createContext("/", this::answer);
+        server.createContext("/", this::respond);
         server.start();
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (PrintStream out = new PrintStream(bytes, true, StandardCharsets.UTF_8)) {
             String address = "http://127.0.0.1:" + server.getAddress().getPort();
             int exit = new Main(new ByteArrayInputStream(new byte[0]), out, out)
-                    .run("backup", folder.toString(), "--server", address);
+                    .run("backup", directory.toString(), "--server", address);
             assertThat(bytes.toString(StandardCharsets.UTF_8), startsWith("Saved 1 topic with 3 records"));
             assertThat(exit, is(0));
         } finally {
@@ -48,7 +48,7 @@ class BackupCommandTest {
         }
     }
 
-    private void answer(HttpExchange exchange) throws IOException {
+    private void respond(HttpExchange exchange) throws IOException {
         String target = exchange.getRequestURI().toString();
         byte[] body = target.contains("/fetch") ? nextBatch() : json(target).getBytes(StandardCharsets.UTF_8);
         exchange.sendResponseHeaders(target.startsWith("/api/") ? 200 : 404, body.length);

@@ -40,13 +40,13 @@ class HistogramTest {
         for (int i = 0; i < 30; i++) {
             histogram.add(i < 10 ? 20 : 100);
         }
-        assertThat(histogram.drawn(), containsString("33.3 %"));
-        assertThat(histogram.drawn(), containsString("66.7 %"));
-        assertThat(histogram.drawn(), containsString("p50 103 us"));
+        assertThat(histogram.render(), containsString("33.3 %"));
+        assertThat(histogram.render(), containsString("66.7 %"));
+        assertThat(histogram.render(), containsString("p50 103 us"));
     }
 
     @Test
     void nothingIsNoFault() {
-        assertThat(histogram.drawn(), containsString("max 0 us"));
+        assertThat(histogram.render(), containsString("max 0 us"));
     }
 }

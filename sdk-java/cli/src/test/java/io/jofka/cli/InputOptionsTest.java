@@ -60,7 +60,7 @@ class InputOptionsTest {
         return read;
     }
 
-    private String refusal(byte[] content, String... options) {
+    private String rejection(byte[] content, String... options) {
         return String.valueOf(
                 assertThrows(Exception.class, () -> read(content, options)).getMessage());
     }
@@ -111,7 +111,7 @@ class InputOptionsTest {
         "'id,a\n1,\"x\"y\"\n', quote"
     })
     void aTableThatIsAmbiguousIsRefused(String text, String cause) {
-        assertThat(refusal(utf8(text), "-f", "csv"), containsString(cause));
+        assertThat(rejection(utf8(text), "-f", "csv"), containsString(cause));
     }
 
     @Test
@@ -125,8 +125,8 @@ class InputOptionsTest {
         assertThat(
                 read(text.getBytes(StandardCharsets.ISO_8859_1), "-f", "csv", "--encoding", "windows-1252"),
                 contains(ROW));
-        assertThat(refusal(text.getBytes(StandardCharsets.ISO_8859_1), "-f", "csv"), containsString("--encoding"));
-        assertThat(refusal(text.getBytes(StandardCharsets.UTF_16LE)), containsString("UTF-16LE"));
+        assertThat(rejection(text.getBytes(StandardCharsets.ISO_8859_1), "-f", "csv"), containsString("--encoding"));
+        assertThat(rejection(text.getBytes(StandardCharsets.UTF_16LE)), containsString("UTF-16LE"));
         assertThrows(EOFException.class, () -> read(Arrays.copyOf(packed.toByteArray(), packed.size() - 9)));
     }
 
@@ -145,7 +145,7 @@ class InputOptionsTest {
             assertThrows(IOException.class, () -> read(cut));
         }
         both[size] = 'x';
-        assertThat(refusal(both), containsString("not gzip"));
+        assertThat(rejection(both), containsString("not gzip"));
     }
 
     @Test
@@ -166,7 +166,7 @@ class InputOptionsTest {
     @Test
     void aKeyThatUtf8CannotStoreIsRefused() {
         assertThat(
-                refusal(utf8("{\"id\":\"\\ud800\"}"), "-f", "values", "--key-field", "id"),
+                rejection(utf8("{\"id\":\"\\ud800\"}"), "-f", "values", "--key-field", "id"),
                 containsString("surrogate"));
     }
 
@@ -188,8 +188,8 @@ class InputOptionsTest {
     void binaryFilesAreRefused() {
         byte[] noise = new byte[4_000];
         new Random(1).nextBytes(noise);
-        assertThat(refusal(noise), containsString("--format whole"));
-        assertThat(refusal(utf8("PK\3\4sheet"), "-f", "csv"), containsString("save a spreadsheet as CSV"));
+        assertThat(rejection(noise), containsString("--format whole"));
+        assertThat(rejection(utf8("PK\3\4sheet"), "-f", "csv"), containsString("save a spreadsheet as CSV"));
     }
 
     @ParameterizedTest
@@ -203,7 +203,7 @@ class InputOptionsTest {
     @ValueSource(
             strings = {"[1,2", "[1 2]", "[1,]", "{\"a\":1\n{\"a\":2}", "{\"a\":\"x\n\"}", "[1]\n[2]", "{a:1}", "}"})
     void brokenJsonIsRefused(String text) {
-        assertThat(refusal(utf8(text), "-f", "values"), matchesPattern(".*(closed|comma|follows|Invalid JSON).*"));
+        assertThat(rejection(utf8(text), "-f", "values"), matchesPattern(".*(closed|comma|follows|Invalid JSON).*"));
     }
 
     @ParameterizedTest

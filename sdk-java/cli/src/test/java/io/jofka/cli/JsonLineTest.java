@@ -88,8 +88,8 @@ class JsonLineTest {
                 "{\"headers\":7}"
             })
     void aMemberOfAnotherKindIsNamed(String line) {
-        IllegalArgumentException refused = assertThrows(IllegalArgumentException.class, () -> read("t", line));
-        assertThat(refused.getMessage(), containsString(line.substring(2, line.indexOf(':') - 1)));
+        IllegalArgumentException rejected = assertThrows(IllegalArgumentException.class, () -> read("t", line));
+        assertThat(rejected.getMessage(), containsString(line.substring(2, line.indexOf(':') - 1)));
     }
 
     @Test

@@ -33,9 +33,9 @@ class StartOffsetTest {
     @ParameterizedTest
     @ValueSource(strings = {"301", "1767225600"})
     void anOffsetThatNoPartitionHasIsRefused(String text) {
-        IllegalArgumentException refused = assertThrows(
+        IllegalArgumentException rejected = assertThrows(
                 IllegalArgumentException.class, () -> StartOffset.of(text).within(SPANS));
-        assertThat(refused.getMessage(), containsString("offset " + text + " does not exist"));
+        assertThat(rejected.getMessage(), containsString("offset " + text + " does not exist"));
     }
 
     @ParameterizedTest

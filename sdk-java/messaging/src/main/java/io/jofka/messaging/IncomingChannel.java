@@ -1,6 +1,6 @@
 package io.jofka.messaging;
 
-import io.jofka.messaging.Deliveries.Delivery;
+import io.jofka.messaging.AckTracker.Delivery;
 import io.jofka.sdk.Consumer;
 import io.jofka.sdk.ConsumerConfig;
 import io.jofka.sdk.ConsumerRecord;
@@ -38,12 +38,12 @@ final class IncomingChannel implements Subscription, RebalanceListener {
     private static final Logger LOG = System.getLogger("io.jofka.messaging");
 
     /** How long the thread delivers or polls before it turns to commits and to the group. */
-    private static final Duration TURN = Duration.ofMillis(500);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
-    private static final Duration OVERDUE = Duration.ofMinutes(1);
+    private static final Duration ACK_WARNING_DELAY = Duration.ofMinutes(1);
 
     /** For the last commit and for leaving the group. */
-    private static final Duration LEAVING = Duration.ofSeconds(30);
+    private static final Duration LEAVE_TIMEOUT = Duration.ofSeconds(30);
 
     private final Settings settings;
     private final Subscriber<? super Message<?>> subscriber;
@@ -59,7 +59,7 @@ final class IncomingChannel implements Subscription, RebalanceListener {
     private long warnedNanos = System.nanoTime();
 
     // guarded by this
-    private final Deliveries deliveries = new Deliveries();
+    private final AckTracker deliveries = new AckTracker();
     private long demand;
     private boolean isInSubscriber;
     private boolean isStopping;
@@ -181,7 +181,7 @@ final class IncomingChannel implements Subscription, RebalanceListener {
             while (!isStopping()) {
                 poll();
                 deliver();
-                if (System.nanoTime() - committedNanos >= TURN.toNanos()) {
+                if (System.nanoTime() - committedNanos >= POLL_INTERVAL.toNanos()) {
                     commit();
                     warnOfOverdue();
                 }
@@ -211,7 +211,7 @@ final class IncomingChannel implements Subscription, RebalanceListener {
         } else {
             consumer.pause(consumer.assignment());
         }
-        List<ConsumerRecord<Object, Object>> records = consumer.poll(polled.isEmpty() ? TURN : Duration.ZERO);
+        List<ConsumerRecord<Object, Object>> records = consumer.poll(polled.isEmpty() ? POLL_INTERVAL : Duration.ZERO);
         synchronized (this) {
             for (ConsumerRecord<Object, Object> record : records) {
                 deliveries.read(record.topicPartition(), record.offset());
@@ -228,7 +228,7 @@ final class IncomingChannel implements Subscription, RebalanceListener {
     }
 
     private void deliver() {
-        long endNanos = System.nanoTime() + TURN.toNanos();
+        long endNanos = System.nanoTime() + POLL_INTERVAL.toNanos();
         while (!polled.isEmpty() && endNanos - System.nanoTime() > 0) {
             Message<?> message = next(endNanos);
             if (message == null) {
@@ -313,7 +313,7 @@ final class IncomingChannel implements Subscription, RebalanceListener {
     }
 
     private synchronized void warnOfOverdue() {
-        long dueNanos = System.nanoTime() - OVERDUE.toNanos();
+        long dueNanos = System.nanoTime() - ACK_WARNING_DELAY.toNanos();
         if (warnedNanos - dueNanos < 0) {
             deliveries.openSince(dueNanos).ifPresent(delivery -> {
                 warnedNanos = System.nanoTime();
@@ -379,7 +379,7 @@ final class IncomingChannel implements Subscription, RebalanceListener {
                     thread.interrupt();
                 }
             }
-            thread.join(LEAVING.toMillis());
+            thread.join(LEAVE_TIMEOUT.toMillis());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

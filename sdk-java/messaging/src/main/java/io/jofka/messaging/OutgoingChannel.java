@@ -81,8 +81,8 @@ final class OutgoingChannel implements Subscriber<Message<?>> {
     private void send(Message<?> message) {
         try {
             producer.send(record(message.getPayload()), (stored, why) -> outcomes.execute(() -> settle(message, why)));
-        } catch (RuntimeException refused) {
-            outcomes.execute(() -> settle(message, refused));
+        } catch (RuntimeException rejected) {
+            outcomes.execute(() -> settle(message, rejected));
         }
     }
 
@@ -141,15 +141,15 @@ final class OutgoingChannel implements Subscriber<Message<?>> {
         if (source != null) {
             source.cancel();
         }
-        producer.close(end(sends) ? closeTimeout : Duration.ZERO);
-        boolean isSettled = end(sends);
-        if (!end(outcomes) || !isSettled) {
+        producer.close(shutDownAndAwait(sends) ? closeTimeout : Duration.ZERO);
+        boolean isSettled = shutDownAndAwait(sends);
+        if (!shutDownAndAwait(outcomes) || !isSettled) {
             LOG.log(Level.WARNING, "An acknowledgement of the channel '" + name + "' has not returned.");
         }
     }
 
-    /** Returns whether its tasks have ended in time. */
-    private boolean end(ExecutorService thread) {
+    /** Shuts the executor down, and returns whether its tasks have ended in time. */
+    private boolean shutDownAndAwait(ExecutorService thread) {
         thread.shutdown();
         try {
             return thread.awaitTermination(closeTimeout.toMillis(), TimeUnit.MILLISECONDS);

@@ -14,14 +14,14 @@ import java.util.List;
 public final class AclAdmin {
     private static final AclFilter ALL = new AclFilter(null, null, null, null, null, null, null);
 
-    private final Calls calls;
+    private final AdminRequests calls;
 
-    AclAdmin(Calls calls) {
+    AclAdmin(AdminRequests calls) {
         this.calls = calls;
     }
 
     public List<Acl> list() {
-        return calls.all(AclPage.class, "/acls", AclPage::items, AclPage::nextPageToken);
+        return calls.getAllPages(AclPage.class, "/acls", AclPage::items, AclPage::nextPageToken);
     }
 
     /** Returns the ACLs that a filter selects. */
@@ -34,7 +34,7 @@ public final class AclAdmin {
 
     /** Creates ACLs, and returns them complete. Those that exist already are no error. */
     public List<Acl> create(List<Acl> acls) {
-        return calls.repeatable(AclList.class, "POST", "/acls", new AclList(acls))
+        return calls.sendIdempotent(AclList.class, "POST", "/acls", new AclList(acls))
                 .items();
     }
 

@@ -31,7 +31,7 @@ public final class Admin {
 
     /** Used by {@code JofkaClient.admin()}. */
     public Admin(Nodes cluster) {
-        Calls calls = new Calls(cluster);
+        AdminRequests calls = new AdminRequests(cluster);
         this.topics = new TopicAdmin(calls);
         this.groups = new GroupAdmin(calls);
         this.queues = new QueueAdmin(calls);

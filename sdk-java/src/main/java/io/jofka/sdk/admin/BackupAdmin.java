@@ -19,9 +19,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Backups in the cluster's object store, and cuts for backups by clients. See {@link Admin} for what all calls have in common. */
 public final class BackupAdmin {
-    private final Calls calls;
+    private final AdminRequests calls;
 
-    BackupAdmin(Calls calls) {
+    BackupAdmin(AdminRequests calls) {
         this.calls = calls;
     }
 
@@ -31,28 +31,28 @@ public final class BackupAdmin {
 
     /** @param url null for the cluster's own store */
     public List<BackupInfo> list(@Nullable String url) {
-        return calls.get(BackupList.class, url == null ? "/backups" : Calls.path("/backups?url={}", url))
+        return calls.get(BackupList.class, url == null ? "/backups" : AdminRequests.path("/backups?url={}", url))
                 .items();
     }
 
     /** Backs up the cluster to its store. Like {@link #verify} and {@link #restore}, it waits up to a day. */
     public BackupInfo create() {
-        return calls.lengthy(BackupInfo.class, "/backups", null);
+        return calls.postLongRunning(BackupInfo.class, "/backups", null);
     }
 
     /** Reads everything that a restore would need. */
     public BackupInfo verify(BackupChoice backup) {
-        return calls.lengthy(BackupInfo.class, "/backups/verify", backup);
+        return calls.postLongRunning(BackupInfo.class, "/backups/verify", backup);
     }
 
     /** Repeat the call if it fails. */
     public RestoreReport restore(BackupRestoreSpec spec) {
-        return calls.lengthy(RestoreReport.class, "/backups/restore", spec);
+        return calls.postLongRunning(RestoreReport.class, "/backups/restore", spec);
     }
 
     /** Returns what {@link #restore} would do. */
     public RestoreReport planRestore(BackupRestoreSpec spec) {
-        return calls.lengthy(RestoreReport.class, "/backups/restore?dryRun=true", spec);
+        return calls.postLongRunning(RestoreReport.class, "/backups/restore?dryRun=true", spec);
     }
 
     /** Pauses the compaction of the topics for two minutes. */
@@ -61,12 +61,12 @@ public final class BackupAdmin {
     }
 
     public BackupCut cut(List<String> topics) {
-        return calls.repeatable(BackupCut.class, "POST", "/backups/cuts", new BackupCutSpec(topics));
+        return calls.sendIdempotent(BackupCut.class, "POST", "/backups/cuts", new BackupCutSpec(topics));
     }
 
     /** The queue must be paused, and reset to the offsets of the cut. */
     public void restoreOpenRecords(String queue, OpenRecordsPage page) {
-        calls.change("POST", Calls.path("/queues/{}/open-records", queue), page);
+        calls.change("POST", AdminRequests.path("/queues/{}/open-records", queue), page);
     }
 
     /** Call after the records are restored. */
@@ -76,7 +76,7 @@ public final class BackupAdmin {
 
     /** Returns the number of the restore. */
     public long restoreKeys(BackupKeys keys) {
-        return Objects.requireNonNull(calls.repeatable(BackupKeys.class, "POST", "/backups/keys", keys)
+        return Objects.requireNonNull(calls.sendIdempotent(BackupKeys.class, "POST", "/backups/keys", keys)
                 .restore());
     }
 

@@ -1,14 +1,14 @@
 package io.jofka.sdk.admin;
 
-import static io.jofka.sdk.admin.Calls.path;
+import static io.jofka.sdk.admin.AdminRequests.path;
 
 import io.jofka.api.model.EventPage;
 
 /** Events of the cluster, as seen by one node. See {@link Admin} for what all calls have in common. */
 public final class EventLog {
-    private final Calls calls;
+    private final AdminRequests calls;
 
-    EventLog(Calls calls) {
+    EventLog(AdminRequests calls) {
         this.calls = calls;
     }
 

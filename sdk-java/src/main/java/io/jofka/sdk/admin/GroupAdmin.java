@@ -1,6 +1,6 @@
 package io.jofka.sdk.admin;
 
-import static io.jofka.sdk.admin.Calls.path;
+import static io.jofka.sdk.admin.AdminRequests.path;
 
 import io.jofka.api.model.Group;
 import io.jofka.api.model.GroupLag;
@@ -20,15 +20,15 @@ public final class GroupAdmin {
     private static final String GROUP = "/groups/{}";
     private static final String OFFSETS = "/groups/{}/offsets";
 
-    private final Calls calls;
+    private final AdminRequests calls;
 
-    GroupAdmin(Calls calls) {
+    GroupAdmin(AdminRequests calls) {
         this.calls = calls;
     }
 
     /** Returns all groups, sorted by name. */
     public List<Group> list() {
-        return calls.all(GroupPage.class, "/groups", GroupPage::items, GroupPage::nextPageToken);
+        return calls.getAllPages(GroupPage.class, "/groups", GroupPage::items, GroupPage::nextPageToken);
     }
 
     public Group get(String group) {
@@ -52,7 +52,7 @@ public final class GroupAdmin {
     }
 
     public List<Member> members(String group) {
-        return calls.all(
+        return calls.getAllPages(
                 MemberPage.class, path("/groups/{}/members", group), MemberPage::items, MemberPage::nextPageToken);
     }
 
@@ -67,7 +67,7 @@ public final class GroupAdmin {
 
     /** Returns the committed offsets of a group. */
     public List<GroupOffset> offsets(String group) {
-        return calls.all(
+        return calls.getAllPages(
                 GroupOffsetPage.class, path(OFFSETS, group), GroupOffsetPage::items, GroupOffsetPage::nextPageToken);
     }
 

@@ -1,15 +1,15 @@
 package io.jofka.sdk.admin;
 
-import static io.jofka.sdk.admin.Calls.path;
+import static io.jofka.sdk.admin.AdminRequests.path;
 
 import io.jofka.api.model.FaultSpec;
 import io.jofka.api.model.Lab;
 
 /** The failure lab, if it is enabled. See {@link Admin} for what all calls have in common. */
 public final class LabAdmin {
-    private final Calls calls;
+    private final AdminRequests calls;
 
-    LabAdmin(Calls calls) {
+    LabAdmin(AdminRequests calls) {
         this.calls = calls;
     }
 
@@ -20,7 +20,7 @@ public final class LabAdmin {
 
     /** Ends all faults on all nodes. */
     public Lab healAll() {
-        return calls.repeatable(Lab.class, "POST", "/lab/heal", null);
+        return calls.sendIdempotent(Lab.class, "POST", "/lab/heal", null);
     }
 
     /**
@@ -33,7 +33,7 @@ public final class LabAdmin {
 
     /** Cuts or delays the link between two nodes, or makes it lossy. */
     public Lab disturbLink(int from, int to, FaultSpec fault) {
-        return calls.repeatable(Lab.class, "PUT", path("/lab/links/{}/{}", from, to), fault);
+        return calls.sendIdempotent(Lab.class, "PUT", path("/lab/links/{}/{}", from, to), fault);
     }
 
     public void healLink(int from, int to) {

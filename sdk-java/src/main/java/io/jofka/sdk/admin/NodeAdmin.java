@@ -1,6 +1,6 @@
 package io.jofka.sdk.admin;
 
-import static io.jofka.sdk.admin.Calls.path;
+import static io.jofka.sdk.admin.AdminRequests.path;
 
 import io.jofka.api.model.ConfigEntry;
 import io.jofka.api.model.ConfigPage;
@@ -22,9 +22,9 @@ public final class NodeAdmin {
     /** Stands for all nodes in the path of their configurations. */
     private static final String ALL = "default";
 
-    private final Calls calls;
+    private final AdminRequests calls;
 
-    NodeAdmin(Calls calls) {
+    NodeAdmin(AdminRequests calls) {
         this.calls = calls;
     }
 
@@ -83,21 +83,21 @@ public final class NodeAdmin {
 
     /** Moves all partition leaders off a node, until {@link #resume}. */
     public Node drain(int node) {
-        return calls.repeatable(Node.class, "POST", path("/nodes/{}/drain", node), null);
+        return calls.sendIdempotent(Node.class, "POST", path("/nodes/{}/drain", node), null);
     }
 
     /** Lets a drained node lead again, or cancels a decommission. */
     public Node resume(int node) {
-        return calls.repeatable(Node.class, "POST", path("/nodes/{}/resume", node), null);
+        return calls.sendIdempotent(Node.class, "POST", path("/nodes/{}/resume", node), null);
     }
 
     /** Starts moving all replicas off a node for good. {@link #decommission} reports the progress. */
     public Decommission beginDecommission(int node) {
-        return calls.repeatable(Decommission.class, "POST", path("/nodes/{}/decommission", node), null);
+        return calls.sendIdempotent(Decommission.class, "POST", path("/nodes/{}/decommission", node), null);
     }
 
     public Decommission planDecommission(int node) {
-        return calls.repeatable(Decommission.class, "POST", path("/nodes/{}/decommission?dryRun=true", node), null);
+        return calls.sendIdempotent(Decommission.class, "POST", path("/nodes/{}/decommission?dryRun=true", node), null);
     }
 
     /** Returns the progress of a decommission. Fails with {@code UNKNOWN_NODE} once the node is gone. */
@@ -112,7 +112,7 @@ public final class NodeAdmin {
 
     /** Returns what {@link #reassign} would move. */
     public ReassignmentPage planReassign(ReassignmentSpec spec) {
-        return calls.repeatable(ReassignmentPage.class, "POST", "/reassignments?dryRun=true", spec);
+        return calls.sendIdempotent(ReassignmentPage.class, "POST", "/reassignments?dryRun=true", spec);
     }
 
     /** The moves in progress, at most 1,000. */

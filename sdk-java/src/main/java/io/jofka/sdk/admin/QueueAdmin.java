@@ -1,6 +1,6 @@
 package io.jofka.sdk.admin;
 
-import static io.jofka.sdk.admin.Calls.path;
+import static io.jofka.sdk.admin.AdminRequests.path;
 
 import io.jofka.api.model.DeadRecords;
 import io.jofka.api.model.JobStatus;
@@ -28,15 +28,15 @@ public final class QueueAdmin {
     private static final String QUEUE = "/queues/{}";
     private static final int PAGE = 1_000;
 
-    private final Calls calls;
+    private final AdminRequests calls;
 
-    QueueAdmin(Calls calls) {
+    QueueAdmin(AdminRequests calls) {
         this.calls = calls;
     }
 
     /** Returns all queues, sorted by name. */
     public List<QueueInfo> list() {
-        return calls.all(QueuePage.class, "/queues", QueuePage::items, QueuePage::nextPageToken);
+        return calls.getAllPages(QueuePage.class, "/queues", QueuePage::items, QueuePage::nextPageToken);
     }
 
     public QueueInfo get(String queue) {
@@ -50,7 +50,7 @@ public final class QueueAdmin {
 
     /** Creates or changes a queue. */
     public QueueInfo set(String queue, QueueSpec spec) {
-        return calls.repeatable(QueueInfo.class, "PUT", path(QUEUE, queue), spec);
+        return calls.sendIdempotent(QueueInfo.class, "PUT", path(QUEUE, queue), spec);
     }
 
     /** Deletes a queue with its configuration and push. Its topics stay. */
@@ -150,7 +150,7 @@ public final class QueueAdmin {
 
     /** Creates or replaces a schedule. */
     public ScheduleInfo setSchedule(String queue, String name, ScheduleSpec spec) {
-        return calls.repeatable(ScheduleInfo.class, "PUT", path("/queues/{}/schedules/{}", queue, name), spec);
+        return calls.sendIdempotent(ScheduleInfo.class, "PUT", path("/queues/{}/schedules/{}", queue, name), spec);
     }
 
     public void deleteSchedule(String queue, String name) {

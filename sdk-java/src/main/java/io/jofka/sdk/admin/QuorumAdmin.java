@@ -1,6 +1,6 @@
 package io.jofka.sdk.admin;
 
-import static io.jofka.sdk.admin.Calls.path;
+import static io.jofka.sdk.admin.AdminRequests.path;
 
 import io.jofka.api.model.MetadataLevel;
 import io.jofka.api.model.RaftSnapshot;
@@ -9,9 +9,9 @@ import io.jofka.api.model.TransferSpec;
 
 /** The quorum that keeps the metadata log. See {@link Admin} for what all calls have in common. */
 public final class QuorumAdmin {
-    private final Calls calls;
+    private final AdminRequests calls;
 
-    QuorumAdmin(Calls calls) {
+    QuorumAdmin(AdminRequests calls) {
         this.calls = calls;
     }
 
@@ -22,7 +22,7 @@ public final class QuorumAdmin {
 
     /** Writes a metadata snapshot now. */
     public RaftSnapshot createSnapshot() {
-        return calls.repeatable(RaftSnapshot.class, "POST", "/raft/snapshots", null);
+        return calls.sendIdempotent(RaftSnapshot.class, "POST", "/raft/snapshots", null);
     }
 
     /**
@@ -30,7 +30,7 @@ public final class QuorumAdmin {
      * Returns the new level of the metadata.
      */
     public int finishUpgrade() {
-        return calls.repeatable(MetadataLevel.class, "POST", "/raft/finish-upgrade", null)
+        return calls.sendIdempotent(MetadataLevel.class, "POST", "/raft/finish-upgrade", null)
                 .level();
     }
 

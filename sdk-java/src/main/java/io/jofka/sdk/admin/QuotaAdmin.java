@@ -8,18 +8,18 @@ import java.util.List;
 public final class QuotaAdmin {
     private static final String QUOTAS = "/quotas";
 
-    private final Calls calls;
+    private final AdminRequests calls;
 
-    QuotaAdmin(Calls calls) {
+    QuotaAdmin(AdminRequests calls) {
         this.calls = calls;
     }
 
     public List<Quota> list() {
-        return calls.all(QuotaPage.class, QUOTAS, QuotaPage::items, QuotaPage::nextPageToken);
+        return calls.getAllPages(QuotaPage.class, QUOTAS, QuotaPage::items, QuotaPage::nextPageToken);
     }
 
     /** Sets the limits that have a value and removes those that are null. Returns all limits of these clients. */
     public Quota alter(Quota changes) {
-        return calls.repeatable(Quota.class, "PATCH", QUOTAS, changes);
+        return calls.sendIdempotent(Quota.class, "PATCH", QUOTAS, changes);
     }
 }

@@ -1,6 +1,6 @@
 package io.jofka.sdk.admin;
 
-import static io.jofka.sdk.admin.Calls.path;
+import static io.jofka.sdk.admin.AdminRequests.path;
 
 import io.jofka.api.model.BalanceSpec;
 import io.jofka.api.model.BalanceStatus;
@@ -16,15 +16,16 @@ import org.jspecify.annotations.Nullable;
 public final class ReassignmentAdmin {
     private static final String MOVES = "/reassignments";
 
-    private final Calls calls;
+    private final AdminRequests calls;
 
-    ReassignmentAdmin(Calls calls) {
+    ReassignmentAdmin(AdminRequests calls) {
         this.calls = calls;
     }
 
     /** Returns the reassignments in progress. */
     public List<Reassignment> list() {
-        return calls.all(ReassignmentPage.class, MOVES, ReassignmentPage::items, ReassignmentPage::nextPageToken);
+        return calls.getAllPages(
+                ReassignmentPage.class, MOVES, ReassignmentPage::items, ReassignmentPage::nextPageToken);
     }
 
     /** Starts the given moves, or those that a strategy chooses. Returns the first of them and their number. */
@@ -48,7 +49,8 @@ public final class ReassignmentAdmin {
 
     /** Returns the partitions that the balancer does not move. */
     public List<TopicPins> pins() {
-        return calls.all(TopicPinsPage.class, "/balance/pins", TopicPinsPage::items, TopicPinsPage::nextPageToken);
+        return calls.getAllPages(
+                TopicPinsPage.class, "/balance/pins", TopicPinsPage::items, TopicPinsPage::nextPageToken);
     }
 
     /** Keeps the balancer from moving a partition or, with null, all current partitions of the topic. */

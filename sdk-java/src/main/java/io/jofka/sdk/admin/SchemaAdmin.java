@@ -1,6 +1,6 @@
 package io.jofka.sdk.admin;
 
-import static io.jofka.sdk.admin.Calls.path;
+import static io.jofka.sdk.admin.AdminRequests.path;
 
 import io.jofka.api.fault.Fault;
 import io.jofka.api.fault.Problem;
@@ -27,9 +27,9 @@ public final class SchemaAdmin {
 
     private static final TopicSchema UNTYPED = new TopicSchema("off", null, null, null, null, null, null);
 
-    private final Calls calls;
+    private final AdminRequests calls;
 
-    SchemaAdmin(Calls calls) {
+    SchemaAdmin(AdminRequests calls) {
         this.calls = calls;
     }
 
@@ -134,9 +134,11 @@ public final class SchemaAdmin {
 
     /** Returns what a topic requires of its records. Nodes without a registry require nothing. */
     public TopicSchemas ofTopic(String topic) {
-        HttpResponse answer = calls.nodes()
-                .call(HttpRequest.get(Calls.address(path("/topics/{}/schemas", topic))), SchemaAdmin::isUnknownPath);
-        return answer.isOk() ? answer.as(TopicSchemas.class) : new TopicSchemas(UNTYPED, UNTYPED);
+        HttpResponse response = calls.nodes()
+                .call(
+                        HttpRequest.get(AdminRequests.address(path("/topics/{}/schemas", topic))),
+                        SchemaAdmin::isUnknownPath);
+        return response.isOk() ? response.as(TopicSchemas.class) : new TopicSchemas(UNTYPED, UNTYPED);
     }
 
     private String setting(String kind, @Nullable String subject, String member) {
@@ -165,15 +167,15 @@ public final class SchemaAdmin {
     }
 
     private HttpResponse call(HttpRequest request) {
-        HttpResponse answer =
+        HttpResponse response =
                 calls.nodes().call(request.header("Accept", "application/json"), SchemaAdmin::isUnknownPath);
-        if (!answer.isOk()) {
+        if (!response.isOk()) {
             throw new ProblemException(
                     Problems.of(
                             Fault.NOT_FOUND,
                             "There is no schema registry at this address: the node runs an earlier version, or a gateway forwards only /api."));
         }
-        return answer;
+        return response;
     }
 
     private static boolean isUnknownPath(Problem problem) {

@@ -1,6 +1,6 @@
 package io.jofka.sdk.admin;
 
-import static io.jofka.sdk.admin.Calls.path;
+import static io.jofka.sdk.admin.AdminRequests.path;
 
 import io.jofka.api.model.StreamsApplication;
 import io.jofka.api.model.StreamsPage;
@@ -23,15 +23,15 @@ public final class StreamsAdmin {
     /** A node responds after about a second. */
     private static final Duration EXCHANGE = Duration.ofSeconds(5);
 
-    private final Calls calls;
+    private final AdminRequests calls;
 
-    StreamsAdmin(Calls calls) {
+    StreamsAdmin(AdminRequests calls) {
         this.calls = calls;
     }
 
     /** Returns all applications that run, sorted by name. */
     public List<StreamsSummary> list() {
-        return calls.all(StreamsPage.class, "/streams", StreamsPage::items, StreamsPage::nextPageToken);
+        return calls.getAllPages(StreamsPage.class, "/streams", StreamsPage::items, StreamsPage::nextPageToken);
     }
 
     /** Returns the topology, members and tasks of an application. */
@@ -74,7 +74,8 @@ public final class StreamsAdmin {
     public StreamsQuestions exchange(String application, String member, StreamsReport report, int waitMs) {
         HttpRequest request = HttpRequest.of(
                         "POST",
-                        Calls.address(path("/streams/{}/members/{}/exchange?waitMs={}", application, member, waitMs)))
+                        AdminRequests.address(
+                                path("/streams/{}/members/{}/exchange?waitMs={}", application, member, waitMs)))
                 .json(report)
                 .timeout(EXCHANGE);
         return calls.nodes().call(request).as(StreamsQuestions.class);

@@ -9,9 +9,9 @@ import java.util.List;
 
 /** Tiered storage, and restoring a lost cluster from it. See {@link Admin} for what all calls have in common. */
 public final class TierAdmin {
-    private final Calls calls;
+    private final AdminRequests calls;
 
-    TierAdmin(Calls calls) {
+    TierAdmin(AdminRequests calls) {
         this.calls = calls;
     }
 
@@ -26,12 +26,12 @@ public final class TierAdmin {
 
     /** Restores a lost cluster into this new one, and waits up to a day. Repeat the call if it fails. */
     public RestoreReport restore(RestoreSpec spec) {
-        return calls.lengthy(RestoreReport.class, "/tier/restore", spec);
+        return calls.postLongRunning(RestoreReport.class, "/tier/restore", spec);
     }
 
     /** Returns what {@link #restore} would do. */
     public RestoreReport planRestore(RestoreSpec spec) {
-        return calls.lengthy(RestoreReport.class, "/tier/restore?dryRun=true", spec);
+        return calls.postLongRunning(RestoreReport.class, "/tier/restore?dryRun=true", spec);
     }
 
     /**

@@ -1,6 +1,6 @@
 package io.jofka.sdk.admin;
 
-import static io.jofka.sdk.admin.Calls.path;
+import static io.jofka.sdk.admin.AdminRequests.path;
 
 import io.jofka.api.fault.Fault;
 import io.jofka.api.model.ConfigEntry;
@@ -43,9 +43,9 @@ public final class TopicAdmin {
     private static final String TOPIC = "/topics/{}";
     private static final String PARTITION = "/topics/{}/partitions/{}";
 
-    private final Calls calls;
+    private final AdminRequests calls;
 
-    TopicAdmin(Calls calls) {
+    TopicAdmin(AdminRequests calls) {
         this.calls = calls;
     }
 
@@ -57,7 +57,7 @@ public final class TopicAdmin {
     /** Returns the topics whose name starts with this prefix. */
     public List<Topic> list(String namePrefix) {
         String path = namePrefix.isEmpty() ? TOPICS : path("/topics?namePrefix={}", namePrefix);
-        return calls.all(TopicPage.class, path, TopicPage::items, TopicPage::nextPageToken);
+        return calls.getAllPages(TopicPage.class, path, TopicPage::items, TopicPage::nextPageToken);
     }
 
     public Topic get(String topic) {
@@ -121,7 +121,7 @@ public final class TopicAdmin {
     }
 
     public List<Partition> partitions(String topic) {
-        return calls.all(
+        return calls.getAllPages(
                 PartitionPage.class,
                 path("/topics/{}/partitions", topic),
                 PartitionPage::items,
@@ -156,7 +156,7 @@ public final class TopicAdmin {
 
     /** Returns the idempotent producers whose state the partition keeps. */
     public List<PartitionProducer> producers(String topic, int partition) {
-        return calls.all(
+        return calls.getAllPages(
                 PartitionProducerPage.class,
                 path(PARTITION, topic, partition) + "/producers",
                 PartitionProducerPage::items,
@@ -165,7 +165,7 @@ public final class TopicAdmin {
 
     /** Returns the segment files of the replica on the node that responds. */
     public List<Segment> segments(String topic, int partition) {
-        return calls.all(
+        return calls.getAllPages(
                 SegmentPage.class,
                 path(PARTITION, topic, partition) + "/segments",
                 SegmentPage::items,
@@ -185,7 +185,8 @@ public final class TopicAdmin {
      * retry. Returns the offset of its first record.
      */
     public long append(String topic, int partition, ByteBuffer batch) {
-        HttpRequest request = HttpRequest.of("POST", Calls.address(path(PARTITION, topic, partition) + "/batches"))
+        HttpRequest request = HttpRequest.of(
+                        "POST", AdminRequests.address(path(PARTITION, topic, partition) + "/batches"))
                 .body("application/vnd.jofka.record-batches", batch)
                 .asRepeatable();
         if (Json.members(calls.nodes().call(request).body()).get("baseOffset") instanceof Long offset) {
@@ -196,7 +197,7 @@ public final class TopicAdmin {
 
     /** Deletes the records before an offset. With -1, deletes all replicated records. */
     public TruncateResult truncate(String topic, int partition, long beforeOffset) {
-        return calls.repeatable(
+        return calls.sendIdempotent(
                 TruncateResult.class,
                 "POST",
                 path(PARTITION, topic, partition) + "/truncate",
@@ -210,7 +211,7 @@ public final class TopicAdmin {
 
     /** Returns what {@link #empty} would delete. */
     public EmptiedTopic planEmpty(String topic) {
-        return calls.repeatable(EmptiedTopic.class, "POST", path("/topics/{}/truncate?dryRun=true", topic), null);
+        return calls.sendIdempotent(EmptiedTopic.class, "POST", path("/topics/{}/truncate?dryRun=true", topic), null);
     }
 
     /**
@@ -220,16 +221,17 @@ public final class TopicAdmin {
      */
     public CopyResult copy(String topic, CopySpec copy, Map<String, String> parameters) {
         String query = parameters.isEmpty() ? "" : HttpRequest.query(parameters);
-        HttpRequest request = HttpRequest.of("POST", Calls.address(path("/topics/{}/records/copy", topic)) + query)
+        HttpRequest request = HttpRequest.of(
+                        "POST", AdminRequests.address(path("/topics/{}/records/copy", topic)) + query)
                 .header("Idempotency-Key", UUID.randomUUID().toString())
                 .json(copy)
                 .asRepeatable();
-        return Calls.read(calls.nodes().call(request), CopyResult.class);
+        return AdminRequests.read(calls.nodes().call(request), CopyResult.class);
     }
 
     /** Returns what {@link #truncate} would delete. */
     public TruncateResult planTruncate(String topic, int partition, long beforeOffset) {
-        return calls.repeatable(
+        return calls.sendIdempotent(
                 TruncateResult.class,
                 "POST",
                 path(PARTITION, topic, partition) + "/truncate?dryRun=true",

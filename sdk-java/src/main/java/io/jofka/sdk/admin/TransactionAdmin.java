@@ -1,6 +1,6 @@
 package io.jofka.sdk.admin;
 
-import static io.jofka.sdk.admin.Calls.path;
+import static io.jofka.sdk.admin.AdminRequests.path;
 
 import io.jofka.api.model.Transaction;
 import io.jofka.api.model.TransactionPage;
@@ -12,9 +12,9 @@ public final class TransactionAdmin {
     private static final String TRANSACTIONS = "/transactions";
     private static final String ABORT = "/transactions/{}/abort";
 
-    private final Calls calls;
+    private final AdminRequests calls;
 
-    TransactionAdmin(Calls calls) {
+    TransactionAdmin(AdminRequests calls) {
         this.calls = calls;
     }
 
@@ -29,7 +29,8 @@ public final class TransactionAdmin {
     }
 
     private List<Transaction> list(String address) {
-        return calls.all(TransactionPage.class, address, TransactionPage::items, TransactionPage::nextPageToken);
+        return calls.getAllPages(
+                TransactionPage.class, address, TransactionPage::items, TransactionPage::nextPageToken);
     }
 
     public Transaction get(String id) {
@@ -38,11 +39,11 @@ public final class TransactionAdmin {
 
     /** Aborts the open transaction of a producer that is gone. If the producer still runs, its transaction fails. */
     public Transaction abort(String id) {
-        return calls.repeatable(Transaction.class, "POST", path(ABORT, id), null);
+        return calls.sendIdempotent(Transaction.class, "POST", path(ABORT, id), null);
     }
 
     /** Returns the transaction that {@link #abort} would abort. */
     public Transaction planAbort(String id) {
-        return calls.repeatable(Transaction.class, "POST", path(ABORT, id) + "?dryRun=true", null);
+        return calls.sendIdempotent(Transaction.class, "POST", path(ABORT, id) + "?dryRun=true", null);
     }
 }

@@ -1,6 +1,6 @@
 package io.jofka.sdk.admin;
 
-import static io.jofka.sdk.admin.Calls.path;
+import static io.jofka.sdk.admin.AdminRequests.path;
 
 import io.jofka.api.model.Principal;
 import io.jofka.api.model.User;
@@ -13,14 +13,14 @@ import java.util.List;
 public final class UserAdmin {
     private static final String USER = "/users/{}";
 
-    private final Calls calls;
+    private final AdminRequests calls;
 
-    UserAdmin(Calls calls) {
+    UserAdmin(AdminRequests calls) {
         this.calls = calls;
     }
 
     public List<User> list() {
-        return calls.all(UserPage.class, "/users", UserPage::items, UserPage::nextPageToken);
+        return calls.getAllPages(UserPage.class, "/users", UserPage::items, UserPage::nextPageToken);
     }
 
     public User get(String user) {
@@ -29,7 +29,7 @@ public final class UserAdmin {
 
     /** Creates a user or sets the password. */
     public User setPassword(String user, String password) {
-        return calls.repeatable(User.class, "PUT", path(USER, user), new UserSpec(password, null));
+        return calls.sendIdempotent(User.class, "PUT", path(USER, user), new UserSpec(password, null));
     }
 
     /** Creates a user or sets a new random password, which the result contains. */
@@ -44,7 +44,7 @@ public final class UserAdmin {
 
     /** Creates a user, or sets the password, from its hashes. */
     public User setCredentials(String user, UserCredentials credentials) {
-        return calls.repeatable(User.class, "PUT", path(USER + "/credentials", user), credentials);
+        return calls.sendIdempotent(User.class, "PUT", path(USER + "/credentials", user), credentials);
     }
 
     public void delete(String user) {

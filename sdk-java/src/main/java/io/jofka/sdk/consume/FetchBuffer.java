@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
 final class FetchBuffer {
     private final int aheadBytes;
     private final long maxBytes;
-    private final Map<PartitionName, Spot> spots = new LinkedHashMap<>();
-    private final ArrayDeque<Spot> turns = new ArrayDeque<>();
+    private final Map<PartitionName, PartitionState> states = new LinkedHashMap<>();
+    private final ArrayDeque<PartitionState> roundRobin = new ArrayDeque<>();
 
     /**
      * @param aheadBytes a partition with fewer buffered bytes than this is fetched
@@ -38,7 +38,7 @@ final class FetchBuffer {
     }
 
     /** The state of one partition. */
-    static final class Spot {
+    static final class PartitionState {
         private final PartitionName partition;
         private final Deque<FetchedBatches> chunks = new ArrayDeque<>();
         private long next;
@@ -58,7 +58,7 @@ final class FetchBuffer {
         private @Nullable UUID topicId;
 
         /** Whether the topic was created again, and the assignment has yet to learn that. */
-        private boolean isRestarted;
+        private boolean isTopicRecreated;
 
         private long end = -1;
         private long highWatermark = Long.MAX_VALUE;
@@ -67,9 +67,9 @@ final class FetchBuffer {
 
         private @Nullable JofkaException failure;
         /** Whether the partition is fetched again once the failure was thrown. */
-        private boolean isFailurePassing;
+        private boolean isFailureTransient;
 
-        private Spot(PartitionName partition, long next) {
+        private PartitionState(PartitionName partition, long next) {
             this.partition = partition;
             moveTo(next);
         }
@@ -88,7 +88,7 @@ final class FetchBuffer {
 
         private void fail(@Nullable JofkaException why, boolean isPassing) {
             failure = why;
-            isFailurePassing = isPassing;
+            isFailureTransient = isPassing;
         }
 
         private void clear() {
@@ -101,97 +101,97 @@ final class FetchBuffer {
     }
 
     /** A fetch in progress. Every fetch must be ended by one of the methods that take an order. */
-    record Order(Spot spot, int version, long offset, boolean isAtEnd) {
+    record InFlightFetch(PartitionState state, int version, long offset, boolean isAtEnd) {
         PartitionName partition() {
-            return spot.partition;
+            return state.partition;
         }
     }
 
     Set<PartitionName> partitions() {
-        return Set.copyOf(spots.keySet());
+        return Set.copyOf(states.keySet());
     }
 
     boolean has(PartitionName partition) {
-        return spots.containsKey(partition);
+        return states.containsKey(partition);
     }
 
     /** The end of what could be returned at the last fetch; -1 before the first. */
     long end(PartitionName partition) {
-        return spot(partition).end;
+        return stateOf(partition).end;
     }
 
     void add(PartitionName partition, long offset) {
         remove(partition);
-        Spot spot = new Spot(partition, offset);
-        spots.put(partition, spot);
-        turns.addLast(spot);
+        PartitionState state = new PartitionState(partition, offset);
+        states.put(partition, state);
+        roundRobin.addLast(state);
     }
 
     void remove(PartitionName partition) {
-        Spot spot = spots.remove(partition);
-        if (spot != null) {
-            turns.remove(spot);
-            spot.version++;
+        PartitionState state = states.remove(partition);
+        if (state != null) {
+            roundRobin.remove(state);
+            state.version++;
         }
     }
 
     /** Offset of the next record to return. */
     long position(PartitionName partition) {
-        return spot(partition).next;
+        return stateOf(partition).next;
     }
 
     void seek(PartitionName partition, long offset) {
-        Spot spot = spot(partition);
+        PartitionState state = stateOf(partition);
         // a step back to records that were just returned stays in their topic
-        spot.topicId = offset <= spot.next && spot.failure == null ? spot.topicId : null;
-        spot.moveTo(offset);
+        state.topicId = offset <= state.next && state.failure == null ? state.topicId : null;
+        state.moveTo(offset);
     }
 
     /** The partition is not fetched until a seek, and has no position to commit. */
     void awaitOffset(PartitionName partition) {
-        spot(partition).awaitsOffset = true;
+        stateOf(partition).awaitsOffset = true;
     }
 
     Set<PartitionName> awaitingOffsets() {
-        return spots.values().stream()
-                .filter(spot -> spot.awaitsOffset)
-                .map(spot -> spot.partition)
+        return states.values().stream()
+                .filter(state -> state.awaitsOffset)
+                .map(state -> state.partition)
                 .collect(Collectors.toSet());
     }
 
     /** A paused partition keeps its position and returns no records. */
     void pause(PartitionName partition, boolean paused) {
-        spot(partition).isPaused = paused;
+        stateOf(partition).isPaused = paused;
     }
 
     Set<PartitionName> paused() {
-        return Set.copyOf(spots.values().stream()
-                .filter(spot -> spot.isPaused)
-                .map(spot -> spot.partition)
+        return Set.copyOf(states.values().stream()
+                .filter(state -> state.isPaused)
+                .map(state -> state.partition)
                 .toList());
     }
 
     /** Number of records between the position and the end of what can be returned; -1 before the first fetch. */
     long lag(PartitionName partition) {
-        Spot spot = spot(partition);
-        return spot.end < 0 ? -1 : Math.max(0, spot.end - spot.next);
+        PartitionState state = stateOf(partition);
+        return state.end < 0 ? -1 : Math.max(0, state.end - state.next);
     }
 
-    private Spot spot(PartitionName partition) {
-        Spot spot = spots.get(partition);
-        if (spot == null) {
+    private PartitionState stateOf(PartitionName partition) {
+        PartitionState state = states.get(partition);
+        if (state == null) {
             throw new IllegalStateException("Partition " + partition.partition() + " of topic '" + partition.topic()
                     + "' is not assigned to this consumer.");
         }
-        return spot;
+        return state;
     }
 
     /** The position in each partition: the offset after the last record returned. */
     Map<PartitionName, Long> positions() {
         Map<PartitionName, Long> positions = new LinkedHashMap<>();
-        spots.values().stream()
-                .filter(spot -> !spot.awaitsOffset && !spot.awaitsSeek)
-                .forEach(spot -> positions.put(spot.partition, spot.next));
+        states.values().stream()
+                .filter(state -> !state.awaitsOffset && !state.awaitsSeek)
+                .forEach(state -> positions.put(state.partition, state.next));
         return positions;
     }
 
@@ -199,34 +199,34 @@ final class FetchBuffer {
      * Starts a fetch for each partition that needs one. {@code possible} decides by the partition and whether it was
      * read to its end.
      */
-    List<Order> orders(BiPredicate<PartitionName, Boolean> possible) {
-        List<Order> orders = new ArrayList<>();
+    List<InFlightFetch> beginFetches(BiPredicate<PartitionName, Boolean> possible) {
+        List<InFlightFetch> fetches = new ArrayList<>();
         // what a paused partition holds may stay until others were read
-        long bytes = spots.values().stream()
-                .filter(spot -> !spot.isPaused)
-                .mapToLong(spot -> spot.bytes)
+        long bytes = states.values().stream()
+                .filter(state -> !state.isPaused)
+                .mapToLong(state -> state.bytes)
                 .sum();
         if (bytes > maxBytes) {
-            return orders;
+            return fetches;
         }
-        for (Spot spot : spots.values()) {
-            if (!spot.isFetching
-                    && !spot.isPaused
-                    && !spot.isRestarted
-                    && !spot.awaitsOffset
-                    && spot.failure == null
-                    && spot.bytes < aheadBytes
-                    && possible.test(spot.partition, spot.isAtEnd())) {
-                spot.isFetching = true;
-                orders.add(new Order(spot, spot.version, spot.fetchFrom, spot.isAtEnd()));
+        for (PartitionState state : states.values()) {
+            if (!state.isFetching
+                    && !state.isPaused
+                    && !state.isTopicRecreated
+                    && !state.awaitsOffset
+                    && state.failure == null
+                    && state.bytes < aheadBytes
+                    && possible.test(state.partition, state.isAtEnd())) {
+                state.isFetching = true;
+                fetches.add(new InFlightFetch(state, state.version, state.fetchFrom, state.isAtEnd()));
             }
         }
-        return orders;
+        return fetches;
     }
 
     /** Whether the fetch still counts: the partition is still assigned, and its position was not changed. */
-    boolean isCurrent(Order order) {
-        return order.spot().version == order.version();
+    boolean isCurrent(InFlightFetch fetch) {
+        return fetch.state().version == fetch.version();
     }
 
     /**
@@ -234,66 +234,66 @@ final class FetchBuffer {
      *
      * @param end offset up to which records can be returned now
      */
-    boolean fill(Order order, FetchedBatches chunk, long end) {
-        Spot spot = order.spot();
-        if (!isCurrent(order)) {
+    boolean fill(InFlightFetch fetch, FetchedBatches chunk, long end) {
+        PartitionState state = fetch.state();
+        if (!isCurrent(fetch)) {
             return false;
         }
-        spot.isFetching = false;
-        spot.end = end;
-        spot.fetchFrom = Math.max(spot.fetchFrom, chunk.nextOffset());
+        state.isFetching = false;
+        state.end = end;
+        state.fetchFrom = Math.max(state.fetchFrom, chunk.nextOffset());
         if (chunk.sizeBytes() == 0) {
-            if (spot.chunks.isEmpty()) {
+            if (state.chunks.isEmpty()) {
                 // there was nothing to return up to here, such as aborted records
-                spot.next = Math.max(spot.next, chunk.nextOffset());
+                state.next = Math.max(state.next, chunk.nextOffset());
             }
             return false;
         }
-        spot.chunks.addLast(chunk);
-        spot.bytes += chunk.sizeBytes();
+        state.chunks.addLast(chunk);
+        state.bytes += chunk.sizeBytes();
         return true;
     }
 
     /** Notes the high watermark that a fetch has found, which was sent at this time. */
-    void observe(Order order, long highWatermark, Instant sent) {
-        if (isCurrent(order)) {
-            order.spot().highWatermark = highWatermark;
-            order.spot().observed = sent;
+    void updateHighWatermark(InFlightFetch fetch, long highWatermark, Instant sent) {
+        if (isCurrent(fetch)) {
+            fetch.state().highWatermark = highWatermark;
+            fetch.state().observed = sent;
         }
     }
 
     /** When the partition last had nothing beyond the position; empty if it has more. */
     Optional<Instant> caughtUpAt(PartitionName partition) {
-        Spot spot = spot(partition);
-        return spot.next >= spot.highWatermark ? Optional.of(spot.observed) : Optional.empty();
+        PartitionState state = stateOf(partition);
+        return state.next >= state.highWatermark ? Optional.of(state.observed) : Optional.empty();
     }
 
     /** Notes the topic that a fetch has found. Returns whether the position belongs to an earlier topic of that name. */
-    boolean changesTopic(Order order, UUID topicId) {
-        if (!isCurrent(order)) {
+    boolean changesTopic(InFlightFetch fetch, UUID topicId) {
+        if (!isCurrent(fetch)) {
             return false;
         }
-        UUID before = order.spot().topicId;
-        order.spot().topicId = before == null ? topicId : before;
+        UUID before = fetch.state().topicId;
+        fetch.state().topicId = before == null ? topicId : before;
         return before != null && !before.equals(topicId);
     }
 
-    /** Ends a fetch that has found another topic. The position stays in the earlier one until {@link #takeRestarted}. */
-    void restart(Order order, long offset) {
-        order.spot().clear();
-        order.spot().isRestarted = true;
-        order.spot().restartOffset = offset;
+    /** Ends a fetch that has found another topic. The position stays in the earlier one until {@link #takeRecreated}. */
+    void restart(InFlightFetch fetch, long offset) {
+        fetch.state().clear();
+        fetch.state().isTopicRecreated = true;
+        fetch.state().restartOffset = offset;
     }
 
     /** Lets the partitions of topics that were created again continue at their start, and returns them. */
-    Set<PartitionName> takeRestarted() {
+    Set<PartitionName> takeRecreated() {
         Set<PartitionName> restarted = new HashSet<>();
-        for (Spot spot : spots.values()) {
-            if (spot.isRestarted) {
-                spot.isRestarted = false;
-                spot.topicId = null;
-                spot.moveTo(spot.restartOffset);
-                restarted.add(spot.partition);
+        for (PartitionState state : states.values()) {
+            if (state.isTopicRecreated) {
+                state.isTopicRecreated = false;
+                state.topicId = null;
+                state.moveTo(state.restartOffset);
+                restarted.add(state.partition);
             }
         }
         return restarted;
@@ -303,50 +303,50 @@ final class FetchBuffer {
     List<FetchPosition> withTopicIds(Map<PartitionName, Long> offsets) {
         List<FetchPosition> all = new ArrayList<>();
         offsets.forEach((partition, offset) -> {
-            Spot spot = spots.get(partition);
+            PartitionState state = states.get(partition);
             all.add(new FetchPosition(
                     partition.topic(),
                     partition.partition(),
                     offset,
-                    spot == null || spot.topicId == null ? null : spot.topicId.toString()));
+                    state == null || state.topicId == null ? null : state.topicId.toString()));
         });
         return all;
     }
 
     /** Ends a fetch without a result. */
-    void giveUp(Order order) {
-        if (isCurrent(order)) {
-            order.spot().isFetching = false;
+    void cancelFetch(InFlightFetch fetch) {
+        if (isCurrent(fetch)) {
+            fetch.state().isFetching = false;
         }
     }
 
     /** Ends a fetch with an error that {@link #take} throws. The partition is not fetched again until a seek. */
-    void fail(Order order, JofkaException why) {
-        fail(order, why, false);
+    void fail(InFlightFetch fetch, JofkaException why) {
+        fail(fetch, why, false);
     }
 
-    private void fail(Order order, JofkaException why, boolean isPassing) {
-        if (isCurrent(order)) {
-            order.spot().isFetching = false;
-            order.spot().fail(why, isPassing);
+    private void fail(InFlightFetch fetch, JofkaException why, boolean isPassing) {
+        if (isCurrent(fetch)) {
+            fetch.state().isFetching = false;
+            fetch.state().fail(why, isPassing);
         }
     }
 
     /** Ends a fetch with an error that {@link #take} throws once. Then the partition is fetched again. */
-    void failOnce(Order order, JofkaException why) {
-        fail(order, why, true);
+    void failOnce(InFlightFetch fetch, JofkaException why) {
+        fail(fetch, why, true);
     }
 
     /** Makes {@link #take} throw this error. The partition is not fetched until a seek, and has no position to commit. */
-    void refuse(PartitionName partition, JofkaException why) {
-        spot(partition).awaitsSeek = true;
-        spot(partition).fail(why, false);
+    void reject(PartitionName partition, JofkaException why) {
+        stateOf(partition).awaitsSeek = true;
+        stateOf(partition).fail(why, false);
     }
 
     /** Ends a fetch whose offset is not in the log; reading continues at another offset. */
-    void moveTo(Order order, long offset) {
-        if (isCurrent(order)) {
-            order.spot().moveTo(offset);
+    void moveTo(InFlightFetch fetch, long offset) {
+        if (isCurrent(fetch)) {
+            fetch.state().moveTo(offset);
         }
     }
 
@@ -361,40 +361,40 @@ final class FetchBuffer {
         try {
             return take(max, records);
         } catch (Error e) {
-            untake(records);
+            rewind(records);
             throw e;
         }
     }
 
     /** Moves the positions back before records that nobody has got, so that no commit passes them. */
-    void untake(List<FetchedRecord> records) {
+    void rewind(List<FetchedRecord> records) {
         for (int i = records.size() - 1; i >= 0; i--) {
-            spot(records.get(i).partition()).moveTo(records.get(i).record().offset());
+            stateOf(records.get(i).partition()).moveTo(records.get(i).record().offset());
         }
     }
 
     private List<FetchedRecord> take(int max, List<FetchedRecord> records) {
-        Spot failed = null;
-        for (int turn = turns.size(); turn > 0 && records.size() < max; turn--) {
-            Spot spot = turns.removeFirst();
-            turns.addLast(spot);
-            if (!spot.isPaused) {
+        PartitionState failed = null;
+        for (int turn = roundRobin.size(); turn > 0 && records.size() < max; turn--) {
+            PartitionState state = roundRobin.removeFirst();
+            roundRobin.addLast(state);
+            if (!state.isPaused) {
                 try {
-                    take(spot, max, records);
+                    take(state, max, records);
                 } catch (JofkaException damaged) {
-                    spot.clear();
-                    spot.fail(damaged, false);
+                    state.clear();
+                    state.fail(damaged, false);
                 } catch (Error e) {
                     // the batch is read in part
-                    spot.clear();
+                    state.clear();
                     throw e;
                 }
-                failed = failed == null && spot.chunks.isEmpty() && spot.failure != null ? spot : failed;
+                failed = failed == null && state.chunks.isEmpty() && state.failure != null ? state : failed;
             }
         }
         if (records.isEmpty() && failed != null && failed.failure != null) {
             JofkaException why = failed.failure;
-            if (failed.isFailurePassing) {
+            if (failed.isFailureTransient) {
                 failed.fail(null, false);
             }
             throw why;
@@ -402,17 +402,17 @@ final class FetchBuffer {
         return records;
     }
 
-    private static void take(Spot spot, int max, List<FetchedRecord> records) {
-        while (records.size() < max && !spot.chunks.isEmpty()) {
-            FetchedBatches chunk = spot.chunks.getFirst();
-            LogRecord record = chunk.next(spot.next);
+    private static void take(PartitionState state, int max, List<FetchedRecord> records) {
+        while (records.size() < max && !state.chunks.isEmpty()) {
+            FetchedBatches chunk = state.chunks.getFirst();
+            LogRecord record = chunk.next(state.next);
             if (record == null) {
-                spot.chunks.removeFirst();
-                spot.bytes -= chunk.sizeBytes();
-                spot.next = Math.max(spot.next, chunk.nextOffset());
+                state.chunks.removeFirst();
+                state.bytes -= chunk.sizeBytes();
+                state.next = Math.max(state.next, chunk.nextOffset());
             } else {
-                records.add(new FetchedRecord(spot.partition, record));
-                spot.next = record.offset() + 1;
+                records.add(new FetchedRecord(state.partition, record));
+                state.next = record.offset() + 1;
             }
         }
     }

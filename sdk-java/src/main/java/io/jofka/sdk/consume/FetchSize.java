@@ -8,19 +8,19 @@ import java.util.concurrent.TimeUnit;
  * early and a failure costs little. If responses are fast, fetches grow again. Thread-safe.
  */
 final class FetchSize {
-    private static final int LEAST = 64 << 10;
+    private static final int MIN_BYTES = 64 << 10;
     private static final long SLOW_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final long FAST_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
-    private final int most;
+    private final int maxBytes;
     private final long holdNanos;
     private int bytes;
 
     /** {@code hold} is how long a node may delay a response to wait for records, which says nothing about the link. */
-    FetchSize(int most, Duration hold) {
-        this.most = most;
+    FetchSize(int maxBytes, Duration hold) {
+        this.maxBytes = maxBytes;
         this.holdNanos = hold.toNanos();
-        this.bytes = most;
+        this.bytes = maxBytes;
     }
 
     synchronized int bytes() {
@@ -28,20 +28,20 @@ final class FetchSize {
     }
 
     /** Records the size and duration of a response. */
-    synchronized void responded(int size, long nanos) {
+    synchronized void onResponse(int size, long nanos) {
         if (nanos - holdNanos > SLOW_NANOS) {
             shrink();
         } else if (nanos < FAST_NANOS && size >= bytes / 2) {
-            bytes = Math.min(most, 2 * bytes);
+            bytes = Math.min(maxBytes, 2 * bytes);
         }
     }
 
     /** Records a response that broke off or never arrived. */
-    synchronized void failed() {
+    synchronized void onFailure() {
         shrink();
     }
 
     private void shrink() {
-        bytes = Math.max(Math.min(most, LEAST), bytes / 2);
+        bytes = Math.max(Math.min(maxBytes, MIN_BYTES), bytes / 2);
     }
 }

@@ -29,7 +29,7 @@ public record FetchedPartition(
     private static final byte HAS_TOPIC_ID = 2;
 
     /** A partition that cannot be read for this reason. */
-    static FetchedPartition without(Problem problem) {
+    static FetchedPartition ofProblem(Problem problem) {
         return new FetchedPartition(-1, -1, -1, -1, ByteBuffer.allocate(0), Optional.of(problem), Optional.empty());
     }
 

@@ -3,7 +3,7 @@ package io.jofka.sdk.consume;
 import io.jofka.api.fault.Fault;
 import io.jofka.api.fault.Problem;
 import io.jofka.api.model.FetchPosition;
-import io.jofka.sdk.consume.FetchBuffer.Order;
+import io.jofka.sdk.consume.FetchBuffer.InFlightFetch;
 import io.jofka.sdk.consume.ReadSettings.Reset;
 import io.jofka.sdk.error.ProblemException;
 import io.jofka.sdk.http.HttpRequest;
@@ -44,7 +44,7 @@ public final class Fetcher implements AutoCloseable {
     private static final Logger LOG = System.getLogger("io.jofka.sdk");
     private static final String TYPE = "application/vnd.jofka.partition-batches";
     /** Maximum number of concurrent fetches per node. The next fetch covers all partitions that need one by then. */
-    private static final int PER_NODE = 4;
+    private static final int MAX_FETCHES_PER_NODE = 4;
     /** The same for fetches that wait for new records: they must not delay fetches of existing records. */
     private static final int WAITING_PER_NODE = 8;
 
@@ -67,7 +67,7 @@ public final class Fetcher implements AutoCloseable {
     private final Set<Thread> fetching = ConcurrentHashMap.newKeySet();
     private final RateLimitedLog warnings = new RateLimitedLog();
     /** An error, such as a lack of memory, after which the buffer may wait for a fetch that never ends. */
-    private volatile @Nullable Throwable broken;
+    private volatile @Nullable Throwable fatalError;
     /** This and all fields below are guarded by the lock. */
     private final FetchBuffer buffer;
 
@@ -82,19 +82,19 @@ public final class Fetcher implements AutoCloseable {
         this.topics = topics;
         this.settings = settings;
         this.metrics = metrics;
-        this.size = new FetchSize(settings.maxBytes(), settings.hold());
+        this.size = new FetchSize(settings.maxBytes(), settings.maxWait());
         this.buffer = new FetchBuffer(settings.aheadBytes(), settings.bufferBytes());
     }
 
     /** Fetches from one node: either of existing records, or waiting for new ones. */
     private record FetchLane(int node, boolean isWaiting) {
         int limit() {
-            return isWaiting ? WAITING_PER_NODE : PER_NODE;
+            return isWaiting ? WAITING_PER_NODE : MAX_FETCHES_PER_NODE;
         }
     }
 
     /** Runs {@code work} on the buffer, then starts the fetches that have become necessary. */
-    <T> T with(Function<FetchBuffer, T> work) {
+    <T> T withBuffer(Function<FetchBuffer, T> work) {
         lock.lock();
         try {
             T result = work.apply(buffer);
@@ -107,24 +107,24 @@ public final class Fetcher implements AutoCloseable {
 
     /** The assigned partitions. */
     public Set<PartitionName> partitions() {
-        return with(FetchBuffer::partitions);
+        return withBuffer(FetchBuffer::partitions);
     }
 
     /** The position in each partition. */
     public Map<PartitionName, Long> positions() {
-        return with(FetchBuffer::positions);
+        return withBuffer(FetchBuffer::positions);
     }
 
     public long position(PartitionName partition) {
-        return with(buffer -> buffer.position(partition));
+        return withBuffer(buffer -> buffer.position(partition));
     }
 
     public long lag(PartitionName partition) {
-        return with(buffer -> buffer.lag(partition));
+        return withBuffer(buffer -> buffer.lag(partition));
     }
 
     public Optional<Instant> caughtUpAt(PartitionName partition) {
-        return with(buffer -> buffer.caughtUpAt(partition));
+        return withBuffer(buffer -> buffer.caughtUpAt(partition));
     }
 
     /** Continues at these offsets and discards what was fetched ahead. */
@@ -133,8 +133,8 @@ public final class Fetcher implements AutoCloseable {
     }
 
     /** Makes the next poll return these records of the last one again. */
-    public void untake(List<FetchedRecord> records) {
-        run(buffer -> buffer.untake(records));
+    public void rewind(List<FetchedRecord> records) {
+        run(buffer -> buffer.rewind(records));
     }
 
     public void pause(Set<PartitionName> partitions, boolean paused) {
@@ -142,7 +142,7 @@ public final class Fetcher implements AutoCloseable {
     }
 
     public Set<PartitionName> paused() {
-        return with(FetchBuffer::paused);
+        return withBuffer(FetchBuffer::paused);
     }
 
     /** Removes all partitions. */
@@ -150,9 +150,9 @@ public final class Fetcher implements AutoCloseable {
         run(buffer -> buffer.partitions().forEach(buffer::remove));
     }
 
-    /** Like {@link #with}, for work without a result. */
+    /** Like {@link #withBuffer}, for work without a result. */
     void run(Consumer<FetchBuffer> work) {
-        with(buffer -> {
+        withBuffer(buffer -> {
             work.accept(buffer);
             return true;
         });
@@ -177,7 +177,7 @@ public final class Fetcher implements AutoCloseable {
         lock.lockInterruptibly();
         try {
             while (true) {
-                Throwable why = broken;
+                Throwable why = fatalError;
                 if (why != null) {
                     throw new IllegalStateException(
                             "The consumer cannot fetch any more, and must be closed: " + why, why);
@@ -188,7 +188,7 @@ public final class Fetcher implements AutoCloseable {
                     refill();
                     metrics.count(Meter.RECORDS_READ, records.size());
                 } catch (RuntimeException | Error e) {
-                    buffer.untake(records);
+                    buffer.rewind(records);
                     throw e;
                 }
                 if (!records.isEmpty() || isWokenUp || left <= 0) {
@@ -220,23 +220,23 @@ public final class Fetcher implements AutoCloseable {
         if (isClosed || nodes.isClosed()) {
             return;
         }
-        Map<FetchLane, List<Order>> lanes = new HashMap<>();
-        for (Order order : buffer.orders(this::hasCapacity)) {
-            lanes.computeIfAbsent(lane(order.partition(), order.isAtEnd()), lane -> new ArrayList<>())
-                    .add(order);
+        Map<FetchLane, List<InFlightFetch>> lanes = new HashMap<>();
+        for (InFlightFetch fetch : buffer.beginFetches(this::hasCapacity)) {
+            lanes.computeIfAbsent(lane(fetch.partition(), fetch.isAtEnd()), lane -> new ArrayList<>())
+                    .add(fetch);
         }
         try {
             start(lanes);
         } catch (Error e) {
-            broken = e;
+            fatalError = e;
             throw e;
         }
     }
 
-    private void start(Map<FetchLane, List<Order>> lanes) {
-        lanes.forEach((lane, orders) -> {
-            for (int from = 0; from < orders.size(); from += MAX_POSITIONS) {
-                List<Order> batch = orders.subList(from, Math.min(orders.size(), from + MAX_POSITIONS));
+    private void start(Map<FetchLane, List<InFlightFetch>> lanes) {
+        lanes.forEach((lane, fetches) -> {
+            for (int from = 0; from < fetches.size(); from += MAX_POSITIONS) {
+                List<InFlightFetch> batch = fetches.subList(from, Math.min(fetches.size(), from + MAX_POSITIONS));
                 running.merge(lane, 1, Integer::sum);
                 Thread thread = Threads.virtual("jofka-fetch", () -> fetchOrBreak(lane, batch));
                 fetching.add(thread);
@@ -255,26 +255,26 @@ public final class Fetcher implements AutoCloseable {
     }
 
     private int leader(PartitionName partition) {
-        return topics.last(partition.topic())
+        return topics.getCached(partition.topic())
                 .map(leaders -> leaders.of(partition.partition()))
                 .orElse(-1);
     }
 
-    private void fetchOrBreak(FetchLane lane, List<Order> orders) {
+    private void fetchOrBreak(FetchLane lane, List<InFlightFetch> fetches) {
         try {
-            fetch(lane, orders);
+            fetch(lane, fetches);
         } catch (RuntimeException | Error e) {
-            broken = e;
+            fatalError = e;
             wakeUp();
         }
     }
 
-    private void fetch(FetchLane lane, List<Order> orders) {
+    private void fetch(FetchLane lane, List<InFlightFetch> fetches) {
         List<FetchedPartition> parts = List.of();
         Instant sent = Instant.now();
         String failure = null;
         try {
-            parts = partsOf(lane.node(), orders);
+            parts = partsOf(lane.node(), fetches);
             if (parts.stream().anyMatch(part -> part.problem().isPresent())
                     && parts.stream()
                             .noneMatch(part ->
@@ -285,7 +285,7 @@ public final class Fetcher implements AutoCloseable {
         } catch (IOException | RuntimeException | OutOfMemoryError e) {
             pause();
             failure = Objects.requireNonNullElse(e.getMessage(), e.toString());
-            orders.forEach(order -> topics.suspect(order.partition().topic()));
+            fetches.forEach(fetch -> topics.requestRefresh(fetch.partition().topic()));
         } catch (InterruptedException closed) {
             Thread.currentThread().interrupt();
         }
@@ -293,11 +293,11 @@ public final class Fetcher implements AutoCloseable {
         try {
             noteResult(failure);
             boolean isChanged = false;
-            for (int i = 0; i < orders.size(); i++) {
+            for (int i = 0; i < fetches.size(); i++) {
                 if (i < parts.size()) {
-                    isChanged |= take(orders.get(i), parts.get(i), sent);
+                    isChanged |= take(fetches.get(i), parts.get(i), sent);
                 } else {
-                    buffer.giveUp(orders.get(i));
+                    buffer.cancelFetch(fetches.get(i));
                 }
             }
             running.merge(lane, -1, Integer::sum);
@@ -321,15 +321,16 @@ public final class Fetcher implements AutoCloseable {
     }
 
     /** If the whole request was denied, so is each of its parts. */
-    private List<FetchedPartition> partsOf(int node, List<Order> orders) throws IOException, InterruptedException {
+    private List<FetchedPartition> partsOf(int node, List<InFlightFetch> fetches)
+            throws IOException, InterruptedException {
         try {
-            return request(node, orders);
+            return request(node, fetches);
         } catch (ProblemException e) {
             if (!DENIALS.contains(e.problem().code())) {
                 throw e;
             }
-            return orders.stream()
-                    .map(order -> FetchedPartition.without(e.problem()))
+            return fetches.stream()
+                    .map(fetch -> FetchedPartition.ofProblem(e.problem()))
                     .toList();
         }
     }
@@ -342,10 +343,11 @@ public final class Fetcher implements AutoCloseable {
         }
     }
 
-    private List<FetchedPartition> request(int node, List<Order> orders) throws IOException, InterruptedException {
-        List<FetchPosition> positions = orders.stream()
-                .map(order -> new FetchPosition(
-                        order.partition().topic(), order.partition().partition(), order.offset()))
+    private List<FetchedPartition> request(int node, List<InFlightFetch> fetches)
+            throws IOException, InterruptedException {
+        List<FetchPosition> positions = fetches.stream()
+                .map(fetch -> new FetchPosition(
+                        fetch.partition().topic(), fetch.partition().partition(), fetch.offset()))
                 .toList();
         HttpRequest request = HttpRequest.of("POST", "/api/v1/records/fetch")
                 .json(Map.of(
@@ -354,88 +356,88 @@ public final class Fetcher implements AutoCloseable {
                         "maxBytes",
                         size.bytes(),
                         "waitMs",
-                        settings.hold().toMillis(),
+                        settings.maxWait().toMillis(),
                         "isolation",
                         settings.committedOnly() ? "readCommitted" : "readUncommitted"))
                 .header("Accept", TYPE)
                 .header("Jofka-Topic-Ids", "true")
-                .timeout(settings.hold().plus(GRACE));
-        HttpResponse answer = exchange(node, request).orThrow();
-        metrics.count(Meter.BYTES_READ, answer.body().length);
-        return FetchedPartition.all(answer.body());
+                .timeout(settings.maxWait().plus(GRACE));
+        HttpResponse response = exchange(node, request).orThrow();
+        metrics.count(Meter.BYTES_READ, response.body().length);
+        return FetchedPartition.all(response.body());
     }
 
     private HttpResponse exchange(int node, HttpRequest request) throws IOException, InterruptedException {
         long startNanos = System.nanoTime();
         try {
-            HttpResponse answer = nodes.exchange(node, request);
-            size.responded(answer.body().length, System.nanoTime() - startNanos);
-            return answer;
+            HttpResponse response = nodes.exchange(node, request);
+            size.onResponse(response.body().length, System.nanoTime() - startNanos);
+            return response;
         } catch (NotSent e) {
             throw e;
         } catch (IOException e) {
-            size.failed();
+            size.onFailure();
             throw e;
         }
     }
 
     /** Returns whether a waiting {@code poll} has something to return or throw. */
-    private boolean take(Order order, FetchedPartition part, Instant sent) {
+    private boolean take(InFlightFetch fetch, FetchedPartition part, Instant sent) {
         if (part.logStart() >= 0
-                && part.topicId().filter(id -> buffer.changesTopic(order, id)).isPresent()) {
-            restart(order, part.logStart());
+                && part.topicId().filter(id -> buffer.changesTopic(fetch, id)).isPresent()) {
+            restart(fetch, part.logStart());
             return true;
         }
         if (part.problem().isEmpty()) {
-            buffer.observe(order, part.highWatermark(), sent);
+            buffer.updateHighWatermark(fetch, part.highWatermark(), sent);
             long end = settings.committedOnly() ? part.lastStable() : part.highWatermark();
-            return buffer.fill(order, new FetchedBatches(part.bytes(), part.nextOffset()), end);
+            return buffer.fill(fetch, new FetchedBatches(part.bytes(), part.nextOffset()), end);
         }
         Problem problem = part.problem().get();
         if (DENIALS.contains(problem.code())
                 || (settings.failsOnMissingTopic() && problem.code().equals(Fault.UNKNOWN_TOPIC_OR_PARTITION.name()))) {
-            buffer.failOnce(order, new ProblemException(problem));
+            buffer.failOnce(fetch, new ProblemException(problem));
             return true;
         }
         // a missing object blocks the partition until an operator acts
         if (problem.code().equals(Fault.REMOTE_UNAVAILABLE.name())) {
-            warnings.warn("Retrying " + order.partition() + " at offset " + order.offset() + ". " + problem.detail());
+            warnings.warn("Retrying " + fetch.partition() + " at offset " + fetch.offset() + ". " + problem.detail());
         }
         if (!problem.code().equals(Fault.OFFSET_OUT_OF_RANGE.name())) {
-            topics.suspect(order.partition().topic());
-            buffer.giveUp(order);
+            topics.requestRefresh(fetch.partition().topic());
+            buffer.cancelFetch(fetch);
             return false;
         }
         if (settings.reset() == Reset.NONE) {
-            buffer.fail(order, new ProblemException(problem));
+            buffer.fail(fetch, new ProblemException(problem));
             return true;
         }
-        long to = settings.reset() == Reset.EARLIEST || order.offset() < part.logStart()
+        long to = settings.reset() == Reset.EARLIEST || fetch.offset() < part.logStart()
                 ? part.logStart()
                 : part.highWatermark();
         if (to >= 0) {
-            if (buffer.isCurrent(order)) {
+            if (buffer.isCurrent(fetch)) {
                 String why =
-                        order.offset() < part.logStart() ? " was deleted before it was read." : " is beyond its end.";
+                        fetch.offset() < part.logStart() ? " was deleted before it was read." : " is beyond its end.";
                 LOG.log(
                         Level.WARNING,
-                        "Offset " + order.offset() + " of " + order.partition() + why + " Reading continues at offset "
+                        "Offset " + fetch.offset() + " of " + fetch.partition() + why + " Reading continues at offset "
                                 + to + ".");
             }
-            buffer.moveTo(order, to);
+            buffer.moveTo(fetch, to);
         } else {
-            buffer.giveUp(order);
+            buffer.cancelFetch(fetch);
         }
         return false;
     }
 
-    private void restart(Order order, long logStart) {
-        String what = "The topic of " + order.partition() + " was deleted and created again.";
+    private void restart(InFlightFetch fetch, long logStart) {
+        String what = "The topic of " + fetch.partition() + " was deleted and created again.";
         if (settings.reset() == Reset.NONE) {
-            buffer.fail(order, new ProblemException(Problems.of(Fault.OFFSET_OUT_OF_RANGE, what + " Seek first.")));
+            buffer.fail(fetch, new ProblemException(Problems.of(Fault.OFFSET_OUT_OF_RANGE, what + " Seek first.")));
         } else {
             LOG.log(Level.WARNING, what + " Reading continues at its first record.");
-            buffer.restart(order, logStart);
+            buffer.restart(fetch, logStart);
             isWokenUp = true;
         }
     }

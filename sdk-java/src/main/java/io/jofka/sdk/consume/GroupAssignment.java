@@ -61,7 +61,7 @@ public final class GroupAssignment implements PartitionAssignment {
 
     @Override
     public boolean prepare() {
-        member.polled();
+        member.resetPollTimer();
         if (!hasCallEnded()) {
             return false;
         }
@@ -75,14 +75,14 @@ public final class GroupAssignment implements PartitionAssignment {
         }
         isJoining = false;
         if (revoke(membership) || member.mustRelease()) {
-            start(() -> member.settle(Objects.requireNonNullElse(membership.revoked(), List.of())));
+            start(() -> member.confirmRevocation(Objects.requireNonNullElse(membership.revoked(), List.of())));
             return false;
         }
         if (!membership.equals(applied)) {
             assign(membership);
             applied = membership;
         }
-        Set<PartitionName> restarted = fetcher.with(FetchBuffer::takeRestarted);
+        Set<PartitionName> restarted = fetcher.withBuffer(FetchBuffer::takeRecreated);
         if (!restarted.isEmpty()) {
             // no offset of the earlier topic may be committed or sought in the new one
             listener.lost(restarted);
@@ -183,7 +183,7 @@ public final class GroupAssignment implements PartitionAssignment {
                 Long at = positions.get(partition);
                 buffer.add(partition, at == null ? 0 : at);
                 if (at == null) {
-                    buffer.refuse(
+                    buffer.reject(
                             partition,
                             new DataException(
                                     "Partition " + partition.partition() + " of topic '" + partition.topic()

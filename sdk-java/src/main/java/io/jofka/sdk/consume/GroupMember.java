@@ -74,7 +74,7 @@ final class GroupMember implements AutoCloseable {
             throw new IllegalStateException("The client is closed.");
         }
         nodes.closeActions().add(CloseActions.Stage.MEMBERS, onClientClose);
-        polled();
+        resetPollTimer();
         HttpRequest join =
                 HttpRequest.of("PUT", address).asRepeatable().timeout(TIMEOUT).json(settings.spec());
         Membership membership = null;
@@ -100,9 +100,9 @@ final class GroupMember implements AutoCloseable {
     private boolean start(Membership membership) {
         lock.lock();
         try {
-            change(state.answered(membership));
+            change(state.afterResponse(membership));
             if (heartbeats == null) {
-                heartbeats = Threads.platform("jofka-heart", this::beat);
+                heartbeats = Threads.platform("jofka-heart", this::heartbeat);
                 heartbeats.start();
             }
             return state.phase() != MemberState.Phase.CLOSED;
@@ -135,7 +135,7 @@ final class GroupMember implements AutoCloseable {
     }
 
     /** Restarts the time after which a member that does not poll leaves the group. */
-    void polled() {
+    void resetPollTimer() {
         lock.lock();
         try {
             polledNanos = System.nanoTime();
@@ -148,7 +148,7 @@ final class GroupMember implements AutoCloseable {
      * Reports that these revoked partitions are not being processed any more, so that other members get them immediately. A
      * heartbeat in progress reports the opposite, so its response must not count.
      */
-    void settle(List<TopicPartitions> released) {
+    void confirmRevocation(List<TopicPartitions> released) {
         Membership before = update(MemberState::settling).membership();
         if (before == null) {
             return;
@@ -204,7 +204,7 @@ final class GroupMember implements AutoCloseable {
         commit((known, membership) -> {
             Map<String, Object> body = Map.of("cursor", membership.cursor(), "offsets", offsets);
             // a commit is also a heartbeat: the coordinator expects the member to know the response
-            if (adopt(known, known.answered(post("/commit", body, TIMEOUT)))) {
+            if (compareAndSetState(known, known.afterResponse(post("/commit", body, TIMEOUT)))) {
                 onChange.run();
             }
         });
@@ -238,14 +238,14 @@ final class GroupMember implements AutoCloseable {
                 return;
             } catch (ProblemException e) {
                 // another response with the new epoch is still on its way
-                if (!e.is(Fault.FENCED_MEMBER_EPOCH) || !awaitOther(known, end)) {
+                if (!e.is(Fault.FENCED_MEMBER_EPOCH) || !awaitStateChange(known, end)) {
                     throw e;
                 }
             }
         }
     }
 
-    private boolean awaitOther(MemberState known, long endNanos) {
+    private boolean awaitStateChange(MemberState known, long endNanos) {
         lock.lock();
         try {
             while (state == known) {
@@ -263,7 +263,7 @@ final class GroupMember implements AutoCloseable {
     }
 
     /** Changes the state unless it has changed since a call began. Returns whether the assignment has changed. */
-    private boolean adopt(MemberState before, MemberState next) {
+    private boolean compareAndSetState(MemberState before, MemberState next) {
         lock.lock();
         try {
             if (state != before) {
@@ -282,7 +282,7 @@ final class GroupMember implements AutoCloseable {
         return nodes.call(request.json(body)).as(Membership.class);
     }
 
-    private void beat() {
+    private void heartbeat() {
         try {
             while (true) {
                 MemberState known = awaitMembership();
@@ -290,7 +290,7 @@ final class GroupMember implements AutoCloseable {
                     return;
                 }
                 long startNanos = System.nanoTime();
-                if (beatDespiteErrors(known)) {
+                if (tryHeartbeat(known)) {
                     onChange.run();
                 } else if (System.nanoTime() - startNanos < TimeUnit.MILLISECONDS.toNanos(PAUSE_MS)) {
                     TimeUnit.MILLISECONDS.sleep(PAUSE_MS);
@@ -319,28 +319,28 @@ final class GroupMember implements AutoCloseable {
         }
     }
 
-    private boolean beatDespiteErrors(MemberState known) {
+    private boolean tryHeartbeat(MemberState known) {
         try {
-            return beat(known);
+            return heartbeat(known);
         } catch (OutOfMemoryError passing) {
             return false;
         }
     }
 
     /** Sends one heartbeat. Returns whether the assignment has changed. */
-    private boolean beat(MemberState known) {
+    private boolean heartbeat(MemberState known) {
         if (isPollOverdue()) {
             leave();
-            return adopt(known, known.ended());
+            return compareAndSetState(known, known.ended());
         }
         try {
             Map<String, Object> body = new HashMap<>();
             body.put("cursor", Objects.requireNonNull(known.membership()).cursor());
             body.put("positions", true);
             body.put("waitMs", Math.min(HOLD_MS, settings.session().toMillis() / HOLDS_IN_SESSION));
-            return adopt(known, known.answered(post("/heartbeat", body, TIMEOUT)));
+            return compareAndSetState(known, known.afterResponse(post("/heartbeat", body, TIMEOUT)));
         } catch (ProblemException e) {
-            return !e.isRetriable() && adopt(known, known.ended());
+            return !e.isRetriable() && compareAndSetState(known, known.ended());
         } catch (IllegalStateException closed) {
             throw closed;
         } catch (RuntimeException e) {

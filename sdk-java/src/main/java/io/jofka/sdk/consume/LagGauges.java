@@ -80,7 +80,7 @@ public final class LagGauges {
 
     private double lag(PartitionName partition) {
         OptionalLong unhandled = firstUnhandled.apply(partition);
-        return fetcher.with(buffer -> {
+        return fetcher.withBuffer(buffer -> {
             long end = buffer.has(partition) ? Math.max(buffer.end(partition), ends.getOrDefault(partition, -1L)) : -1;
             return end < 0 ? Double.NaN : (double) Math.max(0, end - unhandled.orElse(buffer.position(partition)));
         });

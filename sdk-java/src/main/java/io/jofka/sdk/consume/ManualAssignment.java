@@ -41,8 +41,8 @@ public final class ManualAssignment implements PartitionAssignment {
 
     @Override
     public boolean prepare() {
-        fetcher.run(FetchBuffer::takeRestarted);
-        Set<PartitionName> open = isAdded ? fetcher.with(FetchBuffer::awaitingOffsets) : partitions;
+        fetcher.run(FetchBuffer::takeRecreated);
+        Set<PartitionName> open = isAdded ? fetcher.withBuffer(FetchBuffer::awaitingOffsets) : partitions;
         if (open.isEmpty() || (isAdded && System.nanoTime() - askedNanos < RETRY_NANOS)) {
             return true;
         }
@@ -55,7 +55,8 @@ public final class ManualAssignment implements PartitionAssignment {
                     .map(PartitionName::topic)
                     .distinct()
                     .toList()
-                    .forEach(topic -> offsets(admin, topic, reset.word(), open).forEach(starts::putIfAbsent));
+                    .forEach(topic ->
+                            offsets(admin, topic, reset.wireName(), open).forEach(starts::putIfAbsent));
         }
         fetcher.run(buffer -> {
             for (PartitionName partition : open) {
@@ -68,7 +69,7 @@ public final class ManualAssignment implements PartitionAssignment {
                 if (stored.pending().contains(partition)) {
                     buffer.awaitOffset(partition);
                 } else if (at == null) {
-                    buffer.refuse(
+                    buffer.reject(
                             partition, new DataException("No start offset for " + partition + ". Seek first.", null));
                 }
             }
@@ -81,7 +82,7 @@ public final class ManualAssignment implements PartitionAssignment {
     public long waitUntil(long endNanos) {
         long retryNanos = askedNanos + RETRY_NANOS;
         return retryNanos - endNanos < 0
-                        && !fetcher.with(FetchBuffer::awaitingOffsets).isEmpty()
+                        && !fetcher.withBuffer(FetchBuffer::awaitingOffsets).isEmpty()
                 ? retryNanos
                 : endNanos;
     }

@@ -35,7 +35,7 @@ public record MemberSettings(
             spec.put("instanceId", member);
         }
         spec.put("sessionTimeoutMs", session.toMillis());
-        spec.put("autoOffsetReset", reset.word());
+        spec.put("autoOffsetReset", reset.wireName());
         assignor.ifPresent(name -> spec.put("assignor", name));
         return spec;
     }

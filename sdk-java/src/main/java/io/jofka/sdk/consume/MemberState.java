@@ -48,7 +48,7 @@ final class MemberState {
     }
 
     /** After joining, and after the response to a heartbeat or a commit. */
-    MemberState answered(Membership now) {
+    MemberState afterResponse(Membership now) {
         return switch (phase) {
             case SETTLING, CLOSED -> new MemberState(phase, now);
             case ABSENT, JOINED, RELEASING ->
@@ -63,7 +63,7 @@ final class MemberState {
 
     /** When the coordinator has taken that report. It may have revoked further partitions. */
     MemberState settled(Membership now) {
-        return phase == Phase.CLOSED ? new MemberState(phase, now) : ABSENT.answered(now);
+        return phase == Phase.CLOSED ? new MemberState(phase, now) : ABSENT.afterResponse(now);
     }
 
     /** When the coordinator may not have taken that report: the next poll repeats it. */

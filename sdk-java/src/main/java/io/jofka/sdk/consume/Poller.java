@@ -71,15 +71,15 @@ public final class Poller implements AutoCloseable {
     }
 
     /** Releases the current partitions and switches to another assignment. */
-    public void use(Function<Poller, PartitionAssignment> other) {
+    public void setAssignment(Function<Poller, PartitionAssignment> other) {
         checkOpen();
         leave();
         source = other.apply(this);
     }
 
-    /** Like {@link #use}, but loads the partitions immediately, so that the caller can seek in them. */
-    public void useNow(Function<Poller, PartitionAssignment> other) {
-        use(other);
+    /** Like {@link #setAssignment}, but loads the partitions immediately, so that the caller can seek in them. */
+    public void setAndLoadAssignment(Function<Poller, PartitionAssignment> other) {
+        setAssignment(other);
         PartitionAssignment now = source;
         if (now != null) {
             now.prepare();
@@ -87,7 +87,7 @@ public final class Poller implements AutoCloseable {
     }
 
     /** Wraps a listener so that, with auto-commit, revoked partitions are committed after it returns. */
-    public AssignmentListener committing(AssignmentListener listener) {
+    public AssignmentListener withCommitOnRevoke(AssignmentListener listener) {
         return new AssignmentListener() {
             @Override
             public void assigned(Set<PartitionName> partitions) {
@@ -124,7 +124,7 @@ public final class Poller implements AutoCloseable {
             // the interrupt may have cut the handling of the last records short
             throw interrupted();
         }
-        unconfirmed.polling();
+        unconfirmed.onPoll();
         lastPoll.clear();
         long end = Timeouts.endNanos(longest);
         if (autoCommit.isPresent()
@@ -140,7 +140,7 @@ public final class Poller implements AutoCloseable {
                     try {
                         noteReturned(records);
                     } catch (RuntimeException | Error e) {
-                        fetcher.untake(records);
+                        fetcher.rewind(records);
                         throw e;
                     }
                     return records;
@@ -200,7 +200,7 @@ public final class Poller implements AutoCloseable {
             }
         }
         if (autoCommit.isEmpty()) {
-            unconfirmed.returned(lastPoll);
+            unconfirmed.onRecordsReturned(lastPoll);
         }
     }
 
@@ -258,7 +258,9 @@ public final class Poller implements AutoCloseable {
         if (to == null) {
             throw new IllegalStateException("The consumer has no subscription and no assignment.");
         }
-        send(fetcher.with(buffer -> buffer.withTopicIds(offsets)), positions -> to.commit(positions, transaction));
+        send(
+                fetcher.withBuffer(buffer -> buffer.withTopicIds(offsets)),
+                positions -> to.commit(positions, transaction));
     }
 
     private static void send(List<FetchPosition> offsets, Consumer<List<FetchPosition>> request) {
@@ -318,7 +320,7 @@ public final class Poller implements AutoCloseable {
         }
         Map<PartitionName, Long> copy = Map.copyOf(offsets);
         copy.forEach(lastPoll::replace);
-        List<FetchPosition> positions = fetcher.with(buffer -> buffer.withTopicIds(copy));
+        List<FetchPosition> positions = fetcher.withBuffer(buffer -> buffer.withTopicIds(copy));
         CompletableFuture<Void> next = commits.handle((done, failed) -> failed)
                 .thenAcceptAsync(
                         before -> {

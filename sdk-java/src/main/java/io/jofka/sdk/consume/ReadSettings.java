@@ -8,7 +8,7 @@ import java.time.Duration;
  * @param maxBytes maximum size of a response; a single batch may be larger
  * @param aheadBytes a partition with fewer buffered bytes than this is fetched
  * @param bufferBytes fetching pauses while more bytes than this are buffered in total
- * @param hold how long a node may delay an empty response
+ * @param maxWait how long a node may delay an empty response
  * @param reset where to continue if the log does not have the offset
  * @param committedOnly whether to skip records of open and aborted transactions
  */
@@ -16,7 +16,7 @@ public record ReadSettings(
         int maxBytes,
         int aheadBytes,
         long bufferBytes,
-        Duration hold,
+        Duration maxWait,
         Reset reset,
         boolean committedOnly,
         boolean failsOnMissingTopic) {
@@ -27,7 +27,7 @@ public record ReadSettings(
         NONE;
 
         /** The name in the REST contract. */
-        public String word() {
+        public String wireName() {
             return name().toLowerCase(java.util.Locale.ROOT);
         }
     }

@@ -27,13 +27,13 @@ public final class UnconfirmedRecords {
         return CLOCK.incrementAndGet();
     }
 
-    void polling() {
+    void onPoll() {
         latestPoll = now();
         isRewound = false;
     }
 
     /** A poll has returned records, which start at these offsets. */
-    void returned(Map<PartitionName, Long> starts) {
+    void onRecordsReturned(Map<PartitionName, Long> starts) {
         if (firstOffsets.isEmpty()) {
             oldestPoll = latestPoll;
         }

@@ -23,7 +23,7 @@ final class Connection implements AutoCloseable {
     private static final int MAX_BODY_BYTES = 512 << 20;
 
     private final Socket socket;
-    private final Socket wire;
+    private final Socket rawSocket;
     private final InputStream in;
     private final OutputStream out;
     private final byte[] buffer = new byte[BUFFER_BYTES];
@@ -36,7 +36,7 @@ final class Connection implements AutoCloseable {
     /** {@code wire} is the socket underneath TLS, or {@code socket} itself. */
     Connection(Socket socket, Socket wire) throws IOException {
         this.socket = socket;
-        this.wire = wire;
+        this.rawSocket = wire;
         this.in = socket.getInputStream();
         this.out = socket.getOutputStream();
     }
@@ -193,12 +193,12 @@ final class Connection implements AutoCloseable {
         return isReusable && from == to;
     }
 
-    /** Sets the maximum pause while reading the body of the current response. */
-    void patience(int millis) throws IOException {
+    /** Sets the socket read timeout for the body of the current response. */
+    void setReadTimeout(int millis) throws IOException {
         socket.setSoTimeout(millis);
     }
 
-    void rest(long nowNanos) {
+    void markIdle(long nowNanos) {
         idleSince = nowNanos;
     }
 
@@ -232,7 +232,7 @@ final class Connection implements AutoCloseable {
     @Override
     public void close() {
         try {
-            wire.close();
+            rawSocket.close();
         } catch (IOException e) {
             // already closed
         }

@@ -26,18 +26,18 @@ import org.jspecify.annotations.Nullable;
 final class Dialer {
     private final int connectMs;
     private final @Nullable SSLContext tls;
-    private final Names names;
-    private final Map<String, InetAddress> answered = new ConcurrentHashMap<>();
+    private final HostResolver names;
+    private final Map<String, InetAddress> lastGoodAddresses = new ConcurrentHashMap<>();
 
     /** {@code tls} is null for the JVM's default. */
-    Dialer(Duration connectTimeout, @Nullable SSLContext tls, Names names) {
+    Dialer(Duration connectTimeout, @Nullable SSLContext tls, HostResolver names) {
         this.connectMs = (int) Math.min(Integer.MAX_VALUE, connectTimeout.toMillis());
         this.tls = tls;
         this.names = names;
     }
 
     /** Resolves host names. */
-    interface Names {
+    interface HostResolver {
         InetAddress[] of(String host) throws UnknownHostException;
     }
 
@@ -50,7 +50,7 @@ final class Dialer {
             for (InetAddress address : addresses(host)) {
                 try {
                     Connection connection = connect(new InetSocketAddress(address, port), host, isSecure);
-                    answered.put(host, address);
+                    lastGoodAddresses.put(host, address);
                     return connection;
                 } catch (IOException e) {
                     failure = e;
@@ -64,7 +64,7 @@ final class Dialer {
 
     private List<InetAddress> addresses(String host) throws UnknownHostException {
         List<InetAddress> addresses = new ArrayList<>(Arrays.asList(names.of(host)));
-        InetAddress last = answered.get(host);
+        InetAddress last = lastGoodAddresses.get(host);
         if (last != null && addresses.remove(last)) {
             addresses.add(0, last);
         }
@@ -76,7 +76,7 @@ final class Dialer {
         try {
             socket.setTcpNoDelay(true);
             socket.connect(address, connectMs);
-            return new Connection(isSecure ? secured(socket, host, address.getPort()) : socket, socket);
+            return new Connection(isSecure ? startTls(socket, host, address.getPort()) : socket, socket);
         } catch (IOException e) {
             try {
                 socket.close();
@@ -87,7 +87,7 @@ final class Dialer {
         }
     }
 
-    private Socket secured(Socket socket, String host, int port) throws IOException {
+    private Socket startTls(Socket socket, String host, int port) throws IOException {
         SSLContext context = tls;
         try {
             SSLSocket secure = (SSLSocket) (context == null ? SSLContext.getDefault() : context)

@@ -18,14 +18,14 @@ public final class NodeAddress {
     /** The scheme is optional. Throws {@link IllegalArgumentException} with the reason. */
     public static URI parse(String text) {
         try {
-            return checked(new URI(text.contains("://") ? text : "http://" + text));
+            return normalize(new URI(text.contains("://") ? text : "http://" + text));
         } catch (URISyntaxException e) {
             throw invalid(text, "it is not a URL");
         }
     }
 
     /** Returns the address without a slash or one of the node's own paths at its end. */
-    public static URI checked(URI node) {
+    public static URI normalize(URI node) {
         String scheme = String.valueOf(node.getScheme()).toLowerCase(Locale.ROOT);
         if (!scheme.equals("http") && !scheme.equals("https")) {
             throw invalid(node.toString(), "this client uses the REST port, with http or https");

@@ -32,10 +32,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Nodes implements AutoCloseable {
     /** Timeout of one attempt, after which a repeatable request goes to another node. */
-    private static final Duration ATTEMPT = Duration.ofSeconds(10);
+    private static final Duration ATTEMPT_TIMEOUT = Duration.ofSeconds(10);
 
     /** How long to avoid a node that did not respond. */
-    private static final long SILENT_NANOS = Duration.ofSeconds(1).toNanos();
+    private static final long AVOID_FAILED_NANOS = Duration.ofSeconds(1).toNanos();
 
     private static final String MIN_INDEX = "Jofka-Min-Metadata-Index";
 
@@ -81,24 +81,25 @@ public final class Nodes implements AutoCloseable {
      * @throws JofkaException if there is no successful response
      */
     public HttpResponse call(HttpRequest request) {
-        return call(request, transport::exchange, answer -> answer, problem -> false);
+        return call(request, transport::exchange, response -> response, problem -> false);
     }
 
     /** Like {@link #call}, but also returns the error responses that the caller expects. */
     public HttpResponse call(HttpRequest request, Predicate<Problem> isExpected) {
-        return call(request, transport::exchange, answer -> answer, isExpected);
+        return call(request, transport::exchange, response -> response, isExpected);
     }
 
     /** Like {@link #call}, but returns the body as a stream, which the caller must close. */
     public InputStream open(HttpRequest request) {
-        return call(request, transport::open, Transport.Streamed::answer, problem -> false).stream();
+        return call(request, transport::open, Transport.Streamed::response, problem -> false).stream();
     }
 
-    private interface Answered<T> {
+    private interface ResponseExtractor<T> {
         HttpResponse of(T exchanged);
     }
 
-    private <T> T call(HttpRequest request, Exchange<T> exchange, Answered<T> answered, Predicate<Problem> isExpected) {
+    private <T> T call(
+            HttpRequest request, Exchange<T> exchange, ResponseExtractor<T> answered, Predicate<Problem> isExpected) {
         Duration longest = request.timeout().isZero() ? timeout : request.timeout();
         long end = System.nanoTime() + longest.toNanos();
         Backoff backoff = new Backoff();
@@ -112,20 +113,20 @@ public final class Nodes implements AutoCloseable {
             long pause = 0;
             try {
                 T exchanged = exchange.with(node, attempt(request, end));
-                HttpResponse answer = answered.of(exchanged);
+                HttpResponse response = answered.of(exchanged);
                 outage = null;
-                if (answer.isOk() || isExpected.test(answer.problem())) {
-                    noteIndex(answer);
+                if (response.isOk() || isExpected.test(response.problem())) {
+                    noteIndex(response);
                     return exchanged;
                 }
-                ProblemException refused = new ProblemException(answer.problem(), isPerhapsDone);
-                if (!isTemporary(refused, request)) {
-                    throw refused;
+                ProblemException rejected = new ProblemException(response.problem(), isPerhapsDone);
+                if (!isTemporary(rejected, request)) {
+                    throw rejected;
                 }
-                failure = refused;
+                failure = rejected;
                 nextIndex = index + 1;
                 pause = Math.max(
-                        backoff.nextNanos(), TimeUnit.SECONDS.toNanos(Math.min(2, answer.number("Retry-After"))));
+                        backoff.nextNanos(), TimeUnit.SECONDS.toNanos(Math.min(2, response.number("Retry-After"))));
             } catch (NotSent e) {
                 String detail = "No node is reachable. Last error: " + e.getMessage() + ".";
                 failure = isPerhapsDone
@@ -152,16 +153,17 @@ public final class Nodes implements AutoCloseable {
         }
     }
 
-    private static boolean isTemporary(ProblemException refused, HttpRequest request) {
-        int status = refused.problem().status();
-        return refused.isRetriable()
+    private static boolean isTemporary(ProblemException rejected, HttpRequest request) {
+        int status = rejected.problem().status();
+        return rejected.isRetriable()
                 && (status == 503 || status == 429 || status == 504)
-                && (!refused.isOutcomeUnknown() || request.repeatable());
+                && (!rejected.isOutcomeUnknown() || request.repeatable());
     }
 
     private HttpRequest attempt(HttpRequest request, long end) {
         Duration left = Duration.ofNanos(Math.max(1_000_000, end - System.nanoTime()));
-        HttpRequest attempt = request.timeout(request.repeatable() && left.compareTo(ATTEMPT) > 0 ? ATTEMPT : left);
+        HttpRequest attempt =
+                request.timeout(request.repeatable() && left.compareTo(ATTEMPT_TIMEOUT) > 0 ? ATTEMPT_TIMEOUT : left);
         long index = metadataIndex.get();
         return index > 0 ? attempt.header(MIN_INDEX, Long.toString(index)) : attempt;
     }
@@ -182,8 +184,8 @@ public final class Nodes implements AutoCloseable {
         return new UnknownOutcomeException("Interrupted during " + request.method() + " " + request.path(), null);
     }
 
-    private void noteIndex(HttpResponse answer) {
-        long index = answer.number("Jofka-Metadata-Index");
+    private void noteIndex(HttpResponse response) {
+        long index = response.number("Jofka-Metadata-Index");
         if (index > 0) {
             metadataIndex.accumulateAndGet(index, Math::max);
         }
@@ -208,11 +210,11 @@ public final class Nodes implements AutoCloseable {
 
     private boolean hasJustFailed(URI address) {
         Long since = failedNanos.get(address);
-        return since != null && System.nanoTime() - since < SILENT_NANOS;
+        return since != null && System.nanoTime() - since < AVOID_FAILED_NANOS;
     }
 
     /** Looks up the nodes of the cluster and their REST addresses. */
-    public void learn() {
+    public void discoverNodes() {
         Map<Integer, URI> byId = new HashMap<>();
         String scheme = bootstrap.get(0).getScheme();
         for (Node node : call(HttpRequest.get("/api/v1/nodes?limit=1000"))

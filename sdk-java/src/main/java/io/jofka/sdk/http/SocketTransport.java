@@ -31,7 +31,7 @@ public final class SocketTransport implements Transport {
     private static final long FRESH_NANOS = Duration.ofSeconds(1).toNanos();
 
     private final Dialer dialer;
-    private final Patience patience;
+    private final SocketTimeouts timeouts;
     private final Supplier<String> authorization;
     private final Map<URI, ConcurrentLinkedDeque<Connection>> idle = new ConcurrentHashMap<>();
     private final Set<Connection> busy = ConcurrentHashMap.newKeySet();
@@ -41,22 +41,25 @@ public final class SocketTransport implements Transport {
 
     /** {@code authorization} returns the value of the {@code Authorization} header for each request; empty for none. */
     public SocketTransport(Duration connectTimeout, @Nullable SSLContext tls, Supplier<String> authorization) {
-        this(new Dialer(connectTimeout, tls, InetAddress::getAllByName), Patience.USUAL, authorization);
+        this(new Dialer(connectTimeout, tls, InetAddress::getAllByName), SocketTimeouts.DEFAULT, authorization);
     }
 
-    SocketTransport(Dialer dialer, Patience patience, Supplier<String> authorization) {
+    SocketTransport(Dialer dialer, SocketTimeouts timeouts, Supplier<String> authorization) {
         this(
                 dialer,
-                patience,
+                timeouts,
                 authorization,
                 new ScheduledThreadPoolExecutor(1, task -> Threads.platform("jofka-deadlines", task)));
     }
 
     /** @param deadlines closes connections whose time is over; shut down with this transport */
     SocketTransport(
-            Dialer dialer, Patience patience, Supplier<String> authorization, ScheduledThreadPoolExecutor deadlines) {
+            Dialer dialer,
+            SocketTimeouts timeouts,
+            Supplier<String> authorization,
+            ScheduledThreadPoolExecutor deadlines) {
         this.dialer = dialer;
-        this.patience = patience;
+        this.timeouts = timeouts;
         this.authorization = authorization;
         this.deadlines = deadlines;
         deadlines.setRemoveOnCancelPolicy(true);
@@ -69,8 +72,9 @@ public final class SocketTransport implements Transport {
      * @param stream the same for a stream, in which nodes send something every 15 s
      * @param idle how long an unused connection is kept
      */
-    record Patience(Duration body, Duration stream, Duration idle) {
-        static final Patience USUAL = new Patience(Duration.ofSeconds(10), Duration.ofSeconds(45), MAX_IDLE);
+    record SocketTimeouts(Duration body, Duration stream, Duration idle) {
+        static final SocketTimeouts DEFAULT =
+                new SocketTimeouts(Duration.ofSeconds(10), Duration.ofSeconds(45), MAX_IDLE);
     }
 
     @Override
@@ -84,15 +88,15 @@ public final class SocketTransport implements Transport {
             Connection.Head head = connection.head();
             // if the deadline has already fired, it closes the connection, which must not be reused then
             boolean isInTime = deadline.cancel(false);
-            connection.patience((int) patience.body().toMillis());
-            HttpResponse answer = new HttpResponse(head.status(), head::header, connection.body(head));
+            connection.setReadTimeout((int) timeouts.body().toMillis());
+            HttpResponse response = new HttpResponse(head.status(), head::header, connection.body(head));
             isDone = isInTime && connection.isReusable();
-            return answer;
+            return response;
         } catch (IOException | RuntimeException e) {
-            throw explained(e, deadline, request);
+            throw toIoException(e, deadline, request);
         } finally {
             deadline.cancel(false);
-            giveBack(node, connection, isDone);
+            releaseConnection(node, connection, isDone);
         }
     }
 
@@ -106,17 +110,17 @@ public final class SocketTransport implements Transport {
             connection.send(text, request.body());
             Connection.Head head = connection.head();
             boolean isStream = head.status() / 100 == 2;
-            connection.patience((int) (isStream ? patience.stream() : patience.body()).toMillis());
+            connection.setReadTimeout((int) (isStream ? timeouts.stream() : timeouts.body()).toMillis());
             byte[] body = isStream ? new byte[0] : connection.body(head);
             InputStream stream = isStream ? connection.stream(head) : InputStream.nullInputStream();
             isOpen = isStream;
             return new Streamed(new HttpResponse(head.status(), head::header, body), stream);
         } catch (IOException | RuntimeException e) {
-            throw explained(e, deadline, request);
+            throw toIoException(e, deadline, request);
         } finally {
             deadline.cancel(false);
             if (!isOpen) {
-                giveBack(node, connection, false);
+                releaseConnection(node, connection, false);
             }
         }
     }
@@ -136,7 +140,7 @@ public final class SocketTransport implements Transport {
     }
 
     /** Describes a failure after the first byte was sent, when the node may have received the request. */
-    private static IOException explained(Exception e, ScheduledFuture<?> deadline, HttpRequest request)
+    private static IOException toIoException(Exception e, ScheduledFuture<?> deadline, HttpRequest request)
             throws InterruptedException {
         if (Thread.currentThread().isInterrupted()) {
             throw new InterruptedException("interrupted while waiting for a response");
@@ -183,7 +187,7 @@ public final class SocketTransport implements Transport {
         Connection connection = known.pollFirst();
         while (connection != null) {
             long rested = connection.idleNanos(System.nanoTime());
-            if (rested < FRESH_NANOS || (rested < patience.idle().toNanos() && connection.isAlive())) {
+            if (rested < FRESH_NANOS || (rested < timeouts.idle().toNanos() && connection.isAlive())) {
                 busy.add(connection);
                 return connection;
             }
@@ -196,11 +200,11 @@ public final class SocketTransport implements Transport {
         return fresh;
     }
 
-    private void giveBack(URI node, Connection connection, boolean isReusable) {
+    private void releaseConnection(URI node, Connection connection, boolean isReusable) {
         ConcurrentLinkedDeque<Connection> known = idle.get(node);
         if (isReusable && !isClosed && known != null) {
             busy.remove(connection);
-            connection.rest(System.nanoTime());
+            connection.markIdle(System.nanoTime());
             known.addFirst(connection);
             sweepLater();
         } else {
@@ -215,7 +219,7 @@ public final class SocketTransport implements Transport {
         if (isSweeping.compareAndSet(false, true)) {
             try {
                 ScheduledFuture<?> unused =
-                        deadlines.schedule(this::sweep, patience.idle().toNanos(), TimeUnit.NANOSECONDS);
+                        deadlines.schedule(this::sweep, timeouts.idle().toNanos(), TimeUnit.NANOSECONDS);
             } catch (RejectedExecutionException closed) {
                 // the client and its connections are closed
             }
@@ -227,7 +231,7 @@ public final class SocketTransport implements Transport {
         boolean isOneLeft = false;
         for (ConcurrentLinkedDeque<Connection> connections : idle.values()) {
             for (Connection connection : connections) {
-                if (connection.idleNanos(System.nanoTime()) < patience.idle().toNanos()) {
+                if (connection.idleNanos(System.nanoTime()) < timeouts.idle().toNanos()) {
                     isOneLeft = true;
                 } else if (connections.remove(connection)) {
                     connection.close();

@@ -31,7 +31,7 @@ public final class TlsFiles {
             SSLContext context = SSLContext.getInstance("TLS");
             context.init(
                     certificate.isPresent() ? ClientCertificate.managers(certificate.get()) : null,
-                    authorities.isPresent() ? trusting(authorities.get()) : null,
+                    authorities.isPresent() ? trustManagers(authorities.get()) : null,
                     null);
             return context;
         } catch (IOException e) {
@@ -41,7 +41,7 @@ public final class TlsFiles {
         }
     }
 
-    private static TrustManager[] trusting(Path file) throws IOException, GeneralSecurityException {
+    private static TrustManager[] trustManagers(Path file) throws IOException, GeneralSecurityException {
         KeyStore trusted = KeyStore.getInstance(KeyStore.getDefaultType());
         trusted.load(null, null);
         int count = 0;

@@ -86,13 +86,13 @@ public final class TopicLeaders {
     }
 
     /** Like {@link #of}, but looks the topic up again if the partition may have been added since. */
-    public PartitionLeaders including(String topic, int partition) {
+    public PartitionLeaders withPartition(String topic, int partition) {
         PartitionLeaders known = of(topic);
         return partition < known.partitions() ? known : lookUp(topic).leaders();
     }
 
     /** Returns the last known leaders without blocking. If there are none, a lookup starts in the background. */
-    public Optional<PartitionLeaders> last(String topic) {
+    public Optional<PartitionLeaders> getCached(String topic) {
         Entry entry = topics.get(topic);
         if (entry == null || nanos.getAsLong() - entry.atNanos() > AGE_NANOS) {
             lookUpInBackground(topic);
@@ -101,7 +101,7 @@ public final class TopicLeaders {
     }
 
     /** Reports that the cached leaders may be outdated, which starts a lookup in the background. */
-    public void suspect(String topic) {
+    public void requestRefresh(String topic) {
         Entry entry = topics.get(topic);
         if (entry == null || nanos.getAsLong() - entry.atNanos() > FRESH_NANOS) {
             lookUpInBackground(topic);
@@ -131,7 +131,7 @@ public final class TopicLeaders {
     }
 
     private Entry lookUp(String topic) {
-        nodes.learn();
+        nodes.discoverNodes();
         Entry entry = new Entry(new PartitionLeaders(topic, leaders(topic)), nanos.getAsLong());
         topics.put(topic, entry);
         return entry;
@@ -143,12 +143,12 @@ public final class TopicLeaders {
         String token = "";
         do {
             String page = token.isEmpty() ? address : address + "&pageToken=" + HttpRequest.encoded(token);
-            PartitionPage answer = nodes.call(HttpRequest.get(page)).as(PartitionPage.class);
-            for (Partition partition : answer.items()) {
+            PartitionPage response = nodes.call(HttpRequest.get(page)).as(PartitionPage.class);
+            for (Partition partition : response.items()) {
                 Integer leader = partition.leader();
                 leaders.add(leader == null ? PartitionLeaders.NONE : leader);
             }
-            String next = answer.nextPageToken();
+            String next = response.nextPageToken();
             token = next == null ? "" : next;
         } while (!token.isEmpty());
         return leaders.stream().mapToInt(Integer::intValue).toArray();

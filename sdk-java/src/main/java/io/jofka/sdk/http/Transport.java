@@ -20,8 +20,8 @@ public interface Transport extends AutoCloseable {
      */
     Streamed open(URI node, HttpRequest request) throws IOException, InterruptedException;
 
-    /** A streamed response. The body of a success is in {@code stream}, that of an error in {@code answer}. */
-    record Streamed(HttpResponse answer, InputStream stream) {}
+    /** A streamed response. The body of a success is in {@code stream}, that of an error in {@code response}. */
+    record Streamed(HttpResponse response, InputStream stream) {}
 
     /** Aborts all exchanges. */
     @Override

@@ -59,14 +59,14 @@ final class Records {
 
     private static Object record(Class<?> type, @Nullable Object tree) {
         if (!(tree instanceof Map<?, ?> members)) {
-            throw wrong(type.getSimpleName(), tree);
+            throw typeMismatch(type.getSimpleName(), tree);
         }
         Shape shape = SHAPES.get(type);
         @Nullable Object[] values = new Object[shape.components().length];
         for (int i = 0; i < values.length; i++) {
             RecordComponent component = shape.components()[i];
             Object member = members.get(component.getName());
-            values[i] = member == null ? absent(component.getType()) : value(component.getGenericType(), member);
+            values[i] = member == null ? defaultValue(component.getType()) : value(component.getGenericType(), member);
         }
         try {
             return shape.constructor().newInstance(values);
@@ -75,7 +75,7 @@ final class Records {
         }
     }
 
-    private static @Nullable Object absent(Class<?> type) {
+    private static @Nullable Object defaultValue(Class<?> type) {
         if (!type.isPrimitive()) {
             return null;
         }
@@ -113,20 +113,20 @@ final class Records {
         if (tree instanceof String text) {
             return text(plain, text);
         }
-        throw wrong(plain.getSimpleName(), tree);
+        throw typeMismatch(plain.getSimpleName(), tree);
     }
 
     private static Object text(Class<?> type, String text) {
         try {
             return type == UUID.class ? UUID.fromString(text) : type == Instant.class ? Instant.parse(text) : text;
         } catch (IllegalArgumentException | DateTimeParseException e) {
-            throw wrong(type.getSimpleName(), text);
+            throw typeMismatch(type.getSimpleName(), text);
         }
     }
 
     private static List<@Nullable Object> list(Type of, Object tree) {
         if (!(tree instanceof List<?> items)) {
-            throw wrong("list", tree);
+            throw typeMismatch("list", tree);
         }
         List<@Nullable Object> list = new ArrayList<>(items.size());
         for (Object item : items) {
@@ -137,14 +137,14 @@ final class Records {
 
     private static Map<String, @Nullable Object> map(Type of, Object tree) {
         if (!(tree instanceof Map<?, ?> members)) {
-            throw wrong("map", tree);
+            throw typeMismatch("map", tree);
         }
         Map<String, @Nullable Object> map = new LinkedHashMap<>();
         members.forEach((name, member) -> map.put(String.valueOf(name), member == null ? null : value(of, member)));
         return map;
     }
 
-    private static DataException wrong(String expected, @Nullable Object tree) {
+    private static DataException typeMismatch(String expected, @Nullable Object tree) {
         return new DataException("A response has " + tree + " instead of a " + expected + ".", null);
     }
 }

@@ -28,7 +28,7 @@ public final class BufferSpace {
      *
      * @throws LimitException if there is no room within {@code maxNanos}
      */
-    public void take(long bytes, long maxNanos) {
+    public void reserve(long bytes, long maxNanos) {
         if (bytes > size) {
             throw new LimitException(
                     "A record of " + bytes + " bytes exceeds the producer's buffer of " + size + " bytes.", false);
@@ -67,7 +67,7 @@ public final class BufferSpace {
         return false;
     }
 
-    public void giveBack(long bytes) {
+    public void release(long bytes) {
         free.addAndGet(bytes);
         if (waiting.get() > 0) {
             lock.lock();

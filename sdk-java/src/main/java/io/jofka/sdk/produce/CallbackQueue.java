@@ -64,7 +64,7 @@ public final class CallbackQueue {
                 try {
                     first.each.accept(first.next++);
                 } catch (RuntimeException | Error e) {
-                    // those of the records behind this one have to run
+                    // the callbacks of later records must still run
                     LOG.log(Level.WARNING, "A callback failed.", e);
                 }
                 if (runner != Thread.currentThread()) {

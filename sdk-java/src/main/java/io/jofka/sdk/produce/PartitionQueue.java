@@ -31,20 +31,20 @@ final class PartitionQueue {
     private final SequenceNumbers sequences;
     private final Backoff backoff = new Backoff();
     private final Deque<PendingBatch> waiting = new ArrayDeque<>();
-    private @Nullable PendingBatch out;
+    private @Nullable PendingBatch inFlight;
     private boolean isLastOpen;
     private long lingerUntilNanos;
-    private long repeatAtNanos;
+    private long retryAtNanos;
     private int flushes;
 
     PartitionQueue(ProduceSettings settings, long nowNanos) {
         this.settings = settings;
-        TransactionMark transaction = settings.transaction();
+        TransactionIdentity transaction = settings.transaction();
         this.sequences = transaction == null ? new SequenceNumbers() : new SequenceNumbers(transaction.epoch());
         this.lingerNanos = settings.linger().toNanos();
-        this.deliveryNanos = settings.delivery().toNanos();
+        this.deliveryNanos = settings.deliveryTimeout().toNanos();
         this.lingerUntilNanos = nowNanos;
-        this.repeatAtNanos = nowNanos;
+        this.retryAtNanos = nowNanos;
     }
 
     /** Appends a record. Returns whether a thread that waits for the queue must check it again. */
@@ -66,17 +66,17 @@ final class PartitionQueue {
     }
 
     boolean isEmpty() {
-        return waiting.isEmpty() && out == null;
+        return waiting.isEmpty() && inFlight == null;
     }
 
     /** Time until {@link #take} returns a batch: 0 for now, {@link #NOTHING} if there is none to wait for. */
     long waitNanos(long nowNanos) {
-        if (waiting.isEmpty() || out != null) {
+        if (waiting.isEmpty() || inFlight != null) {
             return NOTHING;
         }
         boolean isDue = waiting.size() > 1 || !isLastOpen || flushes > 0;
         long linger = isDue ? 0 : lingerUntilNanos - nowNanos;
-        return Math.max(0, Math.max(linger, repeatAtNanos - nowNanos));
+        return Math.max(0, Math.max(linger, retryAtNanos - nowNanos));
     }
 
     /** Batches do not linger while a flush has begun and not ended. Flushes may overlap. */
@@ -92,11 +92,11 @@ final class PartitionQueue {
         }
         PendingBatch batch = waiting.removeFirst();
         isLastOpen &= !waiting.isEmpty();
-        if (settings.idempotent() && batch.pin() == null) {
-            batch.pin(sequences.pin(batch.records()));
+        if (settings.idempotent() && batch.sequenceId() == null) {
+            batch.sequenceId(sequences.allocate(batch.records()));
         }
         lingerUntilNanos = nowNanos + lingerNanos;
-        out = batch;
+        inFlight = batch;
         return batch;
     }
 
@@ -104,7 +104,7 @@ final class PartitionQueue {
     List<PendingBatch> expired(long nowNanos) {
         List<PendingBatch> expired = new ArrayList<>(0);
         while (!waiting.isEmpty()
-                && waiting.getFirst().pin() == null
+                && waiting.getFirst().sequenceId() == null
                 && nowNanos - waiting.getFirst().createdNanos() >= deliveryNanos) {
             expired.add(waiting.removeFirst());
         }
@@ -122,11 +122,11 @@ final class PartitionQueue {
 
     /** Decides what to do with the batch in flight. */
     RetryDecision handle(SendOutcome outcome, long nowNanos) {
-        PendingBatch batch = out;
+        PendingBatch batch = inFlight;
         if (batch == null) {
             throw new IllegalStateException("no batch is in flight");
         }
-        out = null;
+        inFlight = null;
         if (outcome instanceof SendOutcome.Stored stored) {
             backoff.reset();
             return new RetryDecision.Done(stored.baseOffset(), stored.appendTimeMs());
@@ -138,17 +138,17 @@ final class PartitionQueue {
     }
 
     private RetryDecision replace(PendingBatch unstored, List<PendingBatch> parts) {
-        SequenceNumbers.Pin pin = unstored.pin();
+        SequenceNumbers.BatchSequenceId pin = unstored.sequenceId();
         if (pin != null && settings.transaction() != null) {
-            sequences.takeBack(pin);
-            unstored.pin(null);
+            sequences.rollBack(pin);
+            unstored.sequenceId(null);
         }
-        unpin(unstored);
+        resetSequence(unstored);
         isLastOpen &= !waiting.isEmpty();
         for (int i = parts.size() - 1; i >= 0; i--) {
             waiting.addFirst(parts.get(i));
         }
-        return new RetryDecision.Again();
+        return new RetryDecision.Retry();
     }
 
     private RetryDecision failed(PendingBatch batch, JofkaException why, long nowNanos) {
@@ -157,26 +157,26 @@ final class PartitionQueue {
             if (problem.is(Fault.DUPLICATE_SEQUENCE)) {
                 return new RetryDecision.Done(-1, -1);
             }
-            if (batch.pin() != null && isForgotten(problem) && settings.transaction() == null) {
-                sequences.renew();
-                batch.pin(null);
-                return again(batch, nowNanos);
+            if (batch.sequenceId() != null && isProducerStateLost(problem) && settings.transaction() == null) {
+                sequences.bumpEpoch();
+                batch.sequenceId(null);
+                return scheduleRetry(batch, nowNanos);
             }
             if (isTooLarge(problem) && batch.records() > 1 && !batch.isMaybeStored()) {
-                return replace(batch, batch.halves());
+                return replace(batch, batch.splitInHalf());
             }
         }
         boolean isSafe = settings.idempotent() || !why.isOutcomeUnknown();
         // a retry finds out whether the batch was stored, whatever the error was
         boolean isTransient = why.isTransient() || isNewTopic(why, batch, nowNanos);
         if (isTransient && isSafe && nowNanos - batch.createdNanos() < deliveryNanos) {
-            return again(batch, nowNanos);
+            return scheduleRetry(batch, nowNanos);
         }
         return new RetryDecision.GivenUp(giveUp(batch, why));
     }
 
     /** The leader lacks the previous batch, or does not know the producer, so it has not stored this batch either. */
-    private static boolean isForgotten(ProblemException problem) {
+    private static boolean isProducerStateLost(ProblemException problem) {
         return problem.is(Fault.SEQUENCE_GAP)
                 || problem.is(Fault.UNKNOWN_PRODUCER_ID)
                 || problem.is(Fault.FENCED_PRODUCER);
@@ -192,15 +192,15 @@ final class PartitionQueue {
                 && batch.unknownTopicNanos(nowNanos) < NEW_TOPIC_NANOS;
     }
 
-    private RetryDecision again(PendingBatch batch, long nowNanos) {
+    private RetryDecision scheduleRetry(PendingBatch batch, long nowNanos) {
         isLastOpen &= !waiting.isEmpty();
         waiting.addFirst(batch);
-        repeatAtNanos = nowNanos + backoff.nextNanos();
-        return new RetryDecision.Again();
+        retryAtNanos = nowNanos + backoff.nextNanos();
+        return new RetryDecision.Retry();
     }
 
     private JofkaException giveUp(PendingBatch batch, JofkaException why) {
-        unpin(batch);
+        resetSequence(batch);
         return batch.isMaybeStored() && !why.isOutcomeUnknown()
                 ? new UnknownOutcomeException(
                         "An earlier request with the record got no response. Last error: " + why.getMessage(), why)
@@ -208,10 +208,10 @@ final class PartitionQueue {
     }
 
     /** In a transaction, the epoch stays: after a failure, the leader rejects what follows, and all is aborted. */
-    private void unpin(PendingBatch batch) {
-        if (batch.pin() != null && settings.transaction() == null) {
-            sequences.renew();
-            batch.pin(null);
+    private void resetSequence(PendingBatch batch) {
+        if (batch.sequenceId() != null && settings.transaction() == null) {
+            sequences.bumpEpoch();
+            batch.sequenceId(null);
         }
     }
 }

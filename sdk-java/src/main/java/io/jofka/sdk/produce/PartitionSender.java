@@ -49,13 +49,13 @@ final class PartitionSender implements Runnable {
             if (isClosed) {
                 throw new IllegalStateException("the producer is closed");
             }
-            boolean isNews = queue.append(record, System.nanoTime());
+            boolean startedBatch = queue.append(record, System.nanoTime());
             appended++;
             isOpen = true;
             if (runner == null) {
                 runner = Threads.virtual("jofka-lane", this);
                 runner.start();
-            } else if (isNews) {
+            } else if (startedBatch) {
                 changed.signal();
             }
         } finally {
@@ -72,11 +72,11 @@ final class PartitionSender implements Runnable {
     public void run() {
         try {
             while (awaitWork()) {
-                sender.enter();
+                sender.acquirePermit();
                 try {
                     sendNext();
                 } finally {
-                    sender.leave();
+                    sender.releasePermit();
                 }
             }
         } catch (InterruptedException closed) {
@@ -121,9 +121,11 @@ final class PartitionSender implements Runnable {
             long now = System.nanoTime();
             RetryDecision decision = queue.handle(outcome, now);
             if (decision instanceof RetryDecision.Done done) {
-                runCallbacks(batch, record -> batch.stored(record, partition, done.baseOffset(), done.appendTimeMs()));
+                runCallbacks(
+                        batch,
+                        record -> batch.completeRecord(record, partition, done.baseOffset(), done.appendTimeMs()));
             } else if (decision instanceof RetryDecision.GivenUp failed) {
-                runCallbacks(batch, record -> batch.givenUp(record, failed.why()));
+                runCallbacks(batch, record -> batch.failRecord(record, failed.why()));
                 giveUp(queue.expired(now), failed.why());
             } else if (isClosed) {
                 giveUp(queue.clear(), new UnreachableException("The producer was closed.", null));
@@ -146,13 +148,13 @@ final class PartitionSender implements Runnable {
             JofkaException why = batch.isMaybeStored()
                     ? new UnknownOutcomeException("A request with the record got no response.", batch.failure())
                     : new UnreachableException("The record was not sent in time. " + last.getMessage(), last);
-            runCallbacks(batch, record -> batch.givenUp(record, why));
+            runCallbacks(batch, record -> batch.failRecord(record, why));
         }
     }
 
     private void runCallbacks(PendingBatch batch, IntConsumer each) {
         callbacks.add(batch.records(), each, () -> {
-            space.giveBack(batch.heldBytes());
+            space.release(batch.heldBytes());
             settled(batch.records());
         });
     }
@@ -204,7 +206,7 @@ final class PartitionSender implements Runnable {
     }
 
     /** The number of records whose callbacks have not run. */
-    long unsettled() {
+    long pendingCount() {
         lock.lock();
         try {
             return appended - settled;

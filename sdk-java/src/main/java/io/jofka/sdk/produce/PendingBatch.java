@@ -23,7 +23,7 @@ final class PendingBatch {
     private final List<DeliveryCallback> callbacks = new ArrayList<>();
     private long heldBytes;
     private @Nullable ByteBuffer bytes;
-    private SequenceNumbers.@Nullable Pin pin;
+    private SequenceNumbers.@Nullable BatchSequenceId sequenceId;
     private boolean isMaybeStored;
     private @Nullable JofkaException failure;
     private @Nullable JofkaException rejection;
@@ -60,12 +60,12 @@ final class PendingBatch {
         return createdNanos;
     }
 
-    SequenceNumbers.@Nullable Pin pin() {
-        return pin;
+    SequenceNumbers.@Nullable BatchSequenceId sequenceId() {
+        return sequenceId;
     }
 
-    void pin(SequenceNumbers.@Nullable Pin numbers) {
-        pin = numbers;
+    void sequenceId(SequenceNumbers.@Nullable BatchSequenceId numbers) {
+        sequenceId = numbers;
     }
 
     /** Whether the outcome of a request with this batch is unknown. */
@@ -99,7 +99,7 @@ final class PendingBatch {
     /** Returns the batch as it is sent. The first call compresses it. */
     ByteBuffer bytes(long producerId) {
         ByteBuffer built = bytes;
-        SequenceNumbers.Pin numbers = pin;
+        SequenceNumbers.BatchSequenceId numbers = sequenceId;
         if (built == null) {
             if (numbers != null) {
                 builder.producer(producerId, numbers.epoch(), numbers.first());
@@ -116,13 +116,13 @@ final class PendingBatch {
      * Splits the batch into two with half of the records each, for a topic with a smaller limit. Call {@link #bytes}
      * first.
      */
-    List<PendingBatch> halves() {
+    List<PendingBatch> splitInHalf() {
         List<PendingBatch> halves = List.of(part(), part());
         List<PendingRecord> records = unpack();
         for (int i = 0; i < records.size(); i++) {
             halves.get(i < records.size() / 2 ? 0 : 1).append(records.get(i));
         }
-        return sharingHeldBytes(halves);
+        return distributeHeldBytes(halves);
     }
 
     /** The batches for the encoded records, in order. A record that has failed gets one of its own, which is never sent. */
@@ -138,7 +138,7 @@ final class PendingBatch {
             }
             last.append(result.record());
         }
-        return sharingHeldBytes(parts);
+        return distributeHeldBytes(parts);
     }
 
     /** Whether the records come from a {@link BatchEncoder}. */
@@ -159,7 +159,7 @@ final class PendingBatch {
     }
 
     /** Together, the parts give back exactly what this batch has taken of the buffer. */
-    private List<PendingBatch> sharingHeldBytes(List<PendingBatch> parts) {
+    private List<PendingBatch> distributeHeldBytes(List<PendingBatch> parts) {
         long left = heldBytes;
         for (PendingBatch part : parts) {
             part.heldBytes = Math.min(part.heldBytes, left);
@@ -197,11 +197,11 @@ final class PendingBatch {
         return bytes;
     }
 
-    void stored(int record, int partition, long baseOffset, long appendTimeMs) {
+    void completeRecord(int record, int partition, long baseOffset, long appendTimeMs) {
         callbacks.get(record).stored(partition, baseOffset < 0 ? -1 : baseOffset + record, appendTimeMs);
     }
 
-    void givenUp(int record, JofkaException why) {
+    void failRecord(int record, JofkaException why) {
         callbacks.get(record).failed(why);
     }
 }

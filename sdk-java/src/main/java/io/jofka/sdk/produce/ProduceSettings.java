@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
  * @param linger minimum time between two batches of a partition, unless one is full
  * @param bufferBytes maximum size of all unacknowledged records
  * @param maxBlock how long a record waits for room in the buffer
- * @param delivery an unacknowledged record fails after this time
- * @param attempt timeout of one request
+ * @param deliveryTimeout an unacknowledged record fails after this time
+ * @param requestTimeout timeout of one request
  * @param inFlight maximum number of concurrent requests
  * @param transaction null if there is none
  */
@@ -28,10 +28,10 @@ public record ProduceSettings(
         Duration linger,
         long bufferBytes,
         Duration maxBlock,
-        Duration delivery,
-        Duration attempt,
+        Duration deliveryTimeout,
+        Duration requestTimeout,
         int inFlight,
-        @Nullable TransactionMark transaction) {
+        @Nullable TransactionIdentity transaction) {
     /** Settings without a transaction. */
     public ProduceSettings(
             String acks,
@@ -42,8 +42,8 @@ public record ProduceSettings(
             Duration linger,
             long bufferBytes,
             Duration maxBlock,
-            Duration delivery,
-            Duration attempt,
+            Duration deliveryTimeout,
+            Duration requestTimeout,
             int inFlight) {
         this(
                 acks,
@@ -54,14 +54,14 @@ public record ProduceSettings(
                 linger,
                 bufferBytes,
                 maxBlock,
-                delivery,
-                attempt,
+                deliveryTimeout,
+                requestTimeout,
                 inFlight,
                 null);
     }
 
     /** The same settings for the batches of a transaction. */
-    public ProduceSettings in(TransactionMark open) {
+    public ProduceSettings withTransaction(TransactionIdentity open) {
         return new ProduceSettings(
                 "all",
                 true,
@@ -71,8 +71,8 @@ public record ProduceSettings(
                 linger,
                 bufferBytes,
                 maxBlock,
-                delivery,
-                attempt,
+                deliveryTimeout,
+                requestTimeout,
                 inFlight,
                 open);
     }

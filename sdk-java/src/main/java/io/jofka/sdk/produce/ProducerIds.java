@@ -44,10 +44,10 @@ final class ProducerIds {
 
     private long request() {
         // an unused id does no harm, so the request may be repeated
-        HttpResponse answer =
+        HttpResponse response =
                 nodes.call(HttpRequest.of("POST", "/api/v1/producers").asRepeatable());
         try {
-            if (Json.members(answer.body()).get("producerId") instanceof Long id && id >= 0) {
+            if (Json.members(response.body()).get("producerId") instanceof Long id && id >= 0) {
                 return id;
             }
         } catch (DataException e) {

@@ -58,19 +58,19 @@ public final class RecordAccumulator {
             throw new IllegalStateException("The producer is closed.");
         }
         PartitionLeaders leaders =
-                partition < 0 && record.key() != null ? topics.recent(topic) : topics.including(topic, partition);
+                partition < 0 && record.key() != null ? topics.recent(topic) : topics.withPartition(topic, partition);
         TopicSenders senders = senders(leaders, partition);
-        space.take(record.heldBytes(), settings.maxBlock().toNanos());
+        space.reserve(record.heldBytes(), settings.maxBlock().toNanos());
         try {
             senders.all[partition >= 0 ? partition : choose(record.key(), senders, leaders)].append(record);
-        } catch (RuntimeException refused) {
-            space.giveBack(record.heldBytes());
-            throw refused;
+        } catch (RuntimeException rejected) {
+            space.release(record.heldBytes());
+            throw rejected;
         }
     }
 
     private static int choose(byte @Nullable [] key, TopicSenders senders, PartitionLeaders leaders) {
-        return key == null ? keyless(senders, leaders) : Partitioner.forKey(key, leaders.partitions());
+        return key == null ? stickyPartition(senders, leaders) : Partitioner.forKey(key, leaders.partitions());
     }
 
     private TopicSenders senders(PartitionLeaders leaders, int partition) {
@@ -101,7 +101,7 @@ public final class RecordAccumulator {
     }
 
     /** Records without a key join the current batch. Once it is sent, the next partition takes its turn. */
-    private static int keyless(TopicSenders senders, PartitionLeaders leaders) {
+    private static int stickyPartition(TopicSenders senders, PartitionLeaders leaders) {
         int partitions = leaders.partitions();
         int current = senders.current;
         if (current < 0 || current >= partitions || !senders.all[current].isOpen()) {
@@ -137,8 +137,8 @@ public final class RecordAccumulator {
     }
 
     /** The number of records whose callbacks have not run. */
-    public long unsettled() {
-        return all().stream().mapToLong(PartitionSender::unsettled).sum();
+    public long pendingCount() {
+        return all().stream().mapToLong(PartitionSender::pendingCount).sum();
     }
 
     /** Rejects new records, and fails those that are not sent yet. */

@@ -11,5 +11,5 @@ sealed interface RetryDecision {
     record GivenUp(JofkaException why) implements RetryDecision {}
 
     /** The batch, or its halves, will be sent again. */
-    record Again() implements RetryDecision {}
+    record Retry() implements RetryDecision {}
 }

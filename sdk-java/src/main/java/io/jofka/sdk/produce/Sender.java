@@ -29,7 +29,7 @@ final class Sender {
 
     private final Nodes nodes;
     private final TopicLeaders topics;
-    private final ProducerIds identities;
+    private final ProducerIds producerIds;
     private final ProduceSettings settings;
     private final ClientMetrics metrics;
     private final BatchEncoder encoder;
@@ -41,19 +41,19 @@ final class Sender {
         this.metrics = metrics;
         this.nodes = nodes;
         this.topics = topics;
-        this.identities = new ProducerIds(nodes);
+        this.producerIds = new ProducerIds(nodes);
         this.settings = settings;
         this.permits = new Semaphore(settings.inFlight());
         this.parameters = "/batches?acks=" + settings.acks() + "&timeoutMs="
-                + Math.max(1, Math.min(settings.attempt().toMillis() - GRACE_MS, 60_000));
+                + Math.max(1, Math.min(settings.requestTimeout().toMillis() - GRACE_MS, 60_000));
     }
 
     /** Waits until another request is allowed; the next batch grows meanwhile. */
-    void enter() throws InterruptedException {
+    void acquirePermit() throws InterruptedException {
         permits.acquire();
     }
 
-    void leave() {
+    void releasePermit() {
         permits.release();
     }
 
@@ -66,16 +66,17 @@ final class Sender {
         int leader;
         HttpRequest request;
         try {
-            SequenceNumbers.Pin pin = batch.pin();
-            TransactionMark transaction = settings.transaction();
+            SequenceNumbers.BatchSequenceId pin = batch.sequenceId();
+            TransactionIdentity transaction = settings.transaction();
             if (transaction != null) {
                 batch.joinTransaction();
             }
-            long producerId =
-                    pin == null ? -1 : transaction == null ? identities.id(pin.identity()) : transaction.producerId();
+            long producerId = pin == null
+                    ? -1
+                    : transaction == null ? producerIds.id(pin.producerIndex()) : transaction.producerId();
             request = HttpRequest.of("POST", "/api/v1/topics/" + topic + "/partitions/" + partition + parameters)
                     .body(TYPE, batch.bytes(producerId))
-                    .timeout(settings.attempt());
+                    .timeout(settings.requestTimeout());
             if (transaction != null) {
                 request = request.header("Jofka-Transaction", transaction.cursor());
             }
@@ -103,7 +104,7 @@ final class Sender {
         }
     }
 
-    /** Another request than that with the batch has failed. */
+    /** A preparatory request has failed, so this attempt has certainly not stored the batch. */
     private static SendOutcome notSent(JofkaException why) {
         return new SendOutcome.Failed(
                 why.isOutcomeUnknown() ? new UnreachableException(String.valueOf(why.getMessage()), why) : why);
@@ -112,23 +113,24 @@ final class Sender {
     private SendOutcome exchange(String topic, int partition, int leader, HttpRequest request, int records) {
         try {
             long startNanos = System.nanoTime();
-            HttpResponse answer = nodes.exchange(leader, request);
+            HttpResponse response = nodes.exchange(leader, request);
             metrics.time(Meter.PRODUCE_TIME, System.nanoTime() - startNanos);
             metrics.count(Meter.BYTES_SENT, request.body().remaining());
-            SendOutcome outcome =
-                    answer.isOk() ? stored(answer) : new SendOutcome.Failed(new ProblemException(answer.problem()));
+            SendOutcome outcome = response.isOk()
+                    ? stored(response)
+                    : new SendOutcome.Failed(new ProblemException(response.problem()));
             if (outcome instanceof SendOutcome.Failed failed) {
-                suspect(topic, failed.why());
+                refreshLeadersIfNeeded(topic, failed.why());
             } else {
                 metrics.count(Meter.RECORDS_SENT, records);
                 metrics.count(TaggedMeter.TOPIC_RECORDS_SENT, Map.of("topic", topic), records);
             }
             return outcome;
         } catch (NotSent e) {
-            topics.suspect(topic);
+            topics.requestRefresh(topic);
             return new SendOutcome.Failed(new UnreachableException(e.getMessage() + ".", e));
         } catch (IOException e) {
-            topics.suspect(topic);
+            topics.requestRefresh(topic);
             return new SendOutcome.Failed(new UnknownOutcomeException(
                     "No response for a batch of topic '" + topic + "', partition " + partition + ": " + e.getMessage(),
                     e));
@@ -142,9 +144,9 @@ final class Sender {
     }
 
     /** A success counts only if the body comes from a node: a gateway may have responded in its place. */
-    private SendOutcome stored(HttpResponse answer) {
+    private SendOutcome stored(HttpResponse response) {
         try {
-            Map<String, @Nullable Object> members = Json.members(answer.body());
+            Map<String, @Nullable Object> members = Json.members(response.body());
             if (number(members, settings.acks().equals("0") ? "partition" : "baseOffset") >= 0) {
                 return new SendOutcome.Stored(number(members, "baseOffset"), number(members, "logAppendTimeMs"));
             }
@@ -152,17 +154,17 @@ final class Sender {
             // not JSON, so not from a node
         }
         return new SendOutcome.Failed(new UnknownOutcomeException(
-                "A response with status " + answer.status() + " does not say where the records were stored.", null));
+                "A response with status " + response.status() + " does not say where the records were stored.", null));
     }
 
     private static long number(Map<String, @Nullable Object> members, String name) {
         return members.get(name) instanceof Long number ? number : -1;
     }
 
-    private void suspect(String topic, JofkaException why) {
+    private void refreshLeadersIfNeeded(String topic, JofkaException why) {
         boolean isUnknown = why instanceof ProblemException problem && problem.is(Fault.UNKNOWN_TOPIC_OR_PARTITION);
         if (why.isRetriable() || isUnknown) {
-            topics.suspect(topic);
+            topics.requestRefresh(topic);
         }
     }
 }

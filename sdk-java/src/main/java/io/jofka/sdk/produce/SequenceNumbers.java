@@ -10,9 +10,9 @@ package io.jofka.sdk.produce;
  */
 final class SequenceNumbers {
     /** Index of the producer id, its epoch, and the sequence number of the first record in a batch. */
-    record Pin(int identity, short epoch, int first) {}
+    record BatchSequenceId(int producerIndex, short epoch, int first) {}
 
-    private int identity;
+    private int producerIndex;
     private short epoch;
     private int next;
 
@@ -23,23 +23,23 @@ final class SequenceNumbers {
         this.epoch = epoch;
     }
 
-    Pin pin(int records) {
-        Pin pin = new Pin(identity, epoch, next);
+    BatchSequenceId allocate(int records) {
+        BatchSequenceId pin = new BatchSequenceId(producerIndex, epoch, next);
         // 2^31 - 1 wraps around to 0
         next = (int) ((next + (long) records) & Integer.MAX_VALUE);
         return pin;
     }
 
     /** Takes back the newest numbers, whose batch was certainly not stored. */
-    void takeBack(Pin pin) {
+    void rollBack(BatchSequenceId pin) {
         next = pin.first();
     }
 
     /** Restarts at 0 in a new epoch; with another producer id if this one has used up its epochs. */
-    void renew() {
+    void bumpEpoch() {
         next = 0;
         if (epoch == Short.MAX_VALUE) {
-            identity++;
+            producerIndex++;
             epoch = 0;
         } else {
             epoch++;

@@ -15,17 +15,17 @@ import java.util.Map;
 public final class TransactionOwner {
     private final Nodes nodes;
     private final String address;
-    private TransactionMark mark;
+    private TransactionIdentity identity;
     private boolean hasSentCommit;
 
     /** Takes over the transactional id. */
     public TransactionOwner(Nodes nodes, String id, Duration timeout) {
         this.nodes = nodes;
         this.address = "/api/v1/transactions/" + HttpRequest.encoded(id);
-        this.mark = send("PUT", "", Map.of("timeoutMs", timeout.toMillis()));
+        this.identity = send("PUT", "", Map.of("timeoutMs", timeout.toMillis()));
     }
 
-    private TransactionMark send(String method, String call, Map<String, Object> body) {
+    private TransactionIdentity send(String method, String call, Map<String, Object> body) {
         Transaction owned = nodes.call(
                         HttpRequest.of(method, address + call).asRepeatable().json(body))
                 .as(Transaction.class);
@@ -33,24 +33,24 @@ public final class TransactionOwner {
         if (cursor == null) {
             throw new UnreachableException("The response has no cursor, so it does not come from a node.", null);
         }
-        return new TransactionMark(cursor, owned.producerId(), (short) owned.producerEpoch());
+        return new TransactionIdentity(cursor, owned.producerId(), (short) owned.producerEpoch());
     }
 
     /** For the batches of the present transaction. */
-    public TransactionMark mark() {
-        return mark;
+    public TransactionIdentity identity() {
+        return identity;
     }
 
     /** Adds offsets of a group; the body lacks only the cursor. */
     public void add(Map<String, Object> offsets) {
         Map<String, Object> body = new HashMap<>(offsets);
-        body.put("cursor", mark.cursor());
+        body.put("cursor", identity.cursor());
         nodes.call(HttpRequest.of("POST", address + "/offsets").asRepeatable().json(body));
     }
 
     public void commit() {
         hasSentCommit = true;
-        mark = send("POST", "/commit", Map.of("cursor", mark.cursor()));
+        identity = send("POST", "/commit", Map.of("cursor", identity.cursor()));
         hasSentCommit = false;
     }
 
@@ -61,7 +61,7 @@ public final class TransactionOwner {
      */
     public boolean abort() {
         try {
-            mark = send("POST", "/abort", Map.of("cursor", mark.cursor()));
+            identity = send("POST", "/abort", Map.of("cursor", identity.cursor()));
             hasSentCommit = false;
             return false;
         } catch (ProblemException e) {

@@ -10,7 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import io.jofka.api.batch.BatchBuilder;
 import io.jofka.api.batch.BatchFields;
 import io.jofka.api.batch.Compression;
-import io.jofka.sdk.consume.FetchBuffer.Order;
+import io.jofka.sdk.consume.FetchBuffer.InFlightFetch;
 import io.jofka.sdk.error.DataException;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -31,8 +31,8 @@ class FetchBufferTest {
         return new FetchedBatches(builder.build(from, 0), to);
     }
 
-    private List<Order> orders() {
-        return buffer.orders((partition, isAtEnd) -> true);
+    private List<InFlightFetch> orders() {
+        return buffer.beginFetches((partition, isAtEnd) -> true);
     }
 
     private List<Long> offsets(int max) {
@@ -42,7 +42,7 @@ class FetchBufferTest {
     @Test
     void readingBeginsWithinABatchAndGoesOnBehindIt() {
         buffer.add(A, 3);
-        Order order = orders().getFirst();
+        InFlightFetch order = orders().getFirst();
         assertThat(order.offset(), is(3L));
         buffer.fill(order, chunk(0, 6), 6);
         assertThat(offsets(2), contains(3L, 4L));
@@ -67,7 +67,7 @@ class FetchBufferTest {
     @Test
     void aPartitionIsFetchedOnceAndAgainWhenLittleIsLeft() {
         buffer.add(A, 0);
-        Order order = orders().getFirst();
+        InFlightFetch order = orders().getFirst();
         assertThat("it is on its way", orders(), empty());
         buffer.fill(order, chunk(0, 20), 100);
         assertThat("there is enough", orders(), empty());
@@ -79,7 +79,7 @@ class FetchBufferTest {
     @Test
     void aFetchFromBeforeASeekIsWorthless() {
         buffer.add(A, 0);
-        Order late = orders().getFirst();
+        InFlightFetch late = orders().getFirst();
         buffer.seek(A, 10);
         assertThat(buffer.fill(late, chunk(0, 5), 20), is(false));
         assertThat(offsets(10), empty());
@@ -90,7 +90,7 @@ class FetchBufferTest {
     @Test
     void aPartitionThatCameBackDoesNotTakeWhatWasFetchedBeforeItWent() {
         buffer.add(A, 0);
-        Order late = orders().getFirst();
+        InFlightFetch late = orders().getFirst();
         buffer.remove(A);
         buffer.add(A, 7);
         buffer.fill(late, chunk(0, 5), 20);
@@ -102,7 +102,7 @@ class FetchBufferTest {
     void partitionsTakeTurnsAndPausedOnesGiveNothing() {
         buffer.add(A, 0);
         buffer.add(B, 0);
-        for (Order order : orders()) {
+        for (InFlightFetch order : orders()) {
             buffer.fill(order, chunk(0, 4), 4);
         }
         List<FetchedRecord> first = buffer.take(2);
@@ -126,7 +126,7 @@ class FetchBufferTest {
         buffer.add(B, 0);
         assertThat("the buffer is full", orders(), empty());
         buffer.pause(A, true);
-        assertThat(orders().stream().map(Order::partition).toList(), contains(B));
+        assertThat(orders().stream().map(InFlightFetch::partition).toList(), contains(B));
     }
 
     @Test

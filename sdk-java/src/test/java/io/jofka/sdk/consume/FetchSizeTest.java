@@ -17,35 +17,35 @@ class FetchSizeTest {
 
     @Test
     void answersThatTakeLongAreHalvedUntilTheyDoNot() {
-        size.responded(MOST, ms(8_000));
-        size.responded(MOST / 2, ms(4_000));
+        size.onResponse(MOST, ms(8_000));
+        size.onResponse(MOST / 2, ms(4_000));
         assertThat(size.bytes(), is(MOST / 4));
-        size.responded(MOST / 4, ms(2_000));
+        size.onResponse(MOST / 4, ms(2_000));
         assertThat(size.bytes(), is(MOST / 4));
     }
 
     @Test
     void anAnswerThatWasHeldBackIsNotSlow() {
-        size.responded(100, ms(2_100));
+        size.onResponse(100, ms(2_100));
         assertThat(size.bytes(), is(MOST));
     }
 
     @Test
     void largeAnswersThatComeFastMakeItGrowAgain() {
-        size.failed();
-        size.failed();
-        size.responded(100, ms(10));
+        size.onFailure();
+        size.onFailure();
+        size.onResponse(100, ms(10));
         assertThat("a small one proves nothing", size.bytes(), is(MOST / 4));
-        size.responded(MOST / 4, ms(10));
-        size.responded(MOST / 2, ms(10));
-        size.responded(MOST, ms(10));
+        size.onResponse(MOST / 4, ms(10));
+        size.onResponse(MOST / 2, ms(10));
+        size.onResponse(MOST, ms(10));
         assertThat(size.bytes(), is(MOST));
     }
 
     @Test
     void itNeverBecomesNothing() {
         for (int i = 0; i < 100; i++) {
-            size.failed();
+            size.onFailure();
         }
         assertThat(size.bytes(), is(64 << 10));
     }

@@ -39,7 +39,7 @@ class FetcherTest {
             byte[] asked = new byte[request.body().remaining()];
             request.body().get(request.body().position(), asked);
             if (!request.path().endsWith("/fetch")) {
-                return answer("{\"items\":[]}".getBytes(StandardCharsets.UTF_8));
+                return response("{\"items\":[]}".getBytes(StandardCharsets.UTF_8));
             }
             if (Json.members(asked).get("maxBytes") instanceof Long most && most > PASSES) {
                 throw new IOException("the answer broke off");
@@ -50,10 +50,10 @@ class FetcherTest {
             ByteBuffer part = ByteBuffer.allocate(37 + batch.remaining());
             part.put((byte) 0).putLong(1).putLong(0).putLong(1).putLong(1);
             part.putInt(batch.remaining()).put(batch);
-            return answer(part.array());
+            return response(part.array());
         }
 
-        private static HttpResponse answer(byte[] body) {
+        private static HttpResponse response(byte[] body) {
             return new HttpResponse(200, name -> Optional.empty(), body);
         }
 
@@ -93,7 +93,7 @@ class FetcherTest {
             ByteBuffer part = ByteBuffer.allocate(37 + problem.length);
             part.put((byte) 1).putLong(-1).putLong(-1).putLong(-1).putLong(-1);
             part.putInt(problem.length).put(problem);
-            return WeakLink.answer(part.array());
+            return WeakLink.response(part.array());
         }
 
         @Override

@@ -42,18 +42,18 @@ final class GroupAssignmentTest {
         public HttpResponse exchange(URI node, HttpRequest request) throws InterruptedException {
             if (request.method().equals("DELETE")) {
                 told.add("left");
-                return answer("");
+                return response("");
             }
             byte[] body = new byte[request.body().remaining()];
             request.body().get(request.body().position(), body);
             if (Json.members(body).containsKey("waitMs")) {
                 new CountDownLatch(1).await();
             }
-            return answer("{\"memberEpoch\":1,\"assignment\":[{\"topic\":\"t\",\"partitions\":[0]}],"
+            return response("{\"memberEpoch\":1,\"assignment\":[{\"topic\":\"t\",\"partitions\":[0]}],"
                     + "\"positions\":[{\"topic\":\"t\",\"partition\":0,\"offset\":5}],\"cursor\":\"c\"}");
         }
 
-        private static HttpResponse answer(String body) {
+        private static HttpResponse response(String body) {
             return new HttpResponse(200, name -> Optional.empty(), body.getBytes(StandardCharsets.UTF_8));
         }
 

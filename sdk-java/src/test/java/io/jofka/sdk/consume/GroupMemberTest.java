@@ -128,7 +128,7 @@ class GroupMemberTest {
             member.join();
             assertThat("others came while it joined", member.mustRelease(), is(true));
             coordinator.holding.await();
-            member.settle(List.of());
+            member.confirmRevocation(List.of());
             assertThat(member.mustRelease(), is(false));
             assertThat(coordinator.later.poll(10, TimeUnit.SECONDS), is("settled"));
         }

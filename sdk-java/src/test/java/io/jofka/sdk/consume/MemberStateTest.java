@@ -21,7 +21,7 @@ final class MemberStateTest {
 
     @Test
     void revokedPartitionsAreOwedUntilTheCoordinatorKnowsThatTheyAreReleased() {
-        MemberState owing = MemberState.ABSENT.answered(REVOKED);
+        MemberState owing = MemberState.ABSENT.afterResponse(REVOKED);
         assertThat(owing.phase(), is(Phase.RELEASING));
         assertThat(owing.settling().phase(), is(Phase.SETTLING));
         assertThat("the report was lost", owing.settling().unsettled().phase(), is(Phase.RELEASING));
@@ -31,15 +31,16 @@ final class MemberStateTest {
 
     @Test
     void noHeartbeatStartsWhileTheMemberSettles() {
-        MemberState settling = MemberState.ABSENT.answered(WHOLE).settling();
+        MemberState settling = MemberState.ABSENT.afterResponse(WHOLE).settling();
         assertThat(settling.sendsHeartbeats(), is(false));
-        assertThat("a commit is answered meanwhile", settling.answered(WHOLE).sendsHeartbeats(), is(false));
+        assertThat(
+                "a commit is answered meanwhile", settling.afterResponse(WHOLE).sendsHeartbeats(), is(false));
     }
 
     @Test
     void aClosedMemberStaysClosedButKnowsItsMembership() {
-        MemberState closed = MemberState.ABSENT.answered(WHOLE).closed();
-        assertThat(closed.answered(REVOKED).phase(), is(Phase.CLOSED));
+        MemberState closed = MemberState.ABSENT.afterResponse(WHOLE).closed();
+        assertThat(closed.afterResponse(REVOKED).phase(), is(Phase.CLOSED));
         assertThat(closed.membership(), is(WHOLE));
         assertThat(closed.ended(), sameInstance(closed));
         assertThat(closed.unsettled(), sameInstance(closed));
@@ -47,9 +48,9 @@ final class MemberStateTest {
 
     @Test
     void anEndedMembershipIsNews() {
-        MemberState joined = MemberState.ABSENT.answered(WHOLE);
+        MemberState joined = MemberState.ABSENT.afterResponse(WHOLE);
         assertThat(joined.ended().membership(), nullValue());
         assertThat(joined.ended().requiresUpdateAfter(joined), is(true));
-        assertThat(joined.answered(WHOLE).requiresUpdateAfter(joined), is(false));
+        assertThat(joined.afterResponse(WHOLE).requiresUpdateAfter(joined), is(false));
     }
 }

@@ -33,13 +33,13 @@ class NodesTest {
 
     /** Gives its answers in their order, the last one for ever. */
     private static final class Script implements Transport {
-        private final Deque<String> answers = new ArrayDeque<>();
+        private final Deque<String> responses = new ArrayDeque<>();
         private final List<String> asked = new ArrayList<>();
 
         @Override
         public HttpResponse exchange(URI node, HttpRequest request) throws IOException {
             asked.add(node.toString());
-            String next = answers.size() > 1 ? answers.remove() : answers.element();
+            String next = responses.size() > 1 ? responses.remove() : responses.element();
             if (next.equals(NOT_SENT)) {
                 throw new NotSent(next, new IOException(next));
             }
@@ -62,15 +62,15 @@ class NodesTest {
         public void close() {}
     }
 
-    private JofkaException failure(HttpRequest request, String... answers) {
-        script.answers.addAll(Arrays.asList(answers));
+    private JofkaException failure(HttpRequest request, String... responses) {
+        script.responses.addAll(Arrays.asList(responses));
         return assertThrows(JofkaException.class, () -> nodes.call(request));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"500", "502", "503", "504", "503 {\"code\":\"BUSY\"}", LOST})
-    void aChangeThatMayHaveBeenForwardedIsNotRepeated(String answer) {
-        JofkaException failure = failure(HttpRequest.of("POST", "/topics"), answer, DONE);
+    void aChangeThatMayHaveBeenForwardedIsNotRepeated(String response) {
+        JofkaException failure = failure(HttpRequest.of("POST", "/topics"), response, DONE);
         assertThat(failure.isOutcomeUnknown(), is(true));
         assertThat(script.asked, hasSize(1));
     }
@@ -85,8 +85,8 @@ class NodesTest {
                 NOT_SENT,
                 "503 {\"code\":\"STARTING\",\"status\":503,\"retriable\":true}"
             })
-    void aQuestionGoesToTheNextNode(String answer) {
-        script.answers.addAll(List.of(answer, DONE));
+    void aQuestionGoesToTheNextNode(String response) {
+        script.responses.addAll(List.of(response, DONE));
         assertThat(nodes.call(HttpRequest.get("/topics")).status(), is(200));
         assertThat(script.asked, contains("http://a", "http://b"));
     }
@@ -102,14 +102,14 @@ class NodesTest {
         HttpRequest truncate =
                 HttpRequest.of("POST", "/truncate").asRepeatable().timeout(Duration.ofMillis(300));
         assertThat(failure(truncate, LOST, last).isOutcomeUnknown(), is(true));
-        script.answers.clear();
+        script.responses.clear();
         assertThat(failure(truncate, last).isOutcomeUnknown(), is(false));
     }
 
     @Test
     void addressesOfNodesAreWrittenAsUrisHaveThem() throws Exception {
         String endpoint = "{\"id\":%d,\"endpoints\":[{\"listener\":\"rest\",\"host\":\"%s\",\"port\":8080}]}";
-        script.answers.add("200 {\"items\":["
+        script.responses.add("200 {\"items\":["
                 + String.join(
                         ",",
                         String.format(endpoint, 1, "::1"),
@@ -117,7 +117,7 @@ class NodesTest {
                         String.format(endpoint, 3, "n 3"),
                         String.format(endpoint, 4, "n4"))
                 + "]}");
-        nodes.learn();
+        nodes.discoverNodes();
         script.asked.clear();
         for (int node = 1; node <= 4; node++) {
             nodes.exchange(node, HttpRequest.get("/"));

@@ -49,8 +49,8 @@ class SecureTransportTest {
     private static ServerSocket server;
 
     @BeforeAll
-    static void start(@TempDir Path folder) throws Exception {
-        Path keys = folder.resolve("keys.p12");
+    static void start(@TempDir Path directory) throws Exception {
+        Path keys = directory.resolve("keys.p12");
         int exit = new ProcessBuilder(List.of(
                         Path.of(System.getProperty("java.home"), "bin", "keytool")
                                 .toString(),
@@ -105,7 +105,7 @@ class SecureTransportTest {
                             .write("HTTP/1.1 200 OK\r\nContent-Length: 2\r\n\r\nok"
                                     .getBytes(StandardCharsets.US_ASCII));
                 }
-            } catch (IOException refused) {
+            } catch (IOException rejected) {
                 // the client does not trust it
             }
         }
@@ -180,8 +180,8 @@ class SecureTransportTest {
     }
 
     @Test
-    void theAuthorityOfANodeCanBeNamedByItsFile(@TempDir Path folder) throws Exception {
-        Path file = folder.resolve("ca.crt");
+    void theAuthorityOfANodeCanBeNamedByItsFile(@TempDir Path directory) throws Exception {
+        Path file = directory.resolve("ca.crt");
         assertThrows(IllegalArgumentException.class, () -> TlsFiles.context(Optional.of(file), Optional.empty()));
         Files.writeString(file, "no certificate");
         assertThrows(IllegalArgumentException.class, () -> TlsFiles.context(Optional.of(file), Optional.empty()));

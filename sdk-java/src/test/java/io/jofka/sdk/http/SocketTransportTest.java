@@ -40,7 +40,7 @@ class SocketTransportTest {
     private static final String SMALL = "HTTP/1.1 200 OK\r\nContent-Length: 2\r\n\r\nok";
 
     private final SocketTransport transport = new SocketTransport(Duration.ofSeconds(20), null, () -> "Basic me");
-    private final BlockingQueue<String> answers = new LinkedBlockingQueue<>();
+    private final BlockingQueue<String> responses = new LinkedBlockingQueue<>();
     private final BlockingQueue<String> requests = new LinkedBlockingQueue<>();
     private ServerSocket server;
     private Thread acceptor;
@@ -89,11 +89,11 @@ class SocketTransportTest {
                     trickle(socket);
                     return;
                 }
-                String answer = answers.take();
-                if (answer.equals("close")) {
+                String response = responses.take();
+                if (response.equals("close")) {
                     return;
                 }
-                socket.getOutputStream().write(answer.getBytes(StandardCharsets.ISO_8859_1));
+                socket.getOutputStream().write(response.getBytes(StandardCharsets.ISO_8859_1));
                 line = in.readLine();
             }
         } catch (IOException | InterruptedException over) {
@@ -115,13 +115,13 @@ class SocketTransportTest {
         return URI.create("http://127.0.0.1:" + server.getLocalPort());
     }
 
-    private HttpResponse get(String answer) throws IOException, InterruptedException {
-        answers.add(answer);
+    private HttpResponse get(String response) throws IOException, InterruptedException {
+        responses.add(response);
         return transport.exchange(address(), HttpRequest.get("/x?y=1").timeout(Duration.ofSeconds(20)));
     }
 
-    private static String text(HttpResponse answer) {
-        return new String(answer.body(), StandardCharsets.UTF_8);
+    private static String text(HttpResponse response) {
+        return new String(response.body(), StandardCharsets.UTF_8);
     }
 
     @Test
@@ -151,7 +151,7 @@ class SocketTransportTest {
     @Test
     void aBrokenAnswerIsNoAnswer() {
         for (String broken : List.of("close", "HTTP/1.1 200 OK\r\nContent-Le", "nonsense\r\n\r\n")) {
-            answers.add(broken);
+            responses.add(broken);
             IOException failure = assertThrows(
                     IOException.class,
                     () -> transport.exchange(address(), HttpRequest.get("/").timeout(Duration.ofMillis(200))));
@@ -188,9 +188,9 @@ class SocketTransportTest {
         Duration minute = Duration.ofMinutes(1);
         try (SocketTransport shortPauses = new SocketTransport(
                 new Dialer(minute, null, InetAddress::getAllByName),
-                new SocketTransport.Patience(Duration.ofMillis(1), minute, minute),
+                new SocketTransport.SocketTimeouts(Duration.ofMillis(1), minute, minute),
                 () -> "")) {
-            answers.add("HTTP/1.1 204 No Content\r\n\r\n");
+            responses.add("HTTP/1.1 204 No Content\r\n\r\n");
             shortPauses.exchange(address(), HttpRequest.get("/").timeout(minute));
             IOException failure = assertThrows(
                     IOException.class,
@@ -200,10 +200,10 @@ class SocketTransportTest {
         }
     }
 
-    private static SocketTransport transport(Dialer.Names names, Duration stream, Duration idle) {
+    private static SocketTransport transport(Dialer.HostResolver names, Duration stream, Duration idle) {
         return new SocketTransport(
                 new Dialer(Duration.ofSeconds(20), null, names),
-                new SocketTransport.Patience(Duration.ofSeconds(20), stream, idle),
+                new SocketTransport.SocketTimeouts(Duration.ofSeconds(20), stream, idle),
                 () -> "");
     }
 
@@ -222,7 +222,7 @@ class SocketTransportTest {
         held.get();
         try (SocketTransport late = new SocketTransport(
                 new Dialer(minute, null, InetAddress::getAllByName),
-                new SocketTransport.Patience(minute, minute, minute),
+                new SocketTransport.SocketTimeouts(minute, minute, minute),
                 () -> "",
                 deadlines)) {
             FutureTask<HttpResponse> slow = new FutureTask<>(
@@ -267,7 +267,7 @@ class SocketTransportTest {
             } catch (BindException e) {
                 assumeTrue(false, "this system has one loopback address: not tried");
             }
-            answers.add(SMALL);
+            responses.add(SMALL);
             URI node = URI.create("http://nodes:" + server.getLocalPort());
             assertThat(text(patient.exchange(node, HttpRequest.get("/").timeout(Duration.ofSeconds(20)))), is("ok"));
         }
@@ -283,14 +283,14 @@ class SocketTransportTest {
                     try {
                         tidy.exchange(address(), HttpRequest.get("/").timeout(Duration.ofSeconds(20)));
                     } catch (IOException | InterruptedException e) {
-                        answers.add("close");
+                        responses.add("close");
                     }
                 });
             }
             for (int i = 0; i < 3; i++) {
                 requests.take();
             }
-            answers.addAll(List.of(SMALL, SMALL, SMALL));
+            responses.addAll(List.of(SMALL, SMALL, SMALL));
             ended.acquire(3);
         }
     }

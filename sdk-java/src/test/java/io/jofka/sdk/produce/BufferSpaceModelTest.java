@@ -19,9 +19,9 @@ final class BufferSpaceModelTest {
         /** Waits for ever: where a wake-up is lost, nobody goes on. */
         @Operation
         public boolean fits(@Param(gen = IntGen.class, conf = "1:3") int bytes) {
-            space.take(bytes, Long.MAX_VALUE);
+            space.reserve(bytes, Long.MAX_VALUE);
             long used = space.usedBytes();
-            space.giveBack(bytes);
+            space.release(bytes);
             return used >= bytes && used <= SIZE;
         }
 

@@ -28,7 +28,7 @@ record GatewayError(int status, String type, String body) {
     }
 
     /** Errors by which a gateway says that it has not forwarded the request. */
-    static List<GatewayError> refusals() {
+    static List<GatewayError> rejections() {
         return List.of(
                 new GatewayError(403, "text/html", "<html>"),
                 new GatewayError(404, "", ""),
@@ -36,7 +36,7 @@ record GatewayError(int status, String type, String body) {
                 new GatewayError(429, PROBLEM, "{}"));
     }
 
-    HttpResponse answer() {
+    HttpResponse response() {
         return new HttpResponse(
                 status,
                 name -> name.equalsIgnoreCase("Content-Type") ? Optional.of(type) : Optional.empty(),

@@ -45,7 +45,7 @@ class GatewayTest {
     @BeforeEach
     void start() throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        server.createContext("/", this::answer);
+        server.createContext("/", this::respond);
         server.start();
     }
 
@@ -54,7 +54,7 @@ class GatewayTest {
         server.stop(0);
     }
 
-    private synchronized void answer(HttpExchange exchange) throws IOException {
+    private synchronized void respond(HttpExchange exchange) throws IOException {
         byte[] body = exchange.getRequestBody().readAllBytes();
         String path = exchange.getRequestURI().getPath();
         if (!path.endsWith("/batches")) {
@@ -64,20 +64,20 @@ class GatewayTest {
             return;
         }
         GatewayError now = errors > 0 ? error : null;
-        HttpResponse told = now == null || isForwarding ? leader.take(ByteBuffer.wrap(body)) : now.answer();
+        HttpResponse told = now == null || isForwarding ? leader.take(ByteBuffer.wrap(body)) : now.response();
         if (now != null) {
             errors--;
-            told = now.answer();
+            told = now.response();
         }
         send(exchange, told);
     }
 
-    private static void send(HttpExchange exchange, HttpResponse answer) throws IOException {
-        answer.header("Content-Type")
+    private static void send(HttpExchange exchange, HttpResponse response) throws IOException {
+        response.header("Content-Type")
                 .filter(type -> !type.isEmpty())
                 .ifPresent(type -> exchange.getResponseHeaders().add("Content-Type", type));
-        exchange.sendResponseHeaders(answer.status(), answer.body().length == 0 ? -1 : answer.body().length);
-        exchange.getResponseBody().write(answer.body());
+        exchange.sendResponseHeaders(response.status(), response.body().length == 0 ? -1 : response.body().length);
+        exchange.getResponseBody().write(response.body());
         exchange.close();
     }
 

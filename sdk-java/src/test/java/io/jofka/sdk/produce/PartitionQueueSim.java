@@ -42,7 +42,7 @@ import org.junit.jupiter.api.Test;
 class PartitionQueueSim {
     private static final long MS = 1_000_000;
     private static final List<GatewayError> ERRORS = GatewayError.all();
-    private static final List<GatewayError> REFUSALS = GatewayError.refusals();
+    private static final List<GatewayError> REJECTIONS = GatewayError.rejections();
 
     @Test
     void recordsAreStoredOnceAndInOrderWhateverIsLostOrLate() {
@@ -50,7 +50,7 @@ class PartitionQueueSim {
     }
 
     private static void giveUp(PendingBatch batch, JofkaException why) {
-        IntStream.range(0, batch.records()).forEach(record -> batch.givenUp(record, why));
+        IntStream.range(0, batch.records()).forEach(record -> batch.failRecord(record, why));
     }
 
     /** One history. */
@@ -60,7 +60,7 @@ class PartitionQueueSim {
         private final SimulatedLeader leader = new SimulatedLeader();
         private final List<ByteBuffer> late = new ArrayList<>();
         private final Map<Integer, Long> acknowledged = new HashMap<>();
-        private final Set<Integer> refused = new HashSet<>();
+        private final Set<Integer> rejected = new HashSet<>();
         private final PartitionQueue queue;
         private final Sender sender;
         private boolean isRough;
@@ -128,7 +128,7 @@ class PartitionQueueSim {
                 public void failed(JofkaException why) {
                     told++;
                     if (!why.isOutcomeUnknown()) {
-                        refused.add(number);
+                        rejected.add(number);
                     }
                 }
             };
@@ -146,12 +146,12 @@ class PartitionQueueSim {
             switch (queue.handle(sender.send("t", 0, batch), now)) {
                 case RetryDecision.Done done ->
                     IntStream.range(0, batch.records())
-                            .forEach(record -> batch.stored(record, 0, done.baseOffset(), done.appendTimeMs()));
+                            .forEach(record -> batch.completeRecord(record, 0, done.baseOffset(), done.appendTimeMs()));
                 case RetryDecision.GivenUp(JofkaException why) -> {
                     giveUp(batch, why);
                     queue.expired(now).forEach(expired -> giveUp(expired, why));
                 }
-                case RetryDecision.Again again -> {
+                case RetryDecision.Retry again -> {
                     // the queue has it
                 }
             }
@@ -172,10 +172,10 @@ class PartitionQueueSim {
             switch (random.nextInt(6)) {
                 case 0 -> throw new NotSent("not sent", new IOException("scripted"));
                 case 1 -> {
-                    return one(REFUSALS).answer();
+                    return one(REJECTIONS).response();
                 }
                 case 2 -> {
-                    return SimulatedLeader.refused(random.nextBoolean() ? Fault.INVALID_TIMESTAMP : Fault.NOT_LEADER);
+                    return SimulatedLeader.rejected(random.nextBoolean() ? Fault.INVALID_TIMESTAMP : Fault.NOT_LEADER);
                 }
                 case 3 -> leader.take(copy);
                 case 4 -> late.add(copy);
@@ -187,8 +187,8 @@ class PartitionQueueSim {
                 throw new IOException("no answer");
             }
             return random.nextInt(10) == 0
-                    ? SimulatedLeader.refused(Fault.INTERNAL)
-                    : one(ERRORS).answer();
+                    ? SimulatedLeader.rejected(Fault.INTERNAL)
+                    : one(ERRORS).response();
         }
 
         private GatewayError one(List<GatewayError> errors) {
@@ -216,7 +216,7 @@ class PartitionQueueSim {
             }
             acknowledged.forEach((number, offset) ->
                     assertThat(name + ": record " + number, log.get(offset.intValue()), is(number)));
-            refused.forEach(number -> assertThat(name + ": it was refused", log, not(hasItem(number))));
+            rejected.forEach(number -> assertThat(name + ": it was refused", log, not(hasItem(number))));
         }
     }
 }

@@ -78,8 +78,8 @@ class PartitionQueueTest {
         return new ProblemException(Problems.of(fault, "as scripted"));
     }
 
-    private static SequenceNumbers.Pin pin(int epoch, int first) {
-        return new SequenceNumbers.Pin(0, (short) epoch, first);
+    private static SequenceNumbers.BatchSequenceId pin(int epoch, int first) {
+        return new SequenceNumbers.BatchSequenceId(0, (short) epoch, first);
     }
 
     @Test
@@ -115,15 +115,15 @@ class PartitionQueueTest {
         append("a", "b");
         PendingBatch first = take();
         append("c");
-        assertThat(handle(new UnknownOutcomeException("no answer", null)), instanceOf(RetryDecision.Again.class));
+        assertThat(handle(new UnknownOutcomeException("no answer", null)), instanceOf(RetryDecision.Retry.class));
         now += queue.waitNanos(now);
         assertThat(take(), is(first));
-        assertThat(first.pin(), equalTo(pin(0, 0)));
+        assertThat(first.sequenceId(), equalTo(pin(0, 0)));
         queue.handle(new SendOutcome.Stored(10, -1), now);
         now += 5 * MS;
         PendingBatch second = take();
         assertThat(values(second), contains("c"));
-        assertThat(second.pin(), equalTo(pin(0, 2)));
+        assertThat(second.sequenceId(), equalTo(pin(0, 2)));
     }
 
     @Test
@@ -134,11 +134,11 @@ class PartitionQueueTest {
         now += 5 * MS;
         append("b");
         PendingBatch batch = take();
-        assertThat(batch.pin(), equalTo(pin(0, 1)));
+        assertThat(batch.sequenceId(), equalTo(pin(0, 1)));
         batch.bytes(9);
-        assertThat(handle(problem(Fault.SEQUENCE_GAP)), instanceOf(RetryDecision.Again.class));
+        assertThat(handle(problem(Fault.SEQUENCE_GAP)), instanceOf(RetryDecision.Retry.class));
         now += queue.waitNanos(now);
-        assertThat(take().pin(), equalTo(pin(1, 0)));
+        assertThat(take().sequenceId(), equalTo(pin(1, 0)));
         BatchReader sent = BatchReader.of(batch.bytes(9), 0, InflationLimits.defaults());
         assertThat(sent.header().producerEpoch(), is((short) 1));
         assertThat(sent.header().baseSequence(), is(0));
@@ -152,7 +152,7 @@ class PartitionQueueTest {
         now += 5 * MS;
         append("b");
         PendingBatch second = take();
-        assertThat(second.pin(), equalTo(pin(1, 0)));
+        assertThat(second.sequenceId(), equalTo(pin(1, 0)));
         handle(new UnknownOutcomeException("no answer", null));
         now += 11_000 * MS;
         take();
@@ -160,15 +160,15 @@ class PartitionQueueTest {
         assertThat("an earlier request may have stored it", late.why().isOutcomeUnknown(), is(true));
         append("c");
         now += 1_000 * MS;
-        assertThat(take().pin(), equalTo(pin(2, 0)));
+        assertThat(take().sequenceId(), equalTo(pin(2, 0)));
     }
 
     @Test
     void withoutNumbersWhatMayBeStoredIsNotRepeated() {
         queue = new PartitionQueue(settings(false, 0, 1 << 20), now);
         append("a");
-        assertThat(take().pin(), nullValue());
-        assertThat(handle(new UnreachableException("nobody there", null)), instanceOf(RetryDecision.Again.class));
+        assertThat(take().sequenceId(), nullValue());
+        assertThat(handle(new UnreachableException("nobody there", null)), instanceOf(RetryDecision.Retry.class));
         now += queue.waitNanos(now);
         take();
         assertThat(handle(problem(Fault.OUTCOME_UNKNOWN)), instanceOf(RetryDecision.GivenUp.class));
@@ -180,13 +180,13 @@ class PartitionQueueTest {
         PendingBatch whole = take();
         whole.bytes(9);
         append("d");
-        assertThat(handle(problem(Fault.RECORD_TOO_LARGE)), instanceOf(RetryDecision.Again.class));
+        assertThat(handle(problem(Fault.RECORD_TOO_LARGE)), instanceOf(RetryDecision.Retry.class));
         List<String> sent = new ArrayList<>();
         List<Integer> numbers = new ArrayList<>();
         for (int i = 0; i < 3; i++) {
             now += 5 * MS;
             PendingBatch half = take();
-            numbers.add(Objects.requireNonNull(half.pin()).first());
+            numbers.add(Objects.requireNonNull(half.sequenceId()).first());
             sent.addAll(values(half));
             queue.handle(new SendOutcome.Stored(sent.size(), -1), now);
         }

@@ -10,19 +10,19 @@ class SequenceNumbersTest {
     @Test
     void zeroFollowsTheLargestNumber() {
         SequenceNumbers sequences = new SequenceNumbers();
-        sequences.pin(Integer.MAX_VALUE);
-        assertThat(sequences.pin(3).first(), is(Integer.MAX_VALUE));
-        assertThat("numbers are 2^31 - 1, 0, 1", sequences.pin(1).first(), is(2));
+        sequences.allocate(Integer.MAX_VALUE);
+        assertThat(sequences.allocate(3).first(), is(Integer.MAX_VALUE));
+        assertThat("numbers are 2^31 - 1, 0, 1", sequences.allocate(1).first(), is(2));
     }
 
     @Test
     void anotherProducerIdFollowsTheLastEpoch() {
         SequenceNumbers sequences = new SequenceNumbers();
         for (int i = 0; i < Short.MAX_VALUE; i++) {
-            sequences.renew();
+            sequences.bumpEpoch();
         }
-        assertThat(sequences.pin(5), equalTo(new SequenceNumbers.Pin(0, Short.MAX_VALUE, 0)));
-        sequences.renew();
-        assertThat(sequences.pin(5), equalTo(new SequenceNumbers.Pin(1, (short) 0, 0)));
+        assertThat(sequences.allocate(5), equalTo(new SequenceNumbers.BatchSequenceId(0, Short.MAX_VALUE, 0)));
+        sequences.bumpEpoch();
+        assertThat(sequences.allocate(5), equalTo(new SequenceNumbers.BatchSequenceId(1, (short) 0, 0)));
     }
 }

@@ -29,11 +29,11 @@ final class SimulatedLeader {
         BatchReader batch = BatchReader.of(bytes, 0, InflationLimits.defaults());
         BatchHeader header = batch.header();
         if (header.producerEpoch() < epoch) {
-            return refused(Fault.FENCED_PRODUCER);
+            return rejected(Fault.FENCED_PRODUCER);
         }
         if (header.producerEpoch() > epoch) {
             if (header.baseSequence() != 0) {
-                return refused(Fault.SEQUENCE_GAP);
+                return rejected(Fault.SEQUENCE_GAP);
             }
             epoch = header.producerEpoch();
             next = 0;
@@ -44,7 +44,7 @@ final class SimulatedLeader {
             return stored(before);
         }
         if (header.baseSequence() != next) {
-            return refused(Fault.SEQUENCE_GAP);
+            return rejected(Fault.SEQUENCE_GAP);
         }
         long base = log.size();
         batch.forEach(record -> {
@@ -61,7 +61,7 @@ final class SimulatedLeader {
                 200, name -> Optional.empty(), Json.write(Map.of("partition", 0, "baseOffset", baseOffset)));
     }
 
-    static HttpResponse refused(Fault fault) {
+    static HttpResponse rejected(Fault fault) {
         Map<String, Object> problem = Map.of(
                 "type",
                 "/problems/" + fault.slug(),

@@ -24,7 +24,7 @@ record AwaitStep<K, V>(
 
     static <K, V> KeyedStream<K, V> add(
             StreamSteps<K, V> input, String name, Serde<V> waiting, TableSteps<K, ?> table, long longestMs) {
-        StreamSteps<K, V> stream = input.alongside(table.lineage());
+        StreamSteps<K, V> stream = input.withLineage(table.lineage());
         State<List<Slice<V>>> state = stream.state(name, "await", stream.keys(), new SliceSerde<>(waiting));
         AwaitStep<K, V> step = new AwaitStep<>(stream, state, waiting, table, longestMs);
         StreamSteps<K, V> released = stream.then(state, step);
@@ -37,9 +37,9 @@ record AwaitStep<K, V>(
 
         table.output()
                 .<V>then(step.state().name(), stream.errors(), (event, task, then) -> {
-                    if (event.present().after() != null) {
+                    if (event.requireValue().after() != null) {
                         step.release(
-                                event.row(),
+                                event.requireKey(),
                                 Long.MAX_VALUE,
                                 Math.max(event.timeMs(), task.rows(step.state()).timeMs()),
                                 task,
@@ -51,19 +51,19 @@ record AwaitStep<K, V>(
 
     @Override
     public void apply(Event<K, V> event, Task task, Consumer<Event<K, V>> out) {
-        if (table.find(task, event.row()) != null) {
+        if (table.find(task, event.requireKey()) != null) {
             out.accept(event);
             return;
         }
         Rows<List<Slice<V>>> rows = task.rows(state);
-        List<Slice<V>> before = rows.get(event.row());
+        List<Slice<V>> before = rows.get(event.requireKey());
         List<Slice<V>> all = before == null ? new ArrayList<>() : new ArrayList<>(before);
         if (all.size() >= MAX_WAITING) {
             throw new IllegalStateException(MAX_WAITING + " events of this key wait for a row already.");
         }
         // the time of the oldest decides, so none waits longer because it is out of order
-        all.add(new Slice<>(event.timeMs(), event.timeMs() + longestMs, event.present()));
-        keep(rows, event.row(), all);
+        all.add(new Slice<>(event.timeMs(), event.timeMs() + longestMs, event.requireValue()));
+        keep(rows, event.requireKey(), all);
     }
 
     private void keep(Rows<List<Slice<V>>> rows, Bytes row, List<Slice<V>> waiting) {

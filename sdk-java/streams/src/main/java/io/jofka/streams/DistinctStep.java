@@ -31,14 +31,14 @@ record DistinctStep<K, V>(StreamSteps<K, V> stream, State<Long> seen, long withi
         Rows<Long> rows = task.rows(seen);
         long forgottenMs = event.timeMs() + withinMs;
         if (forgottenMs <= rows.timeMs()) {
-            task.errors().late(seen.name(), stream.errors(), event, rows.timeMs() - withinMs);
+            task.errors().handleLate(seen.name(), stream.errors(), event, rows.timeMs() - withinMs);
             return;
         }
-        byte[] key = event.row().array();
+        byte[] key = event.requireKey().array();
         Bytes row = Bytes.of(
                         ByteBuffer.allocate(Integer.BYTES).putInt(key.length).array())
                 .plus(key)
-                .plus(IDS.toBytes(id.apply(event.present())));
+                .plus(IDS.toBytes(id.apply(event.requireValue())));
         Long first = rows.get(row);
         if (first == null || Math.abs(event.timeMs() - first) >= withinMs) {
             rows.put(row, event.timeMs(), forgottenMs);

@@ -9,7 +9,7 @@ import java.time.Duration;
  * the cluster are none of a record: they are retried. Immutable.
  */
 public final class Errors {
-    private static final long LONGEST_MS = 60_000;
+    private static final long MAX_MS = 60_000;
 
     private final ErrorPolicy policy;
 
@@ -45,7 +45,7 @@ public final class Errors {
      * meanwhile, except for functions of {@code call}, so all pauses together take at most a minute.
      */
     public Errors retry(int times, Duration pause) {
-        if (times < 0 || pause.isNegative() || pause.toMillis() * times > LONGEST_MS) {
+        if (times < 0 || pause.isNegative() || pause.toMillis() * times > MAX_MS) {
             throw new IllegalArgumentException("A record can be tried again for up to a minute, not " + times
                     + " times with pauses of " + pause + ".");
         }

@@ -27,59 +27,61 @@ import org.jspecify.annotations.Nullable;
  * their order among those of other rows can have changed.
  */
 record ForeignJoin<K, V, F, T>(
-        Plan plan, String name, TableSteps<K, V> mine, TableSteps<F, T> theirs, Function<V, F> key, Serde<T> rows) {
-    private static final int MAX_ASKING = 100_000;
+        Plan plan, String name, TableSteps<K, V> left, TableSteps<F, T> right, Function<V, F> key, Serde<T> rows) {
+    private static final int MAX_SUBSCRIBERS = 100_000;
     private static final byte[] WITHDRAWN = {0};
     private static final byte[] NO_ROW = {1};
     private static final byte ROW = 2;
 
     /** Returns the answers that each row of the first table has, by foreign key. */
-    TableSteps<K, Map<Bytes, byte[]>> answers(ErrorPolicy errors) {
-        Topic<F, byte[]> asked = Topic.own(name + "-asked", theirs.keys(), Serde.bytes());
-        Topic<K, byte[]> answered = Topic.own(name + "-answered", mine.keys(), Serde.bytes());
+    TableSteps<K, Map<Bytes, byte[]>> responses(ErrorPolicy errors) {
+        Topic<F, byte[]> asked = Topic.own(name + "-asked", right.keys(), Serde.bytes());
+        Topic<K, byte[]> answered = Topic.own(name + "-answered", left.keys(), Serde.bytes());
         String askedName = asked.name(plan.application());
         String answeredName = answered.name(plan.application());
-        plan.writes(askedName, true, mine.lineage());
-        mine.output()
-                .then(name, errors, (event, task, out) -> ask(askedName, event, task))
-                .writing(askedName);
+        plan.addOutput(askedName, true, left.lineage());
+        left.output()
+                .then(name, errors, (event, task, out) -> sendSubscription(askedName, event, task))
+                .setOutputTopic(askedName);
         StreamSteps<F, byte[]> asking = StreamSteps.read(plan, asked, errors);
-        Lineage both = Lineage.of(askedName).and(theirs.lineage());
+        Lineage both = Lineage.of(askedName).and(right.lineage());
         plan.copartition(name, both.topics());
-        plan.writes(answeredName, true, both);
-        State<List<byte[]>> who = plan.add(new State<>(name, "foreign keys", theirs.keys(), new ListSerde(), both));
+        plan.addOutput(answeredName, true, both);
+        State<List<byte[]>> subscribers =
+                plan.add(new State<>(name, "foreign keys", right.keys(), new ListSerde(), both));
         asking.output()
-                .then(name, errors, (event, task, out) -> remember(answeredName, who, event, task))
-                .writing(answeredName)
-                .keeping(who);
-        theirs.output()
+                .then(name, errors, (event, task, out) -> handleSubscription(answeredName, subscribers, event, task))
+                .setOutputTopic(answeredName)
+                .setState(subscribers);
+        right.output()
                 .then(name, errors, (event, task, out) -> {
-                    List<byte[]> keys = task.rows(who).get(event.row());
-                    byte[] answer = answer(event.row(), event.present().after());
+                    List<byte[]> keys = task.rows(subscribers).get(event.requireKey());
+                    byte[] response =
+                            response(event.requireKey(), event.requireValue().after());
                     for (byte[] one : keys == null ? List.<byte[]>of() : keys) {
-                        task.sendRepeatable(answeredName, one, answer, event);
+                        task.sendRepeatable(answeredName, one, response, event);
                     }
                 })
-                .writing(answeredName);
-        StreamSteps<K, byte[]> answers = StreamSteps.read(plan, answered, errors);
-        plan.copartition(name, Lineage.of(answeredName).and(mine.lineage()).topics());
-        return keep(answers, answeredName, errors);
+                .setOutputTopic(answeredName);
+        StreamSteps<K, byte[]> responses = StreamSteps.read(plan, answered, errors);
+        plan.copartition(name, Lineage.of(answeredName).and(left.lineage()).topics());
+        return storeResponses(responses, answeredName, errors);
     }
 
     private @Nullable Bytes foreign(@Nullable V row) {
         F other = row == null ? null : key.apply(row);
-        return other == null ? null : Bytes.of(theirs.keys().toBytes(other));
+        return other == null ? null : Bytes.of(right.keys().toBytes(other));
     }
 
     /** Tells the task of the foreign key that a row names it, or no longer does. A question is a tag and the row's key. */
-    private void ask(String topic, Event<K, Change<V>> event, Task task) {
-        Bytes before = Task.orNull(() -> foreign(event.present().before()));
-        Bytes after = foreign(event.present().after());
+    private void sendSubscription(String topic, Event<K, Change<V>> event, Task task) {
+        Bytes before = Task.orNull(() -> foreign(event.requireValue().before()));
+        Bytes after = foreign(event.requireValue().after());
         if (before != null && !Objects.equals(before, after)) {
             task.sendRepeatable(
                     topic,
                     before.array(),
-                    Bytes.of(WITHDRAWN).plus(event.row().array()).array(),
+                    Bytes.of(WITHDRAWN).plus(event.requireKey().array()).array(),
                     event);
         }
         // a resent row is stored already, but may never have asked
@@ -87,33 +89,33 @@ record ForeignJoin<K, V, F, T>(
             task.sendRepeatable(
                     topic,
                     after.array(),
-                    Bytes.of(NO_ROW).plus(event.row().array()).array(),
+                    Bytes.of(NO_ROW).plus(event.requireKey().array()).array(),
                     event);
         }
     }
 
-    private void remember(String topic, State<List<byte[]>> who, Event<F, byte[]> event, Task task) {
-        Rows<List<byte[]>> rows = task.rows(who);
-        List<byte[]> before = rows.get(event.row());
-        byte[] asker = Bytes.of(event.present()).from(1).array();
+    private void handleSubscription(String topic, State<List<byte[]>> subscribers, Event<F, byte[]> event, Task task) {
+        Rows<List<byte[]>> rows = task.rows(subscribers);
+        List<byte[]> before = rows.get(event.requireKey());
+        byte[] subscriber = Bytes.of(event.requireValue()).from(1).array();
         List<byte[]> keys = new ArrayList<>(before == null ? List.of() : before);
-        keys.removeIf(known -> Arrays.equals(known, asker));
-        boolean isWithdrawn = event.present()[0] == WITHDRAWN[0];
+        keys.removeIf(known -> Arrays.equals(known, subscriber));
+        boolean isWithdrawn = event.requireValue()[0] == WITHDRAWN[0];
         if (!isWithdrawn) {
-            if (keys.size() >= MAX_ASKING) {
-                throw new IllegalStateException("Already " + MAX_ASKING + " rows have this foreign key.");
+            if (keys.size() >= MAX_SUBSCRIBERS) {
+                throw new IllegalStateException("Already " + MAX_SUBSCRIBERS + " rows have this foreign key.");
             }
-            keys.add(asker);
+            keys.add(subscriber);
         }
-        rows.put(event.row(), keys.isEmpty() ? null : keys);
-        byte[] answer = isWithdrawn
-                ? answer(event.row(), WITHDRAWN)
-                : answer(event.row(), Task.orNull(() -> theirs.find(task, event.row())));
-        task.sendRepeatable(topic, asker, answer, event);
+        rows.put(event.requireKey(), keys.isEmpty() ? null : keys);
+        byte[] response = isWithdrawn
+                ? response(event.requireKey(), WITHDRAWN)
+                : response(event.requireKey(), Task.orNull(() -> right.find(task, event.requireKey())));
+        task.sendRepeatable(topic, subscriber, response, event);
     }
 
-    private byte[] answer(Bytes foreign, @Nullable T row) {
-        return answer(
+    private byte[] response(Bytes foreign, @Nullable T row) {
+        return response(
                 foreign,
                 row == null
                         ? NO_ROW
@@ -121,35 +123,38 @@ record ForeignJoin<K, V, F, T>(
     }
 
     /** An answer has the foreign key, a tag and perhaps the row. */
-    private static byte[] answer(Bytes foreign, byte[] what) {
+    private static byte[] response(Bytes foreign, byte[] what) {
         return ListSerde.write(List.of(foreign.array(), what));
     }
 
-    private TableSteps<K, Map<Bytes, byte[]>> keep(StreamSteps<K, byte[]> answers, String topic, ErrorPolicy errors) {
+    private TableSteps<K, Map<Bytes, byte[]>> storeResponses(
+            StreamSteps<K, byte[]> responses, String topic, ErrorPolicy errors) {
         State<List<byte[]>> state =
-                plan.add(new State<>(name + "-answers", "answers", mine.keys(), new ListSerde(), Lineage.of(topic)));
-        StepOutput<K, Change<Map<Bytes, byte[]>>> changes = answers.output().then(name, errors, (event, task, out) -> {
-            Map<Bytes, byte[]> before = map(task.rows(state).get(event.row()));
-            if (task.isResending()) {
-                // the answer was stored when it came, and may be outdated by now
-                out.accept(event.with(new Change<>(before, before)));
-                return;
-            }
-            List<byte[]> answer = ListSerde.read(event.present());
-            Map<Bytes, byte[]> after = new HashMap<>(before);
-            if (answer.getLast()[0] == WITHDRAWN[0]) {
-                after.remove(Bytes.of(answer.getFirst()));
-            } else {
-                after.put(Bytes.of(answer.getFirst()), answer.getLast());
-            }
-            List<byte[]> row = new ArrayList<>();
-            after.forEach((foreign, found) -> row.addAll(List.of(foreign.array(), found)));
-            task.rows(state).put(event.row(), row.isEmpty() ? null : row);
-            out.accept(event.with(new Change<>(before, after)));
-        });
-        changes.keeping(state);
+                plan.add(new State<>(name + "-answers", "answers", left.keys(), new ListSerde(), Lineage.of(topic)));
+        StepOutput<K, Change<Map<Bytes, byte[]>>> changes = responses
+                .output()
+                .then(name, errors, (event, task, out) -> {
+                    Map<Bytes, byte[]> before = map(task.rows(state).get(event.requireKey()));
+                    if (task.isResending()) {
+                        // the answer was stored when it came, and may be outdated by now
+                        out.accept(event.with(new Change<>(before, before)));
+                        return;
+                    }
+                    List<byte[]> response = ListSerde.read(event.requireValue());
+                    Map<Bytes, byte[]> after = new HashMap<>(before);
+                    if (response.getLast()[0] == WITHDRAWN[0]) {
+                        after.remove(Bytes.of(response.getFirst()));
+                    } else {
+                        after.put(Bytes.of(response.getFirst()), response.getLast());
+                    }
+                    List<byte[]> row = new ArrayList<>();
+                    after.forEach((foreign, found) -> row.addAll(List.of(foreign.array(), found)));
+                    task.rows(state).put(event.requireKey(), row.isEmpty() ? null : row);
+                    out.accept(event.with(new Change<>(before, after)));
+                });
+        changes.setState(state);
         return TableSteps.stored(
-                plan, mine.keys(), changes, (task, row) -> map(task.rows(state).get(row)), errors, Lineage.of(topic));
+                plan, left.keys(), changes, (task, row) -> map(task.rows(state).get(row)), errors, Lineage.of(topic));
     }
 
     private static Map<Bytes, byte[]> map(@Nullable List<byte[]> row) {
@@ -162,11 +167,12 @@ record ForeignJoin<K, V, F, T>(
 
     /** Returns the other row that a row names; null if there is none, or if its answer is still on its way. */
     @Nullable
-    T found(V row, Map<Bytes, byte[]> answers) {
+    T findForeignRow(V row, Map<Bytes, byte[]> responses) {
         Bytes foreign = foreign(row);
-        byte[] answer = foreign == null ? null : answers.get(foreign);
-        return answer == null || answer[0] != ROW
+        byte[] response = foreign == null ? null : responses.get(foreign);
+        return response == null || response[0] != ROW
                 ? null
-                : rows.fromBytes(ByteBuffer.wrap(answer, 1, answer.length - 1).slice());
+                : rows.fromBytes(
+                        ByteBuffer.wrap(response, 1, response.length - 1).slice());
     }
 }

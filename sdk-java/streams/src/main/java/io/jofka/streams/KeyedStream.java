@@ -11,7 +11,7 @@ import java.util.function.Supplier;
 
 /**
  * Events with a key. Only {@link #keyBy} changes the key, so equal keys are always in one task. A step that returns
- * null for a value ends its way.
+ * null drops the event.
  *
  * <p>States have names, because their rows outlive a release: a state with the same name continues with them.
  */
@@ -74,7 +74,7 @@ public interface KeyedStream<K, V> {
      */
     KeyedStream<K, V> distinct(String name, Duration within, Function<V, String> id);
 
-    /** Handles the events of each key with a state and times of your own. */
+    /** Processes the events of each key with custom state and timers. */
     <S, R> KeyedStream<K, R> process(String name, Serde<S> state, Processor<K, V, S, R> processor);
 
     /**
@@ -84,7 +84,7 @@ public interface KeyedStream<K, V> {
      */
     KeyedStream<K, V> await(String name, Serde<V> waiting, Table<K, ?> table, Duration longest);
 
-    /** Puts each value together with the row of its key. Values without a row end here. */
+    /** Joins each value with the row of its key. Values without a row are dropped. */
     <T, R> KeyedStream<K, R> join(Table<K, T> table, BiFunction<V, T, R> both);
 
     /** Like {@link #join}, but {@code both} gets null if there is no row. */

@@ -26,7 +26,7 @@ record ProcessStep<K, V, S, R>(
     /** Marks a held record whose timer has run. The value of all held records is the state from before the timer. */
     private static final String EMITTED = "emitted";
 
-    /** The row of a key, which is also there if it only has a time. */
+    /** The row of a key. It also exists if the key has a timer but no state. */
     record Kept<S>(@Nullable S state) {}
 
     static <K, V, S, R> KeyedStream<K, R> add(
@@ -61,8 +61,8 @@ record ProcessStep<K, V, S, R>(
     @Override
     public void apply(Event<K, V> event, Task task, Consumer<Event<K, R>> out) {
         Rows<Kept<S>> rows = task.rows(state);
-        Call<K, S, R> call = new Call<>(event, rows.get(event.row()), rows.wakeAt(event.row()));
-        processor.process(event.present(), call);
+        Call<K, S, R> call = new Call<>(event, rows.get(event.requireKey()), rows.wakeAt(event.requireKey()));
+        processor.process(event.requireValue(), call);
         end(call, event, rows, out);
     }
 
@@ -94,7 +94,7 @@ record ProcessStep<K, V, S, R>(
     public void resend(ConsumerRecord<byte[], byte[]> held, Task task, Consumer<Event<K, R>> out) {
         Event<K, V> event = HeldRecords.event(held, stream.keys(), null);
         if (!HeldRecords.detail(held).equals(EMITTED)
-                && Arrays.equals(held.value(), bytes(task.rows(state).get(event.row())))) {
+                && Arrays.equals(held.value(), bytes(task.rows(state).get(event.requireKey())))) {
             fire(held, task, out);
             return;
         }
@@ -107,7 +107,7 @@ record ProcessStep<K, V, S, R>(
     private static <K, V, S, R> void end(
             Call<K, S, R> call, Event<K, V> event, Rows<Kept<S>> rows, Consumer<Event<K, R>> out) {
         boolean isEmpty = call.state == null && call.wakeAt == Rows.NEVER;
-        rows.put(event.row(), isEmpty ? null : new Kept<>(call.state), call.wakeAt);
+        rows.put(event.requireKey(), isEmpty ? null : new Kept<>(call.state), call.wakeAt);
         call.emitted.forEach(value -> out.accept(event.with(value)));
     }
 

@@ -1,7 +1,7 @@
 package io.jofka.streams;
 
 /**
- * A step with a state and times of your own. One object serves all keys and is called by the threads of all tasks: keep
+ * A step with custom state and timers. One object serves all keys and is called by the threads of all tasks: keep
  * everything that belongs to a key in its state.
  *
  * @param <S> type of the state of a key

@@ -9,10 +9,10 @@ import org.jspecify.annotations.Nullable;
 public interface Scope<K, S, R> {
     K key();
 
-    /** When the event happened, or the time that has come. */
+    /** The time of the event, or of the timer that has fired. */
     Instant time();
 
-    /** The headers of the record that the event was read from; none when it is time that has come. */
+    /** The headers of the event's source record; empty when a timer has fired. */
     List<Header> headers();
 
     /** The state of the key; null at first. */
@@ -22,7 +22,7 @@ public interface Scope<K, S, R> {
     /** Changes the state of the key; null deletes it. */
     void keep(@Nullable S state);
 
-    /** Wakes the processor for this key at this time instead of any earlier one given. A time that is over comes next. */
+    /** Sets the timer of this key, replacing any previous one. A timer in the past fires next. */
     void wakeAt(Instant time);
 
     /** Gives a value to the following steps. */

@@ -54,13 +54,14 @@ final class StreamSteps<K, V> implements KeyedStream<K, V> {
 
     @Override
     public <R> KeyedStream<K, R> map(Function<V, R> step) {
-        return next(output.then("map", errors, (event, task, out) -> pass(event, step.apply(event.present()), out)));
+        return next(
+                output.then("map", errors, (event, task, out) -> pass(event, step.apply(event.requireValue()), out)));
     }
 
     @Override
     public <R> KeyedStream<K, R> mapWithKey(BiFunction<K, V, R> step) {
         return next(output.then(
-                "map", errors, (event, task, out) -> pass(event, step.apply(event.key(), event.present()), out)));
+                "map", errors, (event, task, out) -> pass(event, step.apply(event.key(), event.requireValue()), out)));
     }
 
     @Override
@@ -68,7 +69,7 @@ final class StreamSteps<K, V> implements KeyedStream<K, V> {
         return next(output.then(
                 "flatMap",
                 errors,
-                (event, task, out) -> step.apply(event.present()).forEach(value -> pass(event, value, out))));
+                (event, task, out) -> step.apply(event.requireValue()).forEach(value -> pass(event, value, out))));
     }
 
     @Override
@@ -83,7 +84,7 @@ final class StreamSteps<K, V> implements KeyedStream<K, V> {
     @Override
     public KeyedStream<K, V> filter(Predicate<V> wanted) {
         return next(output.then("filter", errors, (event, task, out) -> {
-            if (wanted.test(event.present())) {
+            if (wanted.test(event.requireValue())) {
                 out.accept(event);
             }
         }));
@@ -94,17 +95,17 @@ final class StreamSteps<K, V> implements KeyedStream<K, V> {
     @Override
     public KeyedStream<K, V> branch(Predicate<V> wanted, Consumer<KeyedStream<K, V>> then) {
         StepOutput<K, Sorted<V>> sorted = output.then("branch", errors, (event, task, out) -> {
-            V value = event.present();
+            V value = event.requireValue();
             out.accept(event.with(new Sorted<>(wanted.test(value), value)));
         });
-        then.accept(next(half(sorted, true)));
-        return next(half(sorted, false));
+        then.accept(next(branchOutput(sorted, true)));
+        return next(branchOutput(sorted, false));
     }
 
-    private StepOutput<K, V> half(StepOutput<K, Sorted<V>> sorted, boolean isWanted) {
+    private StepOutput<K, V> branchOutput(StepOutput<K, Sorted<V>> sorted, boolean isWanted) {
         return sorted.then(isWanted ? "chosen" : "rest", errors, (event, task, out) -> {
-            if (event.present().isWanted() == isWanted) {
-                out.accept(event.with(event.present().value()));
+            if (event.requireValue().isWanted() == isWanted) {
+                out.accept(event.with(event.requireValue().value()));
             }
         });
     }
@@ -125,7 +126,7 @@ final class StreamSteps<K, V> implements KeyedStream<K, V> {
 
     @Override
     public <K2> KeyedStream<K2, V> keyBy(Topic<K2, V> through, Function<V, K2> key) {
-        write("keyBy", through, (event, task) -> key.apply(event.present()));
+        write("keyBy", through, (event, task) -> key.apply(event.requireValue()));
         return read(plan, through, errors);
     }
 
@@ -142,12 +143,12 @@ final class StreamSteps<K, V> implements KeyedStream<K, V> {
 
     @Override
     public <K2> void to(Topic<K2, V> topic, Function<V, K2> key) {
-        write("to", topic, (event, task) -> key.apply(event.present()));
+        write("to", topic, (event, task) -> key.apply(event.requireValue()));
     }
 
     private <K2> void write(String step, Topic<K2, V> topic, BiFunction<Event<K, V>, Task, K2> key) {
         String name = topic.name(plan.application());
-        plan.writes(name, topic.isOwn(), lineage);
+        plan.addOutput(name, topic.isOwn(), lineage);
         output.then(step + " " + topic, errors, (event, task, out) -> {
                     K2 other = key.apply(event, task);
                     if (other == null && topic.isOwn()) {
@@ -156,10 +157,10 @@ final class StreamSteps<K, V> implements KeyedStream<K, V> {
                     task.send(
                             name,
                             other == null ? null : topic.keys().toBytes(other),
-                            topic.values().toBytes(event.present()),
+                            topic.values().toBytes(event.requireValue()),
                             event);
                 })
-                .writing(name);
+                .setOutputTopic(name);
     }
 
     @Override
@@ -186,12 +187,12 @@ final class StreamSteps<K, V> implements KeyedStream<K, V> {
         State<A> state = state(name, kind, keys, rows);
         StepOutput<K, Change<A>> changes = output.then(name, errors, (event, task, out) -> {
             Rows<A> all = task.rows(state);
-            A before = all.get(event.row());
-            A after = add.apply(before, event.present());
-            all.put(event.row(), after);
+            A before = all.get(event.requireKey());
+            A after = add.apply(before, event.requireValue());
+            all.put(event.requireKey(), after);
             out.accept(event.with(new Change<>(before, after)));
         });
-        changes.keeping(state);
+        changes.setState(state);
         return TableSteps.stored(
                 plan, keys, changes, (task, key) -> task.rows(state).get(key), errors, lineage);
     }
@@ -223,7 +224,7 @@ final class StreamSteps<K, V> implements KeyedStream<K, V> {
     }
 
     /** The same events, for a step that also depends on others. */
-    StreamSteps<K, V> alongside(Lineage other) {
+    StreamSteps<K, V> withLineage(Lineage other) {
         return new StreamSteps<>(plan, keys, output, errors, lineage.and(other));
     }
 
@@ -258,10 +259,10 @@ final class StreamSteps<K, V> implements KeyedStream<K, V> {
         TableSteps<K, T> rows = (TableSteps<K, T>) table;
         plan.copartition(step, lineage.and(rows.lineage()).topics());
         StepOutput<K, R> joined = output.then(step, errors, (event, task, out) -> {
-            T row = rows.find(task, event.row());
-            pass(event, both.apply(event.present(), row), out);
+            T row = rows.find(task, event.requireKey());
+            pass(event, both.apply(event.requireValue(), row), out);
         });
-        return next(joined.reading(rows.output()));
+        return next(joined.addTableLookup(rows.output()));
     }
 
     @Override
@@ -277,11 +278,11 @@ final class StreamSteps<K, V> implements KeyedStream<K, V> {
     private <G, T, R> KeyedStream<K, R> joinGlobal(
             String step, GlobalTable<G, T> table, Function<V, G> key, BiFunction<V, T, R> both) {
         StepOutput<K, R> joined = output.then(step, errors, (event, task, out) -> {
-            G other = key.apply(event.present());
+            G other = key.apply(event.requireValue());
             T row = other == null ? null : table.find(task, other);
-            pass(event, both.apply(event.present(), row), out);
+            pass(event, both.apply(event.requireValue(), row), out);
         });
-        return next(joined.readingTopic(table.name()));
+        return next(joined.addGlobalLookup(table.name()));
     }
 
     @Override
@@ -313,9 +314,9 @@ final class StreamSteps<K, V> implements KeyedStream<K, V> {
         if (within.isNegative()) {
             throw new IllegalArgumentException("The time between two events cannot be negative.");
         }
-        StreamSteps<K, V> stream = alongside(inputs.theirs().lineage);
+        StreamSteps<K, V> stream = withLineage(inputs.right().lineage);
         JoinStep.Inputs<K, V, T> joined =
-                new JoinStep.Inputs<>(stream, inputs.values(), inputs.theirs(), inputs.others());
+                new JoinStep.Inputs<>(stream, inputs.values(), inputs.right(), inputs.others());
         return JoinStep.add(name, joined, within.toMillis(), isLeft, both);
     }
 

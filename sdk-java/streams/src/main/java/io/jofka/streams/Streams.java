@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  */
 public final class Streams implements AutoCloseable {
-    private static final long LOOK_NANOS = Duration.ofMillis(20).toNanos();
+    private static final long READY_CHECK_NANOS = Duration.ofMillis(20).toNanos();
 
     private final Application application;
     private final TableReader tables;
@@ -70,7 +70,7 @@ public final class Streams implements AutoCloseable {
             if (System.nanoTime() - end >= 0 || Thread.currentThread().isInterrupted()) {
                 return false;
             }
-            LockSupport.parkNanos(LOOK_NANOS);
+            LockSupport.parkNanos(READY_CHECK_NANOS);
         }
         return true;
     }

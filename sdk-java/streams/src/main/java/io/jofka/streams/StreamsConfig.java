@@ -24,8 +24,8 @@ public final class StreamsConfig {
      * Folder for local copies of the state; {@code streams} in the working folder by default. They make a start fast, and
      * can be deleted while the application does not run.
      */
-    public StreamsConfig dir(Path folder) {
-        dir = folder;
+    public StreamsConfig dir(Path directory) {
+        dir = directory;
         return this;
     }
 
@@ -69,13 +69,13 @@ public final class StreamsConfig {
         return this;
     }
 
-    /** How long a partition rests at its end until its time continues with the clock; 1 s by default. */
+    /** How long a fully read partition must be idle before its watermark follows the clock; 1 s by default. */
     public StreamsConfig idle(Duration rest) {
         idle = positive(rest);
         return this;
     }
 
-    /** A record that is further ahead of the clock moves no time; 1 minute by default. */
+    /** A record dated further ahead of the clock than this does not advance the watermark; 1 minute by default. */
     public StreamsConfig ahead(Duration most) {
         ahead = positive(most);
         return this;

@@ -18,7 +18,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads tables of a running application from outside of its tasks. A table is a way to find a row in a task, so this is a
+ * Reads tables of a running application from outside of its tasks. A table is a lookup function over a task's state, so this is a
  * task that has no records, and whose rows are those of the cluster.
  */
 record TableReader(Plan plan, StreamsAdmin cluster, Supplier<ClusterRows> allRows) {
@@ -35,7 +35,7 @@ record TableReader(Plan plan, StreamsAdmin cluster, Supplier<ClusterRows> allRow
 
     <K, V> Map<K, V> rows(Table<K, V> table, int most) {
         TableSteps<K, V> steps = (TableSteps<K, V>) table;
-        State<?> first = first(steps);
+        State<?> first = baseState(steps);
         Map<K, V> found = new LinkedHashMap<>();
         String token = null;
         do {
@@ -45,7 +45,7 @@ record TableReader(Plan plan, StreamsAdmin cluster, Supplier<ClusterRows> allRow
             Task task = task(rows);
             for (StreamsRow row : page.items()) {
                 byte[] key = Base64.getDecoder().decode(row.key());
-                rows.know(first, key, Base64.getDecoder().decode(row.value()));
+                rows.cache(first, key, Base64.getDecoder().decode(row.value()));
                 V value = steps.find(task, Bytes.of(key));
                 if (value != null && found.size() < most) {
                     found.put(steps.keys().fromBytes(ByteBuffer.wrap(key)), value);
@@ -56,11 +56,11 @@ record TableReader(Plan plan, StreamsAdmin cluster, Supplier<ClusterRows> allRow
         return found;
     }
 
-    /** Every row of a table comes from one of the state that it looks into first. */
-    private State<?> first(TableSteps<?, ?> table) {
+    /** Finds the state whose keys include all keys of the table: the first one that a lookup reads. */
+    private State<?> baseState(TableSteps<?, ?> table) {
         ClusterRows rows = allRows.get();
         table.find(task(rows), Bytes.of(new byte[0]));
-        State<?> state = plan.states().get(rows.asked().iterator().next());
+        State<?> state = plan.states().get(rows.queriedStates().iterator().next());
         if (state == null) {
             throw new IllegalArgumentException("The table does not belong to this application.");
         }

@@ -18,7 +18,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A table as a way to find a row, and the changes of its rows. */
+/** Represents a table as a lookup function and a stream of row changes. */
 final class TableSteps<K, V> implements Table<K, V> {
     private final Plan plan;
     private final Serde<K> keys;
@@ -116,8 +116,8 @@ final class TableSteps<K, V> implements Table<K, V> {
                 (event, task, out) -> emit(
                         event,
                         task,
-                        () -> step.apply(event.present().before()),
-                        () -> step.apply(event.present().after()),
+                        () -> step.apply(event.requireValue().before()),
+                        () -> step.apply(event.requireValue().after()),
                         out));
         VersionedLookup<R> lookup =
                 (task, key, previous) -> step.apply(derivation.lookup().find(task, key, previous));
@@ -158,8 +158,8 @@ final class TableSteps<K, V> implements Table<K, V> {
             String name, Table<F, T> other, Function<V, F> foreignKey, Serde<T> theirs, BiFunction<V, T, R> both) {
         ForeignJoin<K, V, F, T> foreign =
                 new ForeignJoin<>(plan, name, this, (TableSteps<F, T>) other, foreignKey, theirs);
-        return join(name, foreign.answers(errors), (row, answers) -> {
-            T found = row == null || answers == null ? null : foreign.found(row, answers);
+        return join(name, foreign.responses(errors), (row, responses) -> {
+            T found = row == null || responses == null ? null : foreign.findForeignRow(row, responses);
             return found == null ? null : both.apply(row, found);
         });
     }
@@ -200,9 +200,9 @@ final class TableSteps<K, V> implements Table<K, V> {
                                 task,
                                 () -> lookup.find(
                                         task,
-                                        event.row(),
-                                        new Previous(table, event.present().before())),
-                                () -> lookup.find(task, event.row(), null),
+                                        event.requireKey(),
+                                        new Previous(table, event.requireValue().before())),
+                                () -> lookup.find(task, event.requireKey(), null),
                                 out))
                 .into(joined);
     }
@@ -222,8 +222,8 @@ final class TableSteps<K, V> implements Table<K, V> {
                         (event, task, out) -> emit(
                                 event,
                                 task,
-                                () -> match.of(event.present().before(), task, event.row()),
-                                () -> match.of(event.present().after(), task, event.row()),
+                                () -> match.of(event.requireValue().before(), task, event.requireKey()),
+                                () -> match.of(event.requireValue().after(), task, event.requireKey()),
                                 out))
                 .into(joined);
     }
@@ -236,17 +236,17 @@ final class TableSteps<K, V> implements Table<K, V> {
     @Override
     public void to(Topic<K, V> topic) {
         String name = topic.name(plan.application());
-        plan.writes(name, topic.isOwn(), lineage);
+        plan.addOutput(name, topic.isOwn(), lineage);
         changes.atCommit()
                 .then("to " + topic, errors, (event, task, out) -> {
                     K key = event.key();
-                    V row = event.present().after();
+                    V row = event.requireValue().after();
                     task.send(
                             name,
                             key == null ? null : topic.keys().toBytes(key),
                             row == null ? null : topic.values().toBytes(row),
                             event);
                 })
-                .writing(name);
+                .setOutputTopic(name);
     }
 }

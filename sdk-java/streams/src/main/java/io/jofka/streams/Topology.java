@@ -36,11 +36,11 @@ public final class Topology {
         StepOutput<K, V> records = plan.source(name).read(topic.keys(), topic.values(), topic.time(), true, errors);
         State<V> state = plan.add(new State<>(name, "table", topic.keys(), topic.values(), Lineage.of(name)));
         StepOutput<K, Change<V>> changes = records.then(name, errors, (event, task, out) -> {
-            V before = task.rows(state).get(event.row());
-            task.rows(state).put(event.row(), event.value());
+            V before = task.rows(state).get(event.requireKey());
+            task.rows(state).put(event.requireKey(), event.value());
             out.accept(event.with(new Change<>(before, event.value())));
         });
-        changes.keeping(state);
+        changes.setState(state);
         return TableSteps.stored(
                 plan, topic.keys(), changes, (task, key) -> task.rows(state).get(key), errors, Lineage.of(name));
     }

@@ -35,7 +35,7 @@ record WindowSteps<K, V>(StreamSteps<K, V> stream, Window window) implements Win
 
     private <A> KeyedStream<K, Result<A>> fold(
             String name, String kind, Serde<A> values, Function<V, A> first, BinaryOperator<A> both) {
-        // slices of other windows would not fit
+        // the kind includes the window rule, since stored slices are valid only for that rule
         String windows = kind + " in windows: " + window.rule();
         State<List<Slice<A>>> state = stream.state(name, windows, stream.keys(), new SliceSerde<>(values));
         state.delay(window.graceMs() + (window.rule() instanceof SessionWindows sessions ? sessions.gapMs() : 0));
@@ -53,16 +53,16 @@ record WindowSteps<K, V>(StreamSteps<K, V> stream, Window window) implements Win
         @Override
         public void apply(Event<K, V> event, Task task, Consumer<Event<K, Result<A>>> out) {
             Rows<List<Slice<A>>> rows = task.rows(state);
-            List<Slice<A>> known = rows.get(event.row());
+            List<Slice<A>> known = rows.get(event.requireKey());
             List<Slice<A>> slices = known == null ? List.of() : known;
             WindowRule rule = window.rule();
             long closedMs = closed(rows.timeMs());
             if (rule.isLate(slices, event.timeMs(), closedMs)) {
-                task.errors().late(state.name(), stream.errors(), event, closedMs);
+                task.errors().handleLate(state.name(), stream.errors(), event, closedMs);
                 return;
             }
-            List<Slice<A>> changed = rule.add(slices, event.timeMs(), first.apply(event.present()), both);
-            keep(rows, event.row(), changed, closedMs, nextEarly(rows.timeMs(), event.timeMs()));
+            List<Slice<A>> changed = rule.add(slices, event.timeMs(), first.apply(event.requireValue()), both);
+            keep(rows, event.requireKey(), changed, closedMs, nextEarly(rows.timeMs(), event.timeMs()));
         }
 
         /** When to give results before the end; never if nobody asked for them. */
@@ -98,13 +98,14 @@ record WindowSteps<K, V>(StreamSteps<K, V> stream, Window window) implements Win
             WindowRule rule = window.rule();
             boolean isFinal = window.earlyMs() == 0 || rule.nextEnd(slices, endMs - 1) == endMs;
             if (isFinal) {
-                keep(rows, row, rule.left(slices, endMs), endMs, nextEarly(timeMs, timeMs));
+                keep(rows, row, rule.retainedSlices(slices, endMs), endMs, nextEarly(timeMs, timeMs));
             } else {
                 keep(rows, row, slices, endMs, Rows.NEVER);
             }
             task.attempt(HeldRecords.of(task, state, row, null, timeMs, ""), () -> {
                 List<Event<K, Result<A>>> results = new ArrayList<>(1);
-                for (Slice<A> one : isFinal ? rule.ending(slices, endMs, both) : rule.open(slices, endMs, both)) {
+                for (Slice<A> one :
+                        isFinal ? rule.windowsEndingAt(slices, endMs, both) : rule.openWindows(slices, endMs, both)) {
                     String bounds = one.firstMs() + " " + one.lastMs() + " " + isFinal;
                     ConsumerRecord<byte[], byte[]> origin = HeldRecords.of(
                             task,

@@ -84,7 +84,7 @@ class CallTest {
         private final List<Runnable> ended = new ArrayList<>();
 
         @Override
-        public void begin(Runnable work) {
+        public void submit(Runnable work) {
             begun.add(work);
         }
 
@@ -95,7 +95,7 @@ class CallTest {
         }
 
         @Override
-        public @Nullable Runnable ended() {
+        public @Nullable Runnable pollCompleted() {
             return ended.isEmpty() ? null : ended.removeFirst();
         }
 
@@ -135,12 +135,12 @@ class CallTest {
         task.run(0, 1000);
         assertThat(called, contains("b33"));
         assertThat(task.takeOutputs(), empty());
-        assertThat(task.settle(), is(false));
+        assertThat(task.drainCalls(), is(false));
         held.end(0);
         task.run(0, 1000);
         assertThat(called, contains("b33", "a0"));
         assertThat(task.takeOutputs(), hasSize(1));
-        while (!task.settle()) {
+        while (!task.drainCalls()) {
             assertThat(held.begun.size(), lessThanOrEqualTo(2));
             held.end(held.begun.size() - 1);
         }

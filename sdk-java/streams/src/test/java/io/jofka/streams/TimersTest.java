@@ -31,7 +31,7 @@ class TimersTest {
 
     @TempDir
     @SuppressWarnings("NullAway.Init")
-    private Path folder;
+    private Path directory;
 
     /** Each event moves the end of its session. */
     @Test
@@ -39,7 +39,7 @@ class TimersTest {
         Topology topology = new Topology("app");
         topology.stream(CLICKS).window(Window.session(Duration.ofMinutes(30))).count("visits");
         MemoryBudget budget = new MemoryBudget(1 << 20);
-        try (FileStore rows = new FileStore(folder, budget)) {
+        try (FileStore rows = new FileStore(directory, budget)) {
             Task task = new Task(
                     topology.plan(),
                     0,

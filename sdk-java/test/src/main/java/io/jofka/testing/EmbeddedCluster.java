@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
  */
 public final class EmbeddedCluster implements AutoCloseable {
     private static final int CONTROLLERS = 3;
-    private static final Duration FORMING = Duration.ofMinutes(2);
+    private static final Duration STARTUP_TIMEOUT = Duration.ofMinutes(2);
     private static final List<String> OWN_KEYS = List.of(
             "server.node-id",
             "server.port",
@@ -27,7 +27,7 @@ public final class EmbeddedCluster implements AutoCloseable {
             EmbeddedNode.DATA_DIR);
 
     private final Map<String, String> shared;
-    private final TemporaryFolder folder = TemporaryFolder.create();
+    private final TemporaryDirectory directory = TemporaryDirectory.create();
     private final List<NodePorts> ports = new ArrayList<>();
     private final Map<Integer, EmbeddedNode> nodes = new ConcurrentSkipListMap<>();
     private final List<JofkaClient> clients = new ArrayList<>();
@@ -76,13 +76,14 @@ public final class EmbeddedCluster implements AutoCloseable {
         ParallelSteps.run(IntStream.rangeClosed(1, size)
                 .<Runnable>mapToObj(id -> () -> nodes.put(id, EmbeddedNode.start(settings(id))))
                 .toList());
-        awaitEachOther();
+        awaitAllActive();
     }
 
     private Map<String, String> settings(int id) {
         NodePorts own = ports.get(id - 1);
         Map<String, String> settings = new HashMap<>();
-        settings.put(EmbeddedNode.DATA_DIR, folder.path().resolve("node-" + id).toString());
+        settings.put(
+                EmbeddedNode.DATA_DIR, directory.path().resolve("node-" + id).toString());
         settings.put("server.port", Integer.toString(own.rest()));
         settings.put("jofka.kafka.port", Integer.toString(own.kafka()));
         if (ports.size() > 1) {
@@ -101,11 +102,11 @@ public final class EmbeddedCluster implements AutoCloseable {
                 .collect(Collectors.joining(","));
     }
 
-    private void awaitEachOther() {
+    private void awaitAllActive() {
         List<EmbeddedNode> running =
                 nodes.values().stream().filter(EmbeddedNode::isRunning).toList();
         List<Integer> ids = running.stream().map(EmbeddedNode::id).toList();
-        running.forEach(node -> node.awaitActive(ids, FORMING));
+        running.forEach(node -> node.awaitActive(ids, STARTUP_TIMEOUT));
     }
 
     /** The node with this id, from its latest start. It may have stopped since. */
@@ -168,7 +169,7 @@ public final class EmbeddedCluster implements AutoCloseable {
             starts.add(() -> nodes.put(id, EmbeddedNode.start(settings(id))));
         }
         ParallelSteps.run(starts);
-        awaitEachOther();
+        awaitAllActive();
     }
 
     ClusterUsage usage() {
@@ -218,7 +219,7 @@ public final class EmbeddedCluster implements AutoCloseable {
             return;
         }
         closed = true;
-        try (folder) {
+        try (directory) {
             clients.forEach(JofkaClient::close);
             ParallelSteps.run(nodes.values().stream()
                     .<Runnable>map(node -> node::closeWithoutHandover)

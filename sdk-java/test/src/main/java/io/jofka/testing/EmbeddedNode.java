@@ -17,21 +17,21 @@ public final class EmbeddedNode implements AutoCloseable {
     static final String DATA_DIR = "jofka.data-dir";
 
     private final NodeThread thread;
-    private final @Nullable TemporaryFolder folder;
+    private final @Nullable TemporaryDirectory directory;
     private final URI restUri;
     private final String kafkaAddress;
     private final int id;
-    private final Path dataFolder;
+    private final Path dataDirectory;
     private boolean closed;
 
-    private EmbeddedNode(Map<String, String> settings, @Nullable TemporaryFolder folder) {
+    private EmbeddedNode(Map<String, String> settings, @Nullable TemporaryDirectory directory) {
         thread = new NodeThread(settings);
-        this.folder = folder;
+        this.directory = directory;
         List<?> started = thread.start();
         restUri = URI.create((String) started.get(0));
         kafkaAddress = (String) started.get(1);
         id = Integer.parseInt((String) started.get(2));
-        dataFolder = Path.of((String) started.get(3));
+        dataDirectory = Path.of((String) started.get(3));
     }
 
     /** Starts a node on free ports of the loopback interface, with a temporary data folder. */
@@ -50,15 +50,15 @@ public final class EmbeddedNode implements AutoCloseable {
     public static EmbeddedNode start(Map<String, String> settings) {
         Map<String, String> all = new HashMap<>(Map.of("server.port", "0", "jofka.kafka.port", "0"));
         all.putAll(settings);
-        TemporaryFolder folder = all.getOrDefault(DATA_DIR, "").isEmpty() ? TemporaryFolder.create() : null;
-        if (folder == null) {
+        TemporaryDirectory directory = all.getOrDefault(DATA_DIR, "").isEmpty() ? TemporaryDirectory.create() : null;
+        if (directory == null) {
             return new EmbeddedNode(all, null);
         }
         try {
-            all.put(DATA_DIR, folder.path().toString());
-            return new EmbeddedNode(all, folder);
+            all.put(DATA_DIR, directory.path().toString());
+            return new EmbeddedNode(all, directory);
         } catch (RuntimeException e) {
-            folder.close();
+            directory.close();
             throw e;
         }
     }
@@ -70,7 +70,7 @@ public final class EmbeddedNode implements AutoCloseable {
 
     /** The value of {@code jofka.data-dir}. */
     public Path dataFolder() {
-        return dataFolder;
+        return dataDirectory;
     }
 
     void awaitActive(List<Integer> ids, Duration longest) {
@@ -125,7 +125,7 @@ public final class EmbeddedNode implements AutoCloseable {
             return;
         }
         closed = true;
-        try (folder) {
+        try (directory) {
             thread.stop(handOver);
             failure().ifPresent(failure -> {
                 throw new IllegalStateException(failure.getMessage(), failure);

@@ -42,7 +42,7 @@ class EmbeddedNodeTest {
 
     @Test
     void explainsAWrongSetting() {
-        assertThat(refusal(Map.of("jofka.kafka.prot", "1")), containsString("did you mean jofka.kafka.port?"));
+        assertThat(rejection(Map.of("jofka.kafka.prot", "1")), containsString("did you mean jofka.kafka.port?"));
     }
 
     @Test
@@ -50,10 +50,10 @@ class EmbeddedNodeTest {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             String port = Integer.toString(taken.getLocalPort());
             assertThat(
-                    refusal(Map.of("jofka.data-dir", data.toString(), "server.port", port)),
+                    rejection(Map.of("jofka.data-dir", data.toString(), "server.port", port)),
                     containsString("REST port " + port + " is already in use"));
             assertThat(
-                    refusal(Map.of("jofka.data-dir", data.toString(), "jofka.kafka.port", port)),
+                    rejection(Map.of("jofka.data-dir", data.toString(), "jofka.kafka.port", port)),
                     containsString("Set jofka.kafka.port"));
         }
         try (EmbeddedNode node = EmbeddedNode.start(Map.of("jofka.data-dir", data.toString()))) {
@@ -65,12 +65,12 @@ class EmbeddedNodeTest {
     void refusesTheFolderOfARunningNode(@TempDir Path data) throws Exception {
         Map<String, String> settings = Map.of("jofka.data-dir", data.toString());
         try (EmbeddedNode node = EmbeddedNode.start(settings)) {
-            assertThat(refusal(settings), containsString("in use"));
+            assertThat(rejection(settings), containsString("in use"));
             assertThat(Http.post(node, "/api/v1/topics", "{\"name\":\"t\"}").statusCode(), is(201));
         }
     }
 
-    private static String refusal(Map<String, String> settings) {
+    private static String rejection(Map<String, String> settings) {
         return String.valueOf(assertThrows(IllegalStateException.class, () -> EmbeddedNode.start(settings))
                 .getMessage());
     }

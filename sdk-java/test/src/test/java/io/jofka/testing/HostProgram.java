@@ -138,7 +138,7 @@ final class HostProgram {
 
     /** In the constructor of the node, when it opens a port, and while it waits for other controllers. */
     private static void failToStart() throws Exception {
-        try (TemporaryFolder folder = TemporaryFolder.create();
+        try (TemporaryDirectory directory = TemporaryDirectory.create();
                 NodePorts ports = NodePorts.reserve();
                 NodePorts second = NodePorts.reserve();
                 NodePorts third = NodePorts.reserve()) {
@@ -146,7 +146,7 @@ final class HostProgram {
                     "jofka.cluster.id",
                     "incomplete",
                     "jofka.data-dir",
-                    folder.path().toString(),
+                    directory.path().toString(),
                     "jofka.peer.port",
                     "" + ports.peer(),
                     "server.port",
@@ -154,22 +154,22 @@ final class HostProgram {
                     "server.cluster.peers",
                     "1@127.0.0.1:%d,2@127.0.0.1:%d,3@127.0.0.1:%d"
                             .formatted(ports.peer(), second.peer(), third.peer())));
-            CompletableFuture<String> refusal = new CompletableFuture<>();
-            Thread starter = Thread.ofPlatform().start(() -> refusal.complete(refusal(settings)));
+            CompletableFuture<String> rejection = new CompletableFuture<>();
+            Thread starter = Thread.ofPlatform().start(() -> rejection.complete(rejection(settings)));
             try (ServerSocket other = new ServerSocket(second.peer(), 1, InetAddress.getLoopbackAddress())) {
                 other.accept().close();
             }
             starter.interrupt();
-            assertThat(refusal.get(), containsString("was interrupted"));
+            assertThat(rejection.get(), containsString("was interrupted"));
             try (ServerSocket taken = new ServerSocket(ports.peer(), 1, InetAddress.getLoopbackAddress())) {
-                assertThat(refusal(settings), containsString("internal port " + taken.getLocalPort()));
+                assertThat(rejection(settings), containsString("internal port " + taken.getLocalPort()));
             }
             settings.put("jofka.oauth.issuer", "no address");
-            assertThat(refusal(settings), containsString("jofka.oauth"));
+            assertThat(rejection(settings), containsString("jofka.oauth"));
         }
     }
 
-    private static String refusal(Map<String, String> settings) {
+    private static String rejection(Map<String, String> settings) {
         return String.valueOf(assertThrows(IllegalStateException.class, () -> EmbeddedNode.start(settings))
                 .getMessage());
     }
@@ -253,8 +253,8 @@ final class HostProgram {
                 && !Files.readString(Path.of("/proc/self/net/unix")).contains(" " + inode);
     }
 
-    private static List<Path> list(Path folder) throws IOException {
-        try (Stream<Path> files = Files.list(folder)) {
+    private static List<Path> list(Path directory) throws IOException {
+        try (Stream<Path> files = Files.list(directory)) {
             return files.toList();
         }
     }

@@ -14,11 +14,11 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class HostTest {
     @Test
-    void nodesIgnoreTheSettingsOfTheirHostAndLeaveNothingBehind(@TempDir Path folder) throws Exception {
-        Path log = folder.resolve("log.txt");
-        Path invalid = Files.writeString(folder.resolve("jofka.yaml"), "[invalid");
-        Files.copy(invalid, folder.resolve("application.yaml"));
-        Files.writeString(folder.resolve("application.properties"), "server.backlog=invalid");
+    void nodesIgnoreTheSettingsOfTheirHostAndLeaveNothingBehind(@TempDir Path directory) throws Exception {
+        Path log = directory.resolve("log.txt");
+        Path invalid = Files.writeString(directory.resolve("jofka.yaml"), "[invalid");
+        Files.copy(invalid, directory.resolve("application.yaml"));
+        Files.writeString(directory.resolve("application.properties"), "server.backlog=invalid");
         ProcessBuilder builder = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-XX:TieredStopAtLevel=1",
@@ -26,13 +26,13 @@ class HostTest {
                         "-Xmx512m",
                         // only to list the shutdown hooks
                         "--add-opens=java.base/java.lang=ALL-UNNAMED",
-                        "-Djava.io.tmpdir=" + Files.createDirectory(folder.resolve("tmp")),
+                        "-Djava.io.tmpdir=" + Files.createDirectory(directory.resolve("tmp")),
                         "-Dserver.node-id=invalid",
                         "-Daws.configFile=" + invalid,
                         "-cp",
                         System.getProperty("java.class.path"),
                         HostProgram.class.getName())
-                .directory(folder.toFile())
+                .directory(directory.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile());
         builder.environment().put("JOFKA_LOG_RESERVE", "invalid");

@@ -18,7 +18,7 @@ import io.jofka.node.admin.rest.TopicConfigsResource;
 import io.jofka.node.admin.rest.TopicsResource;
 import io.jofka.node.admin.rest.UsersResource;
 import io.jofka.node.balance.BalanceConfig;
-import io.jofka.node.balance.Balancing;
+import io.jofka.node.balance.BalancerService;
 import io.jofka.node.balance.MoveRate;
 import io.jofka.node.broker.PartitionDamage;
 import io.jofka.node.resilience.ClusterResilience;
@@ -55,16 +55,16 @@ public final class Admin implements NodeFeature {
                         node.platform(), node.extensions(), node.broker().damage(), balance);
             });
 
-    private final Balancing balancing;
+    private final BalancerService balancing;
 
     public Admin(Platform platform, Extensions extensions, PartitionDamage damage, BalanceConfig balance) {
-        this.balancing = new Balancing(platform, extensions, balance);
+        this.balancing = new BalancerService(platform, extensions, balance);
         ClusterResilience resilience = new ClusterResilience(platform);
         ClusterDenials denials =
                 new ClusterDenials(platform.nodeId(), platform.security().denials(), platform.net(), platform::nodeIds);
         extensions.kafkaApis(AdminApis.of(platform, extensions));
         extensions
-                .provide(Balancing.class, balancing)
+                .provide(BalancerService.class, balancing)
                 .provide(ClusterResilience.class, resilience)
                 .provide(PartitionDamage.class, damage)
                 .provide(ClusterDenials.class, denials);

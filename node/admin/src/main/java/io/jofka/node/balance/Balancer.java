@@ -45,32 +45,32 @@ final class Balancer {
     private static final int PLANNING_PAUSE = 20;
 
     /** What a plan depends on, besides the replicas that it changes itself. */
-    private record Basis(
+    private record PlanInputs(
             List<NodeImage> nodes,
             Set<Integer> gone,
             Set<Integer> closed,
             MoveAdmission.Limits limits,
-            Survey.Shape shape) {}
+            PlacementSummary.Shape shape) {}
 
     private final NodeContext node;
     private final BalanceConfig config;
     private final BalancedCluster cluster;
-    private final BrokerWatch brokers;
-    private final MoveWatch ongoing;
+    private final BrokerStateTracker brokers;
+    private final MoveMonitor ongoing;
     private final MoveAdmission admission;
     private final LongAdder started;
     private final long originNanos;
     private final Map<TopicPartition, PlannedMove> plan = new LinkedHashMap<>();
 
-    private Survey survey = Survey.EMPTY;
-    private @Nullable Basis basis;
+    private PlacementSummary placement = PlacementSummary.EMPTY;
+    private @Nullable PlanInputs planInputs;
     private long plannedIndex;
     private long nextPlanMs;
 
     private long activeSinceMs;
 
     /** Whether the plan is being carried out. A new one would cost time, and could undo half of a chain of moves. */
-    private boolean working;
+    private boolean isExecutingPlan;
 
     /** Moves since the event {@code balance.started}. */
     private int movesOfRun;
@@ -81,8 +81,8 @@ final class Balancer {
         this.node = node;
         this.config = config;
         this.cluster = cluster;
-        this.brokers = new BrokerWatch(config);
-        this.ongoing = new MoveWatch(node, cluster);
+        this.brokers = new BrokerStateTracker(config);
+        this.ongoing = new MoveMonitor(node, cluster);
         this.admission = new MoveAdmission(cluster, config.maxDiskPercent());
         this.originNanos = node.clock().nanos();
         this.started = Meters.counter(node.metrics(), "jofka.balance.moves.started", "Moves that the balancer started");
@@ -110,8 +110,8 @@ final class Balancer {
         String mode = BalanceState.mode(image, config.mode());
         if (!active || mode.equals(BalanceState.OFF)) {
             plan.clear();
-            ongoing.forget();
-            basis = null;
+            ongoing.clear();
+            planInputs = null;
             movesOfRun = 0;
         }
         if (!active) {
@@ -119,8 +119,8 @@ final class Balancer {
             status = Optional.empty();
             return;
         }
-        survey = survey.updated(image);
-        Map<TopicPartition, PartitionImage> moving = survey.stillMoving(image);
+        placement = placement.updated(image);
+        Map<TopicPartition, PartitionImage> moving = placement.stillMoving(image);
         status = Optional.of(
                 mode.equals(BalanceState.OFF)
                         ? view(mode, "off", Optional.empty(), moving.size())
@@ -132,21 +132,23 @@ final class Balancer {
         var _ = updatePlan(image);
         admission.refresh(image, !plan.isEmpty() || !moving.isEmpty(), nowMs());
         boolean current = updatePlan(image);
-        Optional<String> unsafe = brokers.holdsAll(image, survey.holders());
+        Optional<String> unsafe = brokers.reasonToPauseAll(image, placement.nodesWithReplicas());
         Optional<String> holdsAll = unsafe.or(
                 () -> when(nowMs() - activeSinceMs < config.settleMs(), "The controller has just been elected"));
-        Optional<String> hold = holdsAll.or(() -> brokers.holdsSpreading(survey.holders()));
+        Optional<String> hold = holdsAll.or(() -> brokers.reasonToPauseSpreading(placement.nodesWithReplicas()));
         int begun = 0;
         if (auto && unsafe.isEmpty()) {
             ongoing.review(image, moving, admission.limits().full(), nowMs());
             raiseMinInSync(image);
             begun = current && holdsAll.isEmpty()
-                    ? start(image, admission.admit(image, next(image, moving.values(), hold.isEmpty()), moving))
+                    ? start(
+                            image,
+                            admission.admit(image, startableMoves(image, moving.values(), hold.isEmpty()), moving))
                     : 0;
         } else {
-            ongoing.forget();
+            ongoing.clear();
         }
-        working = !plan.isEmpty() && (begun > 0 || (movesOfRun > 0 && auto && !moving.isEmpty()));
+        isExecutingPlan = !plan.isEmpty() && (begun > 0 || (movesOfRun > 0 && auto && !moving.isEmpty()));
         if (begun > 0 || !moving.isEmpty()) {
             return view(
                     mode,
@@ -157,11 +159,12 @@ final class Balancer {
         if (!auto && !plan.isEmpty()) {
             return view(mode, "proposed", Optional.empty(), 0);
         }
-        boolean allUsable = survey.holders().stream()
+        boolean allUsable = placement.nodesWithReplicas().stream()
                 .allMatch(id -> image.node(id).filter(NodeImage::isUsable).isPresent());
-        Optional<String> stale = when(!current || plannedIndex != survey.changedIndex(), "The plan is being updated");
+        Optional<String> stale =
+                when(!current || plannedIndex != placement.changedIndex(), "The plan is being updated");
         Optional<String> waitsFor =
-                hold.filter(_ -> !plan.isEmpty() || !allUsable).or(() -> stale).or(() -> obstacle(image));
+                hold.filter(_ -> !plan.isEmpty() || !allUsable).or(() -> stale).or(() -> blockingReason(image));
         if (plan.isEmpty() && stale.isEmpty() && movesOfRun > 0) {
             node.events()
                     .publish("balance.finished", "The balancer has finished its moves", Map.of("moves", movesOfRun));
@@ -170,7 +173,7 @@ final class Balancer {
         return view(mode, waitsFor.isPresent() ? "waiting" : "balanced", waitsFor, 0);
     }
 
-    /** An internal topic that has grown gets the setting with which it would have been created. */
+    /** Raises min.insync.replicas from 1 to 2 for internal topics that have become fully replicated. */
     private void raiseMinInSync(ClusterImage image) {
         for (TopicImage topic : image.topics()) {
             if (topic.internal()
@@ -187,23 +190,24 @@ final class Balancer {
     private boolean updatePlan(ClusterImage image) {
         long beforeMs = nowMs();
         Set<Integer> closed = new HashSet<>(admission.limits().full());
-        closed.addAll(ongoing.resting(beforeMs));
-        Basis now = new Basis(List.copyOf(image.nodes()), brokers.gone(), closed, admission.limits(), survey.shape());
-        boolean outdated = !now.equals(basis) || (!working && plannedIndex != survey.changedIndex());
+        closed.addAll(ongoing.nodesInBackoff(beforeMs));
+        PlanInputs now = new PlanInputs(
+                List.copyOf(image.nodes()), brokers.lostBrokers(), closed, admission.limits(), placement.shape());
+        boolean outdated = !now.equals(planInputs) || (!isExecutingPlan && plannedIndex != placement.changedIndex());
         if (outdated && beforeMs >= nextPlanMs) {
             plan.clear();
             BalancePlanner.plan(
                             image, now.gone(), closed, (id, to) -> now.limits().allows(image, id, to))
                     .forEach(move -> plan.put(move.id(), move));
-            basis = now;
-            plannedIndex = survey.changedIndex();
+            planInputs = now;
+            plannedIndex = placement.changedIndex();
             nextPlanMs = beforeMs + PLANNING_PAUSE * (nowMs() - beforeMs);
         }
-        return now.equals(basis);
+        return now.equals(planInputs);
     }
 
     /** The planned moves that can start now. */
-    private List<PlannedMove> next(ClusterImage image, Collection<PartitionImage> moving, boolean maySpread) {
+    private List<PlannedMove> startableMoves(ClusterImage image, Collection<PartitionImage> moving, boolean maySpread) {
         Map<Integer, Integer> receiving = new HashMap<>();
         // a move without a leader copies nothing, and may never end
         moving.stream()
@@ -215,7 +219,7 @@ final class Balancer {
             if (moves.size() == MOVES_PER_TICK || !(replaces || maySpread)) {
                 break;
             }
-            if (hasRoom(move, receiving)) {
+            if (isBelowMoveLimit(move, receiving)) {
                 PartitionImage partition = image.partition(move.id()).orElseThrow();
                 if (!partition.isMoving()
                         && partition.replicas().equals(move.from())
@@ -229,7 +233,7 @@ final class Balancer {
         return moves;
     }
 
-    private static boolean hasRoom(PlannedMove move, Map<Integer, Integer> receiving) {
+    private static boolean isBelowMoveLimit(PlannedMove move, Map<Integer, Integer> receiving) {
         for (Integer to : move.to()) {
             if (receiving.getOrDefault(to, 0) >= MOVES_PER_NODE && !move.from().contains(to)) {
                 return false;
@@ -272,20 +276,20 @@ final class Balancer {
                         + " cannot move: it has no leader");
     }
 
-    /** What is left to do although nothing moves. */
-    private Optional<String> obstacle(ClusterImage image) {
+    /** Returns why balancing is blocked while no move is running, if it is. */
+    private Optional<String> blockingReason(ClusterImage image) {
         return Stream.of(
                         plan.values().stream()
                                 .limit(1)
                                 .map(
                                         move -> move.topic() + "-" + move.id().partition()
                                                 + " has no leader, or a replica that is not in sync, or its new broker has not confirmed that it fits"),
-                        admission.obstacles(image),
-                        ongoing.resting(nowMs()).stream()
+                        admission.describeLimits(image),
+                        ongoing.nodesInBackoff(nowMs()).stream()
                                 .map(id -> "Node " + id
                                         + " gets no replicas for ten minutes: a move to it stalled or filled its disk"),
-                        brokers.gone().stream()
-                                .filter(survey.holders()::contains)
+                        brokers.lostBrokers().stream()
+                                .filter(placement.nodesWithReplicas()::contains)
                                 .map(id -> "Node " + id
                                         + " is gone, but its partitions are pinned or no other broker can take them"))
                 .flatMap(Function.identity())
@@ -303,11 +307,12 @@ final class Balancer {
                         move.removing(),
                         move.reason().name().toLowerCase(Locale.ROOT)))
                 .toList();
-        return new BalanceStatus(mode, state, waitsFor.orElse(null), moving, survey.pinned(), plan.size(), proposals);
+        return new BalanceStatus(
+                mode, state, waitsFor.orElse(null), moving, placement.pinned(), plan.size(), proposals);
     }
 
-    private static Optional<String> when(boolean condition, String sentence) {
-        return condition ? Optional.of(sentence) : Optional.empty();
+    private static Optional<String> when(boolean condition, String message) {
+        return condition ? Optional.of(message) : Optional.empty();
     }
 
     private long nowMs() {

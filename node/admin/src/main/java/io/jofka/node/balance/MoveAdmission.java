@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 final class MoveAdmission {
     private static final long CHECK_MS = 10_000;
 
-    record Arrival(TopicPartition partition, int node) {}
+    record IncomingReplica(TopicPartition partition, int node) {}
 
     /**
      * What a plan must avoid. Immutable.
@@ -27,11 +27,11 @@ final class MoveAdmission {
      * @param full brokers whose disks are beyond the limit
      * @param tooLarge replicas that would take their broker beyond it
      */
-    record Limits(Set<Integer> full, Set<Integer> withoutStore, Set<Arrival> tooLarge) {
+    record Limits(Set<Integer> full, Set<Integer> withoutStore, Set<IncomingReplica> tooLarge) {
         static final Limits NONE = new Limits(Set.of(), Set.of(), Set.of());
 
         boolean allows(ClusterImage image, TopicPartition partition, int node) {
-            return !tooLarge.contains(new Arrival(partition, node))
+            return !tooLarge.contains(new IncomingReplica(partition, node))
                     && !(withoutStore.contains(node)
                             && TierTables.activation(image, partition.topicId()).isPresent());
         }
@@ -59,12 +59,12 @@ final class MoveAdmission {
         }
         nextCheckMs = nowMs + CHECK_MS;
         askBrokers(image);
-        Set<Arrival> tooLarge = new HashSet<>(limits.tooLarge());
+        Set<IncomingReplica> tooLarge = new HashSet<>(limits.tooLarge());
         tooLarge.removeIf(arrival -> image.partition(arrival.partition())
                 .filter(partition -> !partition.replicas().contains(arrival.node()))
                 .isEmpty());
         Map<TopicPartition, Long> sizes = cluster.sizes(
-                tooLarge.stream().map(Arrival::partition).distinct().toList());
+                tooLarge.stream().map(IncomingReplica::partition).distinct().toList());
         tooLarge.removeIf(arrival -> !exceeds(sizes.getOrDefault(arrival.partition(), 0L), arrival.node()));
         limits = new Limits(limits.full(), limits.withoutStore(), tooLarge);
     }
@@ -91,13 +91,13 @@ final class MoveAdmission {
                         .toList());
         Map<Integer, Long> left = new HashMap<>(freeBytes);
         moving.forEach((id, partition) -> reserve(left, partition.adding(), sizes.getOrDefault(id, 0L)));
-        Set<Arrival> tooLarge = new HashSet<>(limits.tooLarge());
+        Set<IncomingReplica> tooLarge = new HashSet<>(limits.tooLarge());
         List<PlannedMove> admitted = new ArrayList<>();
         for (PlannedMove move : moves) {
             long size = sizes.getOrDefault(move.id(), -1L);
             move.adding().stream()
                     .filter(node -> exceeds(size, node))
-                    .forEach(node -> tooLarge.add(new Arrival(move.id(), node)));
+                    .forEach(node -> tooLarge.add(new IncomingReplica(move.id(), node)));
             if (move.adding().stream().allMatch(node -> size >= 0 && size <= left.getOrDefault(node, -1L))
                     && move.gaining().allMatch(node -> limits.allows(image, move.id(), node))) {
                 reserve(left, move.adding(), size);
@@ -112,8 +112,8 @@ final class MoveAdmission {
         nodes.forEach(node -> left.computeIfPresent(node, (_, free) -> free - bytes));
     }
 
-    /** The limits as sentences. */
-    Stream<String> obstacles(ClusterImage image) {
+    /** Returns a message for each limit that currently prevents moves. */
+    Stream<String> describeLimits(ClusterImage image) {
         return Stream.of(
                         limits.full().stream()
                                 .map(id -> "Node " + id + " gets no replicas: its disk is offline or more than "

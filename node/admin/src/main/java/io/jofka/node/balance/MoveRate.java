@@ -36,6 +36,6 @@ public final class MoveRate implements ToLongBiFunction<ClusterImage, ClusterIma
     private boolean arrives(ClusterImage image, TopicImage topic) {
         return topic.partitions().stream()
                 .anyMatch(partition ->
-                        partition.adding().contains(self) && MoveWatch.isAutomatic(image, topic.id(), partition));
+                        partition.adding().contains(self) && MoveMonitor.isAutomatic(image, topic.id(), partition));
     }
 }

@@ -1,7 +1,7 @@
 package io.jofka.node.balance;
 
 import io.jofka.node.broker.ReplicaDescriptions.Follower;
-import io.jofka.node.broker.ReplicaDescriptions.Led;
+import io.jofka.node.broker.ReplicaDescriptions.LeaderDescription;
 import io.jofka.node.broker.ReplicaDescriptions.LogDirectory;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
@@ -44,7 +44,7 @@ record PlatformCluster(Platform platform, Extensions extensions, int maxDiskPerc
     public Map<Integer, Long> freeBytes(ClusterImage image) {
         Map<Integer, Long> free = new HashMap<>();
         askUsable(image, platform.partitions().replicas()::directories)
-                .forEach((node, answer) -> answer.join()
+                .forEach((node, response) -> response.join()
                         .orElse(List.of())
                         .forEach(directory -> free.merge(node, freeBytes(directory), Math::min)));
         return free;
@@ -80,10 +80,10 @@ record PlatformCluster(Platform platform, Extensions extensions, int maxDiskPerc
 
     @Override
     public Map<TopicPartition, Long> sizes(List<TopicPartition> partitions) {
-        Iterator<Optional<Led>> answers =
-                platform.partitions().replicas().led(partitions).iterator();
+        Iterator<Optional<LeaderDescription>> responses =
+                platform.partitions().replicas().describeLeaders(partitions).iterator();
         Map<TopicPartition, Long> sizes = new HashMap<>();
-        partitions.forEach(id -> answers.next().ifPresent(led -> sizes.put(id, led.sizeBytes())));
+        partitions.forEach(id -> responses.next().ifPresent(led -> sizes.put(id, led.sizeBytes())));
         return sizes;
     }
 
@@ -101,16 +101,16 @@ record PlatformCluster(Platform platform, Extensions extensions, int maxDiskPerc
 
     @Override
     public Map<TopicPartition, Long> progress(Map<TopicPartition, PartitionImage> moving) {
-        Iterator<Optional<Led>> answers = platform.partitions()
+        Iterator<Optional<LeaderDescription>> responses = platform.partitions()
                 .replicas()
-                .led(List.copyOf(moving.keySet()))
+                .describeLeaders(List.copyOf(moving.keySet()))
                 .iterator();
         Map<TopicPartition, Long> progress = new HashMap<>();
-        moving.forEach((id, partition) -> answers.next().ifPresent(led -> progress.put(id, copied(partition, led))));
+        moving.forEach((id, partition) -> responses.next().ifPresent(led -> progress.put(id, copied(partition, led))));
         return progress;
     }
 
-    private static long copied(PartitionImage partition, Led led) {
+    private static long copied(PartitionImage partition, LeaderDescription led) {
         return led.followers().stream()
                 .filter(follower -> partition.adding().contains(follower.node())
                         && !partition.isr().contains(follower.node()))

@@ -1,4 +1,4 @@
-/** Moves replicas to new nodes and away from lost ones. {@code Balancer} decides; {@code Balancing} runs it in a node. */
+/** Moves replicas to new nodes and away from lost ones. {@code Balancer} decides; {@code BalancerService} runs it in a node. */
 @NullMarked
 package io.jofka.node.balance;
 

@@ -42,7 +42,7 @@ public final class ClusterResilience {
 
     private double criticalNodes() {
         if (platform.nodeIds().size() < 2
-                || platform.metadata().quorum().pulse().leader() != platform.nodeId()) {
+                || platform.metadata().quorum().raftSummary().leader() != platform.nodeId()) {
             return 0;
         }
         return (double) check().domains().stream()

@@ -38,7 +38,7 @@ final class ResilienceCheck {
     private record Finding(
             String cause, String detail, @Nullable String command) {}
 
-    /** All that decides whether a partition survives. Many partitions have the same. */
+    /** The replicas and online ISR of a partition. Partitions of a topic with equal layouts are checked only once. */
     private record Layout(List<Integer> replicas, List<Integer> inSync) {}
 
     private final ClusterImage image;

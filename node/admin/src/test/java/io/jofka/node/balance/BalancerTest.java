@@ -95,8 +95,9 @@ final class BalancerTest {
     void explicitAssignmentsPinTheirPartitions() {
         UUID id = new UUID(9, 9);
         kit.create(new MetadataCommand.NewTopic("own", id, -1, -1, Map.of(0, List.of(1), 1, List.of(1)), Map.of()));
-        kit.run(new MetadataCommand.GrowTopics(List.of(new MetadataCommand.Growth("own", 3, List.of()))));
-        kit.run(new MetadataCommand.GrowTopics(List.of(new MetadataCommand.Growth("own", 4, List.of(List.of(1))))));
+        kit.run(new MetadataCommand.GrowTopics(List.of(new MetadataCommand.PartitionIncrease("own", 3, List.of()))));
+        kit.run(new MetadataCommand.GrowTopics(
+                List.of(new MetadataCommand.PartitionIncrease("own", 4, List.of(List.of(1))))));
         List.of(0, 1, 3).forEach(number -> cluster.pinned.put(new TopicPartition(id, number), List.of(1)));
         cluster.runUntilBalanced();
         assertThat(cluster.status().pinned(), is(3));

@@ -15,5 +15,5 @@ public interface AppendCheck {
      *
      * @param batches read-only
      */
-    Optional<ProduceOutcome.Refused> refusal(TopicPartition partition, ByteBuffer batches);
+    Optional<ProduceOutcome.Rejected> rejection(TopicPartition partition, ByteBuffer batches);
 }

@@ -1,7 +1,7 @@
 package io.jofka.node.broker;
 
 import io.jofka.api.fault.Fault;
-import io.jofka.node.partition.AppendAnswer;
+import io.jofka.node.partition.AppendResponse;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 
@@ -10,26 +10,26 @@ public final class AppendOutcomes {
     private AppendOutcomes() {}
 
     /**
-     * Verdicts that rest on records being absent become retriable while another replica may have those records.
+     * Outcomes that depend on records missing from this log become retriable errors while another replica may have them.
      *
-     * @param mayLackEnd see {@code LeaderReplica.mayLackEnd}
-     * @param isDoubtful see {@code LeaderReplica.Context.isDoubtful}
+     * @param mayLackEnd see {@code LeaderReplica.mayHaveLostTail}
+     * @param mayBeStaleLeader see {@code LeaderReplica.Context.isDoubtful}
      */
     public static ProduceOutcome of(
-            AppendAnswer answer, long logStart, boolean mayLackEnd, BooleanSupplier isDoubtful) {
-        return switch (answer) {
+            AppendResponse response, long logStart, boolean mayLackEnd, BooleanSupplier mayBeStaleLeader) {
+        return switch (response) {
             // a marker that was ignored
-            case AppendAnswer.Done d
+            case AppendResponse.Done d
             when d.lastOffset() < 0 && mayLackEnd ->
-                new ProduceOutcome.Refused(
+                new ProduceOutcome.Rejected(
                         Fault.LEADER_NOT_AVAILABLE, "The leader has not yet compared its log with the other replicas.");
-            case AppendAnswer.Done d ->
+            case AppendResponse.Done d ->
                 new ProduceOutcome.Appended(d.baseOffset(), d.lastOffset(), d.appendTimeMs(), logStart, d.duplicate());
-            case AppendAnswer.Refused r
-            when r.fault() == Fault.SEQUENCE_GAP && (mayLackEnd || isDoubtful.getAsBoolean()) ->
-                new ProduceOutcome.Refused(Fault.LEADER_NOT_AVAILABLE, r.detail());
-            case AppendAnswer.Refused r -> new ProduceOutcome.Refused(r.fault(), r.detail(), List.of(), logStart);
-            case AppendAnswer.Unknown u -> new ProduceOutcome.Unknown(u.fault(), u.detail());
+            case AppendResponse.Rejected r
+            when r.fault() == Fault.SEQUENCE_GAP && (mayLackEnd || mayBeStaleLeader.getAsBoolean()) ->
+                new ProduceOutcome.Rejected(Fault.LEADER_NOT_AVAILABLE, r.detail());
+            case AppendResponse.Rejected r -> new ProduceOutcome.Rejected(r.fault(), r.detail(), List.of(), logStart);
+            case AppendResponse.Unknown u -> new ProduceOutcome.Unknown(u.fault(), u.detail());
         };
     }
 }

@@ -21,10 +21,10 @@ import java.util.function.BooleanSupplier;
  * Thread-safe.
  */
 public final class BatchOrder {
-    /** Of each kind; an entry takes about 150 bytes. */
+    /** Limit of each map; an entry takes about 150 bytes. */
     private static final int MAX_ENTRIES = 50_000;
 
-    /** In the place of a topic id: the next batch may find another topic of the same name, or the first one. */
+    /** Wildcard topic id, because the topic may be created or recreated before the next batch arrives. */
     private static final UUID ANY_TOPIC = new UUID(0, 0);
 
     private static final long ANY_CONNECTION = Long.MIN_VALUE;
@@ -92,7 +92,7 @@ public final class BatchOrder {
     /** The batches that have found a gap in the sequences of their producer, oldest first. */
     private final SequencedMap<End, Boolean> gaps = new LinkedHashMap<>();
 
-    /** Counts failures and holds; it is their time. */
+    /** Logical clock that advances with each failure and each hold. */
     private long events;
 
     public BatchOrder(BooleanSupplier severalBrokers) {

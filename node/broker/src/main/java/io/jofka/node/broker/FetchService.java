@@ -35,7 +35,7 @@ public interface FetchService {
         if (!FetchOutcome.anyLoading(outcomes)) {
             return outcomes;
         }
-        if (!hasAnswer(outcomes) && request.maxWaitMs() < REMOTE_WAIT_MS) {
+        if (!hasResponse(outcomes) && request.maxWaitMs() < REMOTE_WAIT_MS) {
             outcomes = fetch(new FetchRequest(
                     request.positions(),
                     1,
@@ -43,31 +43,31 @@ public interface FetchService {
                     REMOTE_WAIT_MS - request.maxWaitMs(),
                     request.isolation()));
         }
-        return hasAnswer(outcomes) ? loadingAsEmpty(request, outcomes) : outcomes;
+        return hasResponse(outcomes) ? loadingAsEmpty(request, outcomes) : outcomes;
     }
 
-    /** Like {@link #fetch}, with an empty slice for records that are being loaded. For callers that come back. */
+    /** Like {@link #fetch}, with an empty slice for records that are being loaded. For callers that poll. */
     default List<FetchOutcome> fetchReady(FetchRequest request) {
         List<FetchOutcome> outcomes = fetch(request);
         return FetchOutcome.anyLoading(outcomes) ? loadingAsEmpty(request, outcomes) : outcomes;
     }
 
-    private static boolean hasAnswer(List<FetchOutcome> outcomes) {
+    private static boolean hasResponse(List<FetchOutcome> outcomes) {
         return outcomes.stream()
                 .anyMatch(one -> one instanceof FetchOutcome.Data ? one.hasRecords() : !one.needsStore());
     }
 
     private static List<FetchOutcome> loadingAsEmpty(FetchRequest request, List<FetchOutcome> outcomes) {
         return IntStream.range(0, outcomes.size())
-                .mapToObj(i -> outcomes.get(i) instanceof FetchOutcome.Refused refused && refused.isLoading()
+                .mapToObj(i -> outcomes.get(i) instanceof FetchOutcome.Rejected rejected && rejected.isLoading()
                         ? new FetchOutcome.Data(
-                                LogSlice.empty(request.positions().get(i).offset()), refused.offsets(), List.of())
+                                LogSlice.empty(request.positions().get(i).offset()), rejected.offsets(), List.of())
                         : outcomes.get(i))
                 .toList();
     }
 
     /** Like {@link #fetch}, but reads only the replicas on this node, whether they lead or follow. */
-    default List<FetchOutcome> fetchHere(FetchRequest request) {
+    default List<FetchOutcome> fetchLocal(FetchRequest request) {
         return fetch(request);
     }
 
@@ -75,7 +75,7 @@ public interface FetchService {
      * Like {@link #fetch}, for a consumer that follows redirects to the nodes of its rack (KIP-392). Offsets that come
      * from a follower may be slightly behind the leader's.
      */
-    default List<FetchOutcome> fetchNear(FetchRequest request, IntPredicate near) {
+    default List<FetchOutcome> fetchRackAware(FetchRequest request, IntPredicate near) {
         return fetch(request);
     }
 
@@ -111,9 +111,9 @@ public interface FetchService {
         String LOADING =
                 "The records are still being loaded from the object store, or wait for memory that other readers hold.";
 
-        /** A rejection, so that no caller can take it for a gap or the end. */
+        /** Reports a running load as a rejection, so that no caller mistakes it for a gap or the log end. */
         static FetchOutcome loading(PartitionOffsets offsets) {
-            return new Refused(Fault.REMOTE_UNAVAILABLE, LOADING, offsets);
+            return new Rejected(Fault.REMOTE_UNAVAILABLE, LOADING, offsets);
         }
 
         static boolean anyLoading(List<FetchOutcome> outcomes) {
@@ -126,12 +126,12 @@ public interface FetchService {
         }
 
         default boolean isLoading() {
-            return this instanceof Refused refused && refused.detail().equals(LOADING);
+            return this instanceof Rejected rejected && rejected.detail().equals(LOADING);
         }
 
         /** Whether a load from the object store is running or has failed. */
         default boolean needsStore() {
-            return this instanceof Refused refused && refused.fault() == Fault.REMOTE_UNAVAILABLE;
+            return this instanceof Rejected rejected && rejected.fault() == Fault.REMOTE_UNAVAILABLE;
         }
 
         default boolean hasRecords() {
@@ -156,10 +156,10 @@ public interface FetchService {
 
         /**
          * @param offsets {@link PartitionOffsets#UNKNOWN} if the partition is not on this node
-         * @param readReplica the node to which {@link #fetchNear} redirects the consumer, or -1
+         * @param readReplica the node to which {@link #fetchRackAware} redirects the consumer, or -1
          */
-        record Refused(Fault fault, String detail, PartitionOffsets offsets, int readReplica) implements FetchOutcome {
-            public Refused(Fault fault, String detail, PartitionOffsets offsets) {
+        record Rejected(Fault fault, String detail, PartitionOffsets offsets, int readReplica) implements FetchOutcome {
+            public Rejected(Fault fault, String detail, PartitionOffsets offsets) {
                 this(fault, detail, offsets, -1);
             }
         }

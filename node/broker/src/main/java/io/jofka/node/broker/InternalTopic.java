@@ -5,7 +5,7 @@ import io.jofka.node.common.Clock;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.controller.TopicAdmin;
-import io.jofka.node.controller.TopicAdmin.Answer;
+import io.jofka.node.controller.TopicAdmin.AdminResult;
 import io.jofka.node.controller.TopicAdmin.TopicSpec;
 import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.MetadataCommand.RemovedTopic;
@@ -27,9 +27,9 @@ public final class InternalTopic {
     /**
      * Maximum wait for expected nodes that have not registered yet: the balancer adds replicas only later.
      */
-    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(10);
+    private static final long REGISTRATION_WAIT_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-    private static final int LOOK_MS = 100;
+    private static final int POLL_MS = 100;
 
     private final String name;
     private final int partitions;
@@ -88,34 +88,34 @@ public final class InternalTopic {
      * Whether the controller confirms that the topic does not exist; this node's image may be behind. False if the
      * controller does not answer. Does not create the topic. Blocks.
      */
-    public boolean isUnused(int timeoutMs) throws InterruptedException {
+    public boolean isConfirmedAbsent(int timeoutMs) throws InterruptedException {
         if (current().isPresent()) {
             return false;
         }
         // validates a deletion: the result of validating a creation would depend on the nodes that are online
         TopicKey ref = new TopicKey(Optional.of(name), Optional.empty(), Optional.empty());
-        return answered(admin.deleteTopics(List.of(ref), true, timeoutMs), timeoutMs)
-                .filter(outcome -> outcome instanceof Outcome.Refused<RemovedTopic> refused
-                        && refused.fault() == Fault.UNKNOWN_TOPIC_OR_PARTITION)
+        return awaitOutcome(admin.deleteTopics(List.of(ref), true, timeoutMs), timeoutMs)
+                .filter(outcome -> outcome instanceof Outcome.Rejected<RemovedTopic> rejected
+                        && rejected.fault() == Fault.UNKNOWN_TOPIC_OR_PARTITION)
                 .isPresent();
     }
 
     private Optional<TopicImage> create(int timeoutMs) throws InterruptedException {
-        int replicas = replicas(timeoutMs);
+        int replicas = awaitReplicationFactor(timeoutMs);
         Map<String, String> all = new HashMap<>(configs);
         all.put("min.insync.replicas", replicas == MAX_REPLICAS ? "2" : "1");
         TopicSpec spec = new TopicSpec(name, partitions, replicas, Map.of(), all);
-        return answered(admin.createTopics(List.of(spec), false, timeoutMs), timeoutMs)
+        return awaitOutcome(admin.createTopics(List.of(spec), false, timeoutMs), timeoutMs)
                 .flatMap(_ -> current());
     }
 
     /** Empty if no answer arrives in time. Otherwise waits until this node's image includes the change. */
-    private <T> Optional<Outcome<T>> answered(CompletableFuture<Answer<T>> asked, int timeoutMs)
+    private <T> Optional<Outcome<T>> awaitOutcome(CompletableFuture<AdminResult<T>> asked, int timeoutMs)
             throws InterruptedException {
         try {
-            Answer<T> answer = asked.get(timeoutMs, TimeUnit.MILLISECONDS);
-            images.await(answer.index(), timeoutMs);
-            return Optional.of(answer.outcomes().getFirst());
+            AdminResult<T> response = asked.get(timeoutMs, TimeUnit.MILLISECONDS);
+            images.await(response.index(), timeoutMs);
+            return Optional.of(response.outcomes().getFirst());
         } catch (TimeoutException late) {
             return Optional.empty();
         } catch (ExecutionException bug) {
@@ -124,18 +124,18 @@ public final class InternalTopic {
     }
 
     /** Up to three replicas, if there are enough nodes; -1, the cluster's default, if there is none. */
-    private int replicas(int timeoutMs) throws InterruptedException {
+    private int awaitReplicationFactor(int timeoutMs) throws InterruptedException {
         long sinceNanos = clock.nanos();
-        long patienceNanos = Math.min(PATIENCE_NANOS, TimeUnit.MILLISECONDS.toNanos(timeoutMs) / 2);
+        long timeoutNanos = Math.min(REGISTRATION_WAIT_NANOS, TimeUnit.MILLISECONDS.toNanos(timeoutMs) / 2);
         while (true) {
             ClusterImage image = images.current();
             long known = image.nodes().stream().filter(NodeImage::takesReplicas).count();
             long usable = image.nodes().stream().filter(NodeImage::isUsable).count();
             long wanted = Math.min(MAX_REPLICAS, Math.max(known, expectedNodes));
-            if ((known >= wanted && usable > 0) || clock.nanos() - sinceNanos > patienceNanos) {
+            if ((known >= wanted && usable > 0) || clock.nanos() - sinceNanos > timeoutNanos) {
                 return known == 0 ? -1 : (int) Math.min(MAX_REPLICAS, known);
             }
-            images.await(image.index() + 1, LOOK_MS);
+            images.await(image.index() + 1, POLL_MS);
         }
     }
 }

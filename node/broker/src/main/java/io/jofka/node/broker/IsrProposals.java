@@ -15,5 +15,5 @@ public interface IsrProposals {
             int partitionEpoch,
             List<Integer> isr,
             Map<Integer, UUID> joining,
-            IsrChanges.Refusal refusal);
+            IsrChanges.Rejection rejection);
 }

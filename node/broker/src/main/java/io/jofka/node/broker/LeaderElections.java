@@ -4,10 +4,10 @@ import io.jofka.node.broker.ReplicaDescriptions.LogEnd;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.controller.ClusterAdmin;
-import io.jofka.node.controller.ClusterAdmin.Ballot;
-import io.jofka.node.controller.ClusterAdmin.Place;
+import io.jofka.node.controller.ClusterAdmin.ElectionRequest;
+import io.jofka.node.controller.ClusterAdmin.PartitionRef;
 import io.jofka.node.controller.MetadataImages;
-import io.jofka.node.controller.TopicAdmin.Answer;
+import io.jofka.node.controller.TopicAdmin.AdminResult;
 import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.MetadataCommand.ElectLeaders.Election;
 import io.jofka.node.metadata.PartitionImage;
@@ -36,49 +36,52 @@ public record LeaderElections(ClusterAdmin cluster, MetadataImages images, Repli
     /** @param end empty if the node did not answer */
     public record Candidate(int node, Optional<LogEnd> end) {}
 
-    /** A ballot, and what is needed to interpret its result. */
-    private record Prepared(Ballot ballot, boolean leaderless, List<Integer> clean, List<Candidate> candidates) {}
+    /** The election request for one partition, and what is needed to interpret its result. */
+    private record Prepared(
+            ElectionRequest request, boolean leaderless, List<Integer> clean, List<Candidate> candidates) {}
 
-    /** Returns one outcome per ballot, in order; the future never fails. A ballot that names a node is not changed. */
-    public CompletableFuture<Answer<Elected>> elect(
-            Election kind, List<Ballot> ballots, boolean validateOnly, int timeoutMs) {
+    /** Returns one outcome per request, in order; the future never fails. A request that names a node is not changed. */
+    public CompletableFuture<AdminResult<Elected>> elect(
+            Election kind, List<ElectionRequest> requests, boolean validateOnly, int timeoutMs) {
         List<CompletableFuture<Prepared>> preparing =
-                ballots.stream().map(ballot -> prepare(kind, ballot)).toList();
+                requests.stream().map(request -> prepare(kind, request)).toList();
         return CompletableFuture.allOf(preparing.toArray(CompletableFuture[]::new))
                 .thenCompose(_ -> {
                     List<Prepared> prepared =
                             preparing.stream().map(CompletableFuture::join).toList();
-                    List<Ballot> cast = prepared.stream().map(Prepared::ballot).toList();
+                    List<ElectionRequest> cast =
+                            prepared.stream().map(Prepared::request).toList();
                     return cluster.electLeaders(kind, cast, validateOnly, timeoutMs)
-                            .thenApply(answer -> elected(prepared, answer));
+                            .thenApply(response -> elected(prepared, response));
                 });
     }
 
-    private CompletableFuture<Prepared> prepare(Election kind, Ballot ballot) {
+    private CompletableFuture<Prepared> prepare(Election kind, ElectionRequest request) {
         ClusterImage image = images.current();
-        Optional<TopicImage> topic = image.topic(ballot.place().topic());
+        Optional<TopicImage> topic = image.topic(request.partitionRef().topic());
         Optional<PartitionImage> partition =
-                topic.flatMap(t -> t.partition(ballot.place().partition()));
+                topic.flatMap(t -> t.partition(request.partitionRef().partition()));
         if (kind != Election.UNCLEAN || topic.isEmpty() || partition.isEmpty()) {
-            return CompletableFuture.completedFuture(new Prepared(ballot, false, List.of(), List.of()));
+            return CompletableFuture.completedFuture(new Prepared(request, false, List.of(), List.of()));
         }
         PartitionImage found = partition.get();
         List<Integer> clean = new ArrayList<>(found.isr());
         clean.addAll(found.eligible());
         TopicPartition id = new TopicPartition(topic.get().id(), found.partition());
         List<CompletableFuture<Candidate>> asked = found.replicas().stream()
-                .filter(node -> lives(image, node))
+                .filter(node -> isLiveBroker(image, node))
                 .map(node -> replicas.logEnd(node, id).thenApply(end -> new Candidate(node, end)))
                 .toList();
         return CompletableFuture.allOf(asked.toArray(CompletableFuture[]::new)).thenApply(_ -> {
             List<Candidate> candidates =
                     asked.stream().map(CompletableFuture::join).toList();
-            Ballot best = ballot.node() >= 0 ? ballot : new Ballot(ballot.place(), best(candidates));
+            ElectionRequest best =
+                    request.node() >= 0 ? request : new ElectionRequest(request.partitionRef(), best(candidates));
             return new Prepared(best, found.leader() < 0, clean, candidates);
         });
     }
 
-    private static boolean lives(ClusterImage image, int node) {
+    private static boolean isLiveBroker(ClusterImage image, int node) {
         return image.node(node).filter(n -> n.broker() && !n.fenced()).isPresent();
     }
 
@@ -97,22 +100,22 @@ public record LeaderElections(ClusterAdmin cluster, MetadataImages images, Repli
                 .orElse(-1);
     }
 
-    private static Answer<Elected> elected(List<Prepared> prepared, Answer<Integer> answer) {
+    private static AdminResult<Elected> elected(List<Prepared> prepared, AdminResult<Integer> response) {
         List<Outcome<Elected>> outcomes = new ArrayList<>(prepared.size());
         for (int i = 0; i < prepared.size(); i++) {
             Prepared one = prepared.get(i);
-            outcomes.add(answer.outcomes()
+            outcomes.add(response.outcomes()
                     .get(i)
                     .map(leader ->
                             new Elected(leader, one.leaderless() && !one.clean().contains(leader), one.candidates())));
         }
-        return new Answer<>(answer.index(), outcomes);
+        return new AdminResult<>(response.index(), outcomes);
     }
 
     /** The partitions that an election of this kind would change, for callers that name none. */
-    public List<Place> wanting(Election kind) {
+    public List<PartitionRef> partitionsNeedingElection(Election kind) {
         ClusterImage image = images.current();
-        List<Place> places = new ArrayList<>();
+        List<PartitionRef> partitions = new ArrayList<>();
         for (TopicImage topic : image.topics()) {
             for (PartitionImage partition : topic.partitions()) {
                 boolean wants = switch (kind) {
@@ -122,10 +125,10 @@ public record LeaderElections(ClusterAdmin cluster, MetadataImages images, Repli
                     case UNCLEAN -> partition.leader() < 0;
                 };
                 if (wants) {
-                    places.add(new Place(topic.name(), partition.partition()));
+                    partitions.add(new PartitionRef(topic.name(), partition.partition()));
                 }
             }
         }
-        return places;
+        return partitions;
     }
 }

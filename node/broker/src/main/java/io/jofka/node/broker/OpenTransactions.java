@@ -8,10 +8,10 @@ import java.util.concurrent.CompletableFuture;
 
 /** The open transactions in the partitions that this node leads. Futures never fail. Thread-safe. */
 public interface OpenTransactions {
-    /** Those whose producers have written nothing to the partition for this time. */
+    /** Returns the open transactions whose producers have written nothing to the partition for this time. */
     CompletableFuture<List<OpenTransaction>> idleFor(long ms);
 
-    /** Those that were already open when this node began to lead their partitions. */
+    /** Returns the transactions that were already open when this node began to lead their partitions. */
     CompletableFuture<List<OpenTransaction>> inherited();
 
     /** The open transaction of a producer; empty if it has none, or if this node does not lead the partition. */

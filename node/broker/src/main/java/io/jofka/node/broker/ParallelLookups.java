@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Gatherers;
 
-/** A lookup by time may take three requests to the object store, which is too slow for one partition after another. */
+/** Runs lookups in parallel, because a lookup by time may take three object store requests per partition. */
 public final class ParallelLookups {
     private static final int MAX_THREADS = 32;
 

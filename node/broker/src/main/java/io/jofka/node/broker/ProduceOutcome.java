@@ -13,13 +13,13 @@ public sealed interface ProduceOutcome {
             implements ProduceOutcome {}
 
     /** Nothing was appended. {@code logStartOffset} is -1 unless this node is the leader. */
-    record Refused(Fault fault, String detail, List<RecordError> recordErrors, long logStartOffset)
+    record Rejected(Fault fault, String detail, List<RecordError> recordErrors, long logStartOffset)
             implements ProduceOutcome {
-        public Refused(Fault fault, String detail, List<RecordError> recordErrors) {
+        public Rejected(Fault fault, String detail, List<RecordError> recordErrors) {
             this(fault, detail, recordErrors, -1);
         }
 
-        public Refused(Fault fault, String detail) {
+        public Rejected(Fault fault, String detail) {
             this(fault, detail, List.of());
         }
     }

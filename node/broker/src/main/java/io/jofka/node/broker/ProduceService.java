@@ -21,7 +21,7 @@ public interface ProduceService {
      * Completes when everything now queued for the partition is processed. A caller rejected with {@code OVERLOADED}
      * because the queue was full can then try again.
      */
-    default CompletableFuture<?> room(TopicPartition partition) {
+    default CompletableFuture<?> whenQueueDrained(TopicPartition partition) {
         return CompletableFuture.completedFuture(true);
     }
 

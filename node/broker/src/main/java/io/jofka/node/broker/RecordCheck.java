@@ -26,8 +26,8 @@ public interface RecordCheck {
     void record(int index, RecordView record);
 
     /** After the last record: why the batches must not be stored, or empty. */
-    Optional<ProduceOutcome.Refused> refusal();
+    Optional<ProduceOutcome.Rejected> rejection();
 
     /** Called when the producer gets the refusal. Must not block. */
-    void refused();
+    void rejected();
 }

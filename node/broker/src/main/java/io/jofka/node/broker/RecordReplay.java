@@ -60,11 +60,11 @@ public record RecordReplay(FetchService log) {
                         return new Read.Failed("the topic is damaged at offset " + offset);
                     }
                 }
-                case FetchOutcome.Refused refused -> {
-                    if (refused.offsets().logStartOffset() <= offset) {
-                        return new Read.Failed(refused.detail());
+                case FetchOutcome.Rejected rejected -> {
+                    if (rejected.offsets().logStartOffset() <= offset) {
+                        return new Read.Failed(rejected.detail());
                     }
-                    offset = refused.offsets().logStartOffset();
+                    offset = rejected.offsets().logStartOffset();
                 }
                 case FetchOutcome.Diverged diverged -> {
                     return new Read.Failed("the topic's log has diverged");
@@ -96,10 +96,10 @@ public record RecordReplay(FetchService log) {
                     yield new Read.Failed("the topic is damaged at offset " + offset);
                 }
             }
-            case FetchOutcome.Refused refused ->
-                refused.fault() == Fault.OFFSET_OUT_OF_RANGE
+            case FetchOutcome.Rejected rejected ->
+                rejected.fault() == Fault.OFFSET_OUT_OF_RANGE
                         ? new Read.All(offset + 1)
-                        : new Read.Failed(refused.detail());
+                        : new Read.Failed(rejected.detail());
             case FetchOutcome.Diverged diverged -> new Read.Failed("the topic's log has diverged");
         };
     }

@@ -32,20 +32,21 @@ public interface ReplicaDescriptions {
      * What leaders report about the partitions and their followers, in the given order; empty if a leader does not
      * answer.
      */
-    List<Optional<Led>> led(List<TopicPartition> partitions);
+    List<Optional<LeaderDescription>> describeLeaders(List<TopicPartition> partitions);
 
     /** Where the log of one replica ends, as reported by its node; empty if it does not answer. Never fails. */
     CompletableFuture<Optional<LogEnd>> logEnd(int node, TopicPartition partition);
 
     /** A partition as its leader sees it; {@code offlineReason} is empty while it serves. */
-    record Led(
+    record LeaderDescription(
             PartitionOffsets offsets,
             long sizeBytes,
             String offlineReason,
             List<Follower> followers,
             long localStartOffset) {
         /** With an unknown local start. */
-        public Led(PartitionOffsets offsets, long sizeBytes, String offlineReason, List<Follower> followers) {
+        public LeaderDescription(
+                PartitionOffsets offsets, long sizeBytes, String offlineReason, List<Follower> followers) {
             this(offsets, sizeBytes, offlineReason, followers, -1);
         }
     }
@@ -65,7 +66,7 @@ public interface ReplicaDescriptions {
     record Replica(
             TopicPartition partition,
             PartitionOffsets offsets,
-            long forcedOffset,
+            long flushedOffset,
             long sizeBytes,
             List<SegmentInfo> segments,
             String offlineReason) {}

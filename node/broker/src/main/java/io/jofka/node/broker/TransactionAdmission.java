@@ -10,7 +10,7 @@ import java.util.concurrent.CompletableFuture;
  */
 @FunctionalInterface
 public interface TransactionAdmission {
-    CompletableFuture<Answer> admit(TopicPartition partition, Producer producer);
+    CompletableFuture<Response> admit(TopicPartition partition, Producer producer);
 
     /**
      * The producer of a batch.
@@ -20,10 +20,10 @@ public interface TransactionAdmission {
      */
     record Producer(String transactionalId, long producerId, short epoch, boolean adds) {}
 
-    sealed interface Answer {
+    sealed interface Response {
         /** @param number of the open transaction, which includes the partition */
-        record Admitted(long number) implements Answer {}
+        record Admitted(long number) implements Response {}
 
-        record Refused(Fault fault, String detail) implements Answer {}
+        record Rejected(Fault fault, String detail) implements Response {}
     }
 }

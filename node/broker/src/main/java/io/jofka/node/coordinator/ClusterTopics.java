@@ -22,7 +22,7 @@ public class ClusterTopics implements Topics {
     }
 
     /** Whether this view holds for a newer image too: topics, partition counts, settings, ACLs and losses are the same. */
-    protected boolean holdsFor(ClusterImage before, ClusterImage after) {
+    protected boolean isValidFor(ClusterImage before, ClusterImage after) {
         return after.allNodeConfigs().equals(image.allNodeConfigs())
                 && after.access().acls() == image.access().acls()
                 && after.table(RecordLosses.TABLE).revision()

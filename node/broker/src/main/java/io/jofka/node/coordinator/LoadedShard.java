@@ -22,9 +22,9 @@ import java.util.function.Consumer;
  * collected and appended together; replies wait until everything before them is committed. Owned by one thread.
  */
 final class LoadedShard<Q, R> {
-    /** More would make batches smaller, not waits shorter. */
+    /** Maximum appends in flight. More would only make batches smaller, without reducing latency. */
     private static final int MAX_APPENDING = 4;
-    /** An owner that is not suspended reads the clock more often. */
+    /** A longer gap between two clock readings is taken to mean that the process was suspended. */
     private static final long MAX_STEP_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     private final ShardMachine<PendingRequest<Q>, Q, R, ? super ClusterTopics> machine;
@@ -45,9 +45,9 @@ final class LoadedShard<Q, R> {
     private List<List<R>> decisions = new ArrayList<>();
     private ClusterTopics topics;
     private boolean failed;
-    private boolean proven;
+    private boolean appendCommitted;
     /** Why an append was rejected, if the callers can do something about it. */
-    private Optional<String> obstacle = Optional.empty();
+    private Optional<String> failureReason = Optional.empty();
 
     /** An append in progress, and the replies and actions that wait for it. */
     private static final class Append<Q> {
@@ -94,8 +94,8 @@ final class LoadedShard<Q, R> {
     }
 
     /** Whether an append has been committed, which shows that the log accepts records. */
-    boolean isProven() {
-        return proven;
+    boolean hasCommittedAppend() {
+        return appendCommitted;
     }
 
     ShardMachine.ShardStats stats() {
@@ -110,8 +110,8 @@ final class LoadedShard<Q, R> {
     /** Skips requests whose caller has stopped waiting. */
     void decide(PendingRequest<Q> pending) {
         if (kind.isOutdated(pending.request(), log.epoch())) {
-            pending.refuse(Fault.NOT_COORDINATOR, "The coordinator of the " + kind.subject() + " has changed.");
-        } else if (!pending.answer().isDone()) {
+            pending.reject(Fault.NOT_COORDINATOR, "The coordinator of the " + kind.subject() + " has changed.");
+        } else if (!pending.response().isDone()) {
             metrics.requests.increment();
             collect(machine.decide(pending, pending.request(), now(), topics));
         }
@@ -141,7 +141,7 @@ final class LoadedShard<Q, R> {
         if (decisions.isEmpty()) {
             if (appending.isEmpty()) {
                 sendReplies(replies);
-                carryOut(actions);
+                execute(actions);
             } else {
                 appending.getLast().replies.addAll(replies);
                 appending.getLast().actions.addAll(actions);
@@ -172,27 +172,27 @@ final class LoadedShard<Q, R> {
      */
     private void appended(Append<Q> append, ProduceOutcome outcome) {
         if (outcome instanceof ProduceOutcome.Appended) {
-            proven = true;
+            appendCommitted = true;
             append.committed = true;
             while (!appending.isEmpty() && appending.getFirst().committed) {
                 Append<Q> done = appending.remove();
                 sendReplies(done.replies);
-                carryOut(done.actions);
+                execute(done.actions);
             }
         } else {
             failed = true;
-            if (outcome instanceof ProduceOutcome.Refused refused && refused.fault() == Fault.DISK_FULL) {
-                obstacle = Optional.of("cannot store changes because its disk is full.");
+            if (outcome instanceof ProduceOutcome.Rejected rejected && rejected.fault() == Fault.DISK_FULL) {
+                failureReason = Optional.of("cannot store changes because its disk is full.");
             }
         }
     }
 
     static <Q> void sendReplies(List<Reply<PendingRequest<Q>>> replies) {
-        replies.forEach(reply -> reply.ticket().answer().complete(reply.outcome()));
+        replies.forEach(reply -> reply.ticket().response().complete(reply.outcome()));
     }
 
-    private void carryOut(List<ShardAction> committed) {
-        committed.forEach(action -> kind.carryOut(
+    private void execute(List<ShardAction> committed) {
+        committed.forEach(action -> kind.execute(
                 action,
                 log,
                 result -> onOwnerThread.accept(() -> decide(new PendingRequest<>(result, new CompletableFuture<>())))));
@@ -204,10 +204,10 @@ final class LoadedShard<Q, R> {
         List<PendingRequest<Q>> unanswered = new ArrayList<>(machine.resign());
         appending.forEach(append -> append.replies.forEach(reply -> unanswered.add(reply.ticket())));
         replies.forEach(reply -> unanswered.add(reply.ticket()));
-        unanswered.forEach(pending -> pending.refuse(Fault.OUTCOME_UNKNOWN, whyResigned()));
+        unanswered.forEach(pending -> pending.reject(Fault.OUTCOME_UNKNOWN, whyResigned()));
     }
 
     String whyResigned() {
-        return "The coordinator of the " + kind.subject() + " " + obstacle.orElse("has changed.");
+        return "The coordinator of the " + kind.subject() + " " + failureReason.orElse("has changed.");
     }
 }

@@ -62,7 +62,7 @@ public final class PartitionShardLog<R> implements ShardLog<R> {
 
     @Override
     public boolean replay(Consumer<R> into, Runnable lost, Runnable heldUp) {
-        leadership.awaitSettled();
+        leadership.awaitKnownHighWatermark();
         long end = leadership.offsets().logEndOffset();
         long offset = 0;
         while (offset < end && !leadership.isOver() && !Thread.currentThread().isInterrupted()) {

@@ -5,8 +5,8 @@ import io.jofka.node.common.Outcome;
 import java.util.concurrent.CompletableFuture;
 
 /** A request that waits for its answer. */
-public record PendingRequest<Q>(Q request, CompletableFuture<Outcome<?>> answer) {
-    void refuse(Fault fault, String detail) {
-        answer.complete(new Outcome.Refused<>(fault, detail));
+public record PendingRequest<Q>(Q request, CompletableFuture<Outcome<?>> response) {
+    void reject(Fault fault, String detail) {
+        response.complete(new Outcome.Rejected<>(fault, detail));
     }
 }

@@ -20,7 +20,7 @@ public final class ShardClient<Q> implements ShardRouter.Delivery<Q> {
     private static final int GRACE_MS = 500;
 
     /** Maximum duration of one call; longer waits take another one. */
-    private static final int LONGEST_CALL_MS = 100_000;
+    private static final int MAX_CALL_MS = 100_000;
 
     /** Answers a request on this node. */
     @FunctionalInterface
@@ -39,7 +39,7 @@ public final class ShardClient<Q> implements ShardRouter.Delivery<Q> {
         this.net = net;
         this.wire = wire;
         this.local = local;
-        net.serve(wire.call(), (_, bytes) -> answer(bytes));
+        net.serve(wire.call(), (_, bytes) -> response(bytes));
     }
 
     @Override
@@ -47,7 +47,7 @@ public final class ShardClient<Q> implements ShardRouter.Delivery<Q> {
         if (node == self) {
             return local.ask(shard, request, timeoutMs);
         }
-        int waitMs = Math.min(timeoutMs, LONGEST_CALL_MS);
+        int waitMs = Math.min(timeoutMs, MAX_CALL_MS);
         byte[] body = wire.bytes(request);
         ByteBuffer message = ByteBuffer.allocate(HEAD_BYTES + body.length).putInt(waitMs);
         UuidBytes.put(message, shard.topicId()).putInt(shard.partition()).put(body);
@@ -59,23 +59,23 @@ public final class ShardClient<Q> implements ShardRouter.Delivery<Q> {
     private Outcome<?> outcome(int node, Q request, byte @Nullable [] bytes, @Nullable Throwable failure) {
         if (bytes == null) {
             CallFailure why = CallFailure.of("The coordinator, node " + node + ",", failure);
-            return new Outcome.Refused<>(
-                    why.nothingDone() ? Fault.COORDINATOR_NOT_AVAILABLE : Fault.OUTCOME_UNKNOWN, why.detail());
+            return new Outcome.Rejected<>(
+                    why.notExecuted() ? Fault.COORDINATOR_NOT_AVAILABLE : Fault.OUTCOME_UNKNOWN, why.detail());
         }
         try {
             return wire.outcome(request, bytes);
         } catch (UnreadableData newer) {
-            return new Outcome.Refused<>(
+            return new Outcome.Rejected<>(
                     Fault.OUTCOME_UNKNOWN, CallFailure.unreadable("The coordinator, node " + node + ",", newer));
         }
     }
 
-    private CompletableFuture<byte[]> answer(byte[] bytes) {
+    private CompletableFuture<byte[]> response(byte[] bytes) {
         if (bytes.length < HEAD_BYTES) {
             throw new Network.Rejected("the request is truncated: " + bytes.length + " bytes");
         }
         ByteBuffer in = ByteBuffer.wrap(bytes);
-        int timeoutMs = Math.clamp(in.getInt(), 1, LONGEST_CALL_MS);
+        int timeoutMs = Math.clamp(in.getInt(), 1, MAX_CALL_MS);
         TopicPartition shard = new TopicPartition(UuidBytes.get(in), in.getInt());
         byte[] body = new byte[in.remaining()];
         in.get(body);

@@ -26,14 +26,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class ShardCoordinator<Q, R> implements AutoCloseable {
     private static final System.Logger LOGGER = System.getLogger(ShardCoordinator.class.getName());
-    private static final int RUN = 1_000;
+    private static final int MAX_BATCH_COMMANDS = 1_000;
     /** How often an idle loop checks its leadership and counts its entries. */
     private static final int CHECK_MS = 1_000;
 
     private static final long CHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(CHECK_MS);
 
     private static final int FIRST_PAUSE_MS = 20;
-    private static final int LONGEST_PAUSE_MS = 2_000;
+    private static final int MAX_PAUSE_MS = 2_000;
     private static final int NOTHING_DUE = -1;
 
     /** Provides the shard's log. */
@@ -43,7 +43,7 @@ final class ShardCoordinator<Q, R> implements AutoCloseable {
         Optional<ShardLog<R>> open() throws InterruptedException;
     }
 
-    private static final ShardMachine.ShardStats NOBODY = ShardMachine.ShardStats.NONE;
+    private static final ShardMachine.ShardStats EMPTY_STATS = ShardMachine.ShardStats.NONE;
 
     private sealed interface Command<Q> {
         record Submitted<Q>(PendingRequest<Q> pending) implements Command<Q> {}
@@ -68,7 +68,7 @@ final class ShardCoordinator<Q, R> implements AutoCloseable {
 
     private final AtomicInteger waiting = new AtomicInteger();
     private final Thread thread;
-    private volatile ShardMachine.ShardStats stats = NOBODY;
+    private volatile ShardMachine.ShardStats stats = EMPTY_STATS;
     private final CountDownLatch closed = new CountDownLatch(1);
     /** The loop has ended and takes no more commands. */
     private volatile boolean ended;
@@ -97,15 +97,15 @@ final class ShardCoordinator<Q, R> implements AutoCloseable {
     void submit(PendingRequest<Q> pending) {
         if (waiting.incrementAndGet() > kind.maxWaiting()) {
             waiting.decrementAndGet();
-            pending.refuse(
+            pending.reject(
                     Fault.OVERLOADED,
                     "Too many requests are waiting for the coordinator of the " + kind.subject() + ".");
             return;
         }
-        var _ = pending.answer().whenComplete((outcome, failure) -> waiting.decrementAndGet());
+        var _ = pending.response().whenComplete((outcome, failure) -> waiting.decrementAndGet());
         commands.add(new Command.Submitted<>(pending));
         if (ended) {
-            refuseAll();
+            rejectAll();
         }
     }
 
@@ -139,17 +139,17 @@ final class ShardCoordinator<Q, R> implements AutoCloseable {
                     serve(loaded.get());
                 }
                 // back off while no append succeeds: otherwise this node would do nothing but load groups
-                pauseMs = loaded.filter(LoadedShard::isProven).isPresent()
+                pauseMs = loaded.filter(LoadedShard::hasCommittedAppend).isPresent()
                         ? FIRST_PAUSE_MS
-                        : Math.min(2 * pauseMs, LONGEST_PAUSE_MS);
+                        : Math.min(2 * pauseMs, MAX_PAUSE_MS);
                 var _ = closed.await(pauseMs, TimeUnit.MILLISECONDS);
             }
         } catch (InterruptedException bug) {
             throw new IllegalStateException("this thread must not be interrupted", bug);
         } finally {
             ended = true;
-            deferred.forEach(command -> refuse(command, Fault.NOT_COORDINATOR, notHere()));
-            refuseAll();
+            deferred.forEach(command -> reject(command, Fault.NOT_COORDINATOR, notHere()));
+            rejectAll();
         }
     }
 
@@ -158,15 +158,15 @@ final class ShardCoordinator<Q, R> implements AutoCloseable {
     }
 
     /** Rejects requests that were never processed. */
-    private void refuseAll() {
+    private void rejectAll() {
         for (Command<Q> remaining = commands.poll(); remaining != null; remaining = commands.poll()) {
-            refuse(remaining, Fault.NOT_COORDINATOR, notHere());
+            reject(remaining, Fault.NOT_COORDINATOR, notHere());
         }
     }
 
-    private void refuse(Command<Q> command, Fault fault, String detail) {
+    private void reject(Command<Q> command, Fault fault, String detail) {
         if (command instanceof Command.Submitted<Q>(PendingRequest<Q> pending)) {
-            pending.refuse(fault, detail);
+            pending.reject(fault, detail);
         }
     }
 
@@ -205,7 +205,7 @@ final class ShardCoordinator<Q, R> implements AutoCloseable {
         List<Command<Q>> remaining = new ArrayList<>();
         for (Command<Q> command : deferred) {
             if (command instanceof Command.Submitted<Q>(PendingRequest<Q> pending)
-                    && !pending.answer().isDone()) {
+                    && !pending.response().isDone()) {
                 if (kind.isRead(pending.request())) {
                     ClockReading now = ClockReading.of(clock.wallMs());
                     LoadedShard.sendReplies(machine.decide(pending, pending.request(), now, topics.get())
@@ -234,7 +234,7 @@ final class ShardCoordinator<Q, R> implements AutoCloseable {
                 Command<Q> first = next(batch.isEmpty() ? Math.min(loaded.idleMs(), CHECK_MS) : 0);
                 if (first != null) {
                     batch.add(first);
-                    commands.drainTo(batch, RUN);
+                    commands.drainTo(batch, MAX_BATCH_COMMANDS);
                 }
                 loaded.topicsChanged(topics.get());
                 batch.forEach(command -> execute(loaded, command));
@@ -253,9 +253,9 @@ final class ShardCoordinator<Q, R> implements AutoCloseable {
         } catch (Throwable bug) {
             LOGGER.log(System.Logger.Level.ERROR, "The coordinator of " + name + " restarts after an error", bug);
         } finally {
-            stats = NOBODY;
+            stats = EMPTY_STATS;
             resign(loaded);
-            batch.forEach(command -> refuse(command, Fault.OUTCOME_UNKNOWN, loaded.whyResigned()));
+            batch.forEach(command -> reject(command, Fault.OUTCOME_UNKNOWN, loaded.whyResigned()));
         }
     }
 

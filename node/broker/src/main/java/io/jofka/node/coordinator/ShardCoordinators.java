@@ -86,16 +86,16 @@ public final class ShardCoordinators<Q, R> implements MetadataImages.Listener, A
     public CompletableFuture<Outcome<?>> ask(TopicPartition shard, Q request, int timeoutMs) {
         ShardCoordinator<Q, R> coordinator = coordinators.get(shard);
         if (coordinator == null) {
-            return refused(Fault.NOT_COORDINATOR, "This node does not coordinate the " + kind.subject() + ".");
+            return rejected(Fault.NOT_COORDINATOR, "This node does not coordinate the " + kind.subject() + ".");
         }
         return kind.mustBeCurrent(request) && images.contact() != MetadataImages.ControllerContact.CURRENT
-                ? refused(
+                ? rejected(
                         Fault.COORDINATOR_NOT_AVAILABLE, "Another node may coordinate the " + kind.subject() + " now.")
                 : ask(coordinator, request, timeoutMs);
     }
 
-    private static CompletableFuture<Outcome<?>> refused(Fault fault, String detail) {
-        return CompletableFuture.completedFuture(new Outcome.Refused<>(fault, detail));
+    private static CompletableFuture<Outcome<?>> rejected(Fault fault, String detail) {
+        return CompletableFuture.completedFuture(new Outcome.Rejected<>(fault, detail));
     }
 
     /** Sends the request to all coordinators on this node. */
@@ -118,15 +118,15 @@ public final class ShardCoordinators<Q, R> implements MetadataImages.Listener, A
     private CompletableFuture<Outcome<?>> ask(ShardCoordinator<Q, R> coordinator, Q request, int timeoutMs) {
         PendingRequest<Q> pending = new PendingRequest<>(request, new CompletableFuture<>());
         coordinator.submit(pending);
-        CompletableFuture<Outcome<?>> answer = pending.answer();
-        if (!answer.isDone()) {
-            Outcome<?> late = new Outcome.Refused<>(Fault.OUTCOME_UNKNOWN, "The coordinator did not respond in time.");
+        CompletableFuture<Outcome<?>> response = pending.response();
+        if (!response.isDone()) {
+            Outcome<?> late = new Outcome.Rejected<>(Fault.OUTCOME_UNKNOWN, "The coordinator did not respond in time.");
             Future<?> timeout = Timeouts.after(
                     TimeUnit.MILLISECONDS.toNanos(timeoutMs),
-                    () -> Thread.startVirtualThread(() -> answer.complete(late)));
-            var _ = answer.whenComplete((_, _) -> timeout.cancel(false));
+                    () -> Thread.startVirtualThread(() -> response.complete(late)));
+            var _ = response.whenComplete((_, _) -> timeout.cancel(false));
         }
-        return answer;
+        return response;
     }
 
     @Override
@@ -140,7 +140,7 @@ public final class ShardCoordinators<Q, R> implements MetadataImages.Listener, A
         if (moved) {
             closeLost(after);
         }
-        if (!topics.holdsFor(before, after)) {
+        if (!topics.isValidFor(before, after)) {
             topics = kind.topics(after, configs);
             coordinators.values().forEach(ShardCoordinator::wake);
         }

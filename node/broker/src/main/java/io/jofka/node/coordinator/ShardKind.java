@@ -33,7 +33,7 @@ public interface ShardKind<Q, R> {
     String shardKey(Q request);
 
     /** Whether the request can create an entry. Other requests are answered without creating the topic. */
-    boolean creates(Q request);
+    boolean createsEntry(Q request);
 
     /** The answer to such a request while there is no topic; empty: that of a machine without entries. */
     default Optional<Outcome<?>> withoutTopic(Q request) {
@@ -85,7 +85,7 @@ public interface ShardKind<Q, R> {
      * @param log of the shard, which shows whether this node still coordinates it
      * @param result takes the request that reports the result
      */
-    default void carryOut(ShardAction action, ShardLog<R> log, Consumer<Q> result) {
+    default void execute(ShardAction action, ShardLog<R> log, Consumer<Q> result) {
         throw new IllegalStateException("unexpected action " + action);
     }
 }

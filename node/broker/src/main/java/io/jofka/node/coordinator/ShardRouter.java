@@ -58,16 +58,18 @@ public final class ShardRouter<Q> {
 
     private CompletableFuture<Outcome<?>> attempt(Q request, CoordinatorPacing pacing) {
         Optional<ShardedTopic.Shard> shard = shards.shard(kind.shardKey(request));
-        if (shard.isEmpty() || (kind.creates(request) && images.current().metadataLevel() < kind.metadataLevel())) {
+        if (shard.isEmpty()
+                || (kind.createsEntry(request) && images.current().metadataLevel() < kind.metadataLevel())) {
             return CompletableFuture.completedFuture(request)
                     .thenComposeAsync(_ -> findTopic(request, pacing), pacing.threads());
         }
         int leader = shard.get().state().leader();
         if (leader < 0) {
-            return refused(Fault.COORDINATOR_NOT_AVAILABLE, shards.noCoordinator());
+            return rejected(Fault.COORDINATOR_NOT_AVAILABLE, shards.noCoordinator());
         }
-        CompletableFuture<Outcome<?>> answer = delivery.send(leader, shard.get().id(), request, leftMs(pacing));
-        return leader == self ? answer : watched(shard.get().id(), leader, answer);
+        CompletableFuture<Outcome<?>> response =
+                delivery.send(leader, shard.get().id(), request, leftMs(pacing));
+        return leader == self ? response : trackCall(shard.get().id(), leader, response);
     }
 
     private int leftMs(CoordinatorPacing pacing) {
@@ -76,48 +78,48 @@ public final class ShardRouter<Q> {
 
     /** Creates the topic on first use. Blocks. */
     private CompletableFuture<Outcome<?>> findTopic(Q request, CoordinatorPacing pacing) {
-        if (kind.creates(request)) {
+        if (kind.createsEntry(request)) {
             return switch (shards.find(kind.shardKey(request), leftMs(pacing))) {
                 case ShardLocation.At _ -> attempt(request, pacing);
-                case ShardLocation.Nowhere(Fault fault, String detail) -> refused(fault, detail);
+                case ShardLocation.Nowhere(Fault fault, String detail) -> rejected(fault, detail);
             };
         }
         try {
-            if (shards.topic().isUnused(leftMs(pacing))) {
-                return CompletableFuture.completedFuture(
-                        kind.withoutTopic(request).orElseGet(() -> shards.here().askEmpty(request)));
+            if (shards.topic().isConfirmedAbsent(leftMs(pacing))) {
+                return CompletableFuture.completedFuture(kind.withoutTopic(request)
+                        .orElseGet(() -> shards.localCoordinators().askEmpty(request)));
             }
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
-            return refused(Fault.SHUTTING_DOWN, "The node is shutting down.");
+            return rejected(Fault.SHUTTING_DOWN, "The node is shutting down.");
         }
         return shards.topic().current().isPresent()
                 ? attempt(request, pacing)
-                : refused(Fault.COORDINATOR_NOT_AVAILABLE, "The coordinator is not known yet.");
+                : rejected(Fault.COORDINATOR_NOT_AVAILABLE, "The coordinator is not known yet.");
     }
 
-    private static CompletableFuture<Outcome<?>> refused(Fault fault, String detail) {
-        return CompletableFuture.completedFuture(Outcome.refused(fault, detail));
+    private static CompletableFuture<Outcome<?>> rejected(Fault fault, String detail) {
+        return CompletableFuture.completedFuture(Outcome.rejected(fault, detail));
     }
 
-    private CompletableFuture<Outcome<?>> watched(
-            TopicPartition shard, int leader, CompletableFuture<Outcome<?>> answer) {
+    private CompletableFuture<Outcome<?>> trackCall(
+            TopicPartition shard, int leader, CompletableFuture<Outcome<?>> response) {
         long call = lastCall.incrementAndGet();
         Map<Long, CompletableFuture<Outcome<?>>> calls =
                 outstanding.computeIfAbsent(shard, _ -> new ConcurrentHashMap<>());
-        calls.put(call, answer);
+        calls.put(call, response);
         if (leader(images.current(), shard) != leader) {
-            giveUpSoon(answer, leader);
+            giveUpSoon(response, leader);
         }
-        return answer.whenComplete((_, _) -> calls.remove(call));
+        return response.whenComplete((_, _) -> calls.remove(call));
     }
 
-    private static void giveUpSoon(CompletableFuture<Outcome<?>> answer, int replaced) {
-        var _ = answer.completeOnTimeout(
-                Outcome.refused(
+    private static void giveUpSoon(CompletableFuture<Outcome<?>> response, int replaced) {
+        var _ = response.completeOnTimeout(
+                Outcome.rejected(
                         Fault.OUTCOME_UNKNOWN,
                         "The coordinator, node " + replaced + ", was replaced and did not respond."),
-                LeaderCall.REPLACED_MS,
+                LeaderCall.OLD_LEADER_WAIT_MS,
                 TimeUnit.MILLISECONDS);
     }
 
@@ -131,7 +133,7 @@ public final class ShardRouter<Q> {
             int replaced = leader(before, shard);
             // without a leader before, the calls already go to the new one
             if (!calls.isEmpty() && replaced >= 0 && replaced != leader(after, shard)) {
-                calls.values().forEach(answer -> giveUpSoon(answer, replaced));
+                calls.values().forEach(response -> giveUpSoon(response, replaced));
             }
         });
     }

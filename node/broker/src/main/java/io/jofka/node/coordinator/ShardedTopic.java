@@ -80,7 +80,7 @@ public final class ShardedTopic<Q, R> implements AutoCloseable {
         return topic;
     }
 
-    public ShardCoordinators<Q, R> here() {
+    public ShardCoordinators<Q, R> localCoordinators() {
         return here;
     }
 
@@ -113,9 +113,9 @@ public final class ShardedTopic<Q, R> implements AutoCloseable {
     /** Like {@link #locate}, but blocks. */
     ShardLocation find(String key, int timeoutMs) {
         int level = kind.metadataLevel();
-        Optional<String> obstacle = MetadataLevel.obstacle(metadata.images().current(), level);
-        if (obstacle.isPresent()) {
-            return new ShardLocation.Nowhere(Fault.NOT_IMPLEMENTED, obstacle.get());
+        Optional<String> error = MetadataLevel.upgradeBlocker(metadata.images().current(), level);
+        if (error.isPresent()) {
+            return new ShardLocation.Nowhere(Fault.NOT_IMPLEMENTED, error.get());
         }
         if (metadata.images().current().metadataLevel() < level
                 && metadata.cluster()
@@ -123,8 +123,8 @@ public final class ShardedTopic<Q, R> implements AutoCloseable {
                                 .join()
                                 .outcomes()
                                 .getFirst()
-                        instanceof Outcome.Refused<Integer> refused) {
-            return new ShardLocation.Nowhere(Fault.COORDINATOR_NOT_AVAILABLE, refused.detail());
+                        instanceof Outcome.Rejected<Integer> rejected) {
+            return new ShardLocation.Nowhere(Fault.COORDINATOR_NOT_AVAILABLE, rejected.detail());
         }
         try {
             int leader = topic.getOrCreate(timeoutMs).isPresent() ? coordinator(key) : -1;
@@ -140,7 +140,7 @@ public final class ShardedTopic<Q, R> implements AutoCloseable {
     /** Asks each node that coordinates shards once. A shard without a coordinator gives a refusal. */
     public List<CompletableFuture<Outcome<?>>> askCoordinators(
             BiFunction<Integer, TopicPartition, CompletableFuture<Outcome<?>>> question) {
-        Outcome<?> none = Outcome.refused(
+        Outcome<?> none = Outcome.rejected(
                 Fault.COORDINATOR_NOT_AVAILABLE, "Some " + kind.subject() + "s have no coordinator at the moment.");
         return topic.current().stream()
                 .flatMap(found -> found.partitions().stream()

@@ -2,7 +2,7 @@ package io.jofka.node.partition;
 
 import io.jofka.api.batch.BatchHeader;
 import io.jofka.api.fault.Fault;
-import io.jofka.node.partition.LeaderEffect.Answer;
+import io.jofka.node.partition.LeaderEffect.Response;
 import io.jofka.node.partition.LeaderEvent.Proposed;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -76,7 +76,7 @@ final class Admissions<T> {
                 one.batches().removeIf(batch -> {
                     boolean late = batch.deadlineNanos() - nowNanos <= 0;
                     if (late) {
-                        refuse(
+                        reject(
                                 batch,
                                 Fault.COORDINATOR_NOT_AVAILABLE,
                                 "The transaction's coordinator did not respond in time; nothing was stored.",
@@ -92,12 +92,12 @@ final class Admissions<T> {
     /** Rejects all batches. */
     void stopped(Fault fault, String detail, List<LeaderEffect<T>> effects) {
         if (waiting != null) {
-            waiting.values().forEach(one -> one.batches().forEach(batch -> refuse(batch, fault, detail, effects)));
+            waiting.values().forEach(one -> one.batches().forEach(batch -> reject(batch, fault, detail, effects)));
             waiting = null;
         }
     }
 
-    private static <T> void refuse(Proposed<T> batch, Fault fault, String detail, List<LeaderEffect<T>> effects) {
-        effects.add(new Answer<>(batch.ticket(), new AppendAnswer.Refused(fault, detail)));
+    private static <T> void reject(Proposed<T> batch, Fault fault, String detail, List<LeaderEffect<T>> effects) {
+        effects.add(new Response<>(batch.ticket(), new AppendResponse.Rejected(fault, detail)));
     }
 }

@@ -20,7 +20,7 @@ final class AppendPlan<T> {
             T ticket,
             List<BatchHeader> batches,
             LeaderEvent.Ack ack,
-            AppendAnswer.Done done,
+            AppendResponse.Done done,
             long deadlineNanos,
             @Nullable ProducerEntry producer,
             @Nullable EndedTransaction ended) {}

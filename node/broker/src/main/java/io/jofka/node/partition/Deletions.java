@@ -33,10 +33,10 @@ final class Deletions<T> {
         return waiting.isEmpty();
     }
 
-    void asked(LeaderEvent.StartAsked<T> e, long logStart, long highWatermark, List<LeaderEffect<T>> effects) {
+    void asked(LeaderEvent.DeleteRequested<T> e, long logStart, long highWatermark, List<LeaderEffect<T>> effects) {
         long to = e.beforeOffset() == -1 ? highWatermark : e.beforeOffset();
         if (to < 0 || to > highWatermark) {
-            effects.add(new LeaderEffect.StartRefused<>(
+            effects.add(new LeaderEffect.StartRejected<>(
                     e.ticket(),
                     Fault.OFFSET_OUT_OF_RANGE,
                     "Records before " + to + " cannot be deleted: the high watermark is " + highWatermark + "."));
@@ -52,7 +52,7 @@ final class Deletions<T> {
     void confirm(long logStart, List<LeaderEffect<T>> effects) {
         if (!waiting.isEmpty()) {
             long common = replicas.commonStart(logStart);
-            answer(
+            respond(
                     one -> one.offset() <= common,
                     ticket -> new LeaderEffect.StartConfirmed<>(ticket, logStart),
                     effects);
@@ -60,9 +60,9 @@ final class Deletions<T> {
     }
 
     void expired(long nowNanos, List<LeaderEffect<T>> effects) {
-        answer(
+        respond(
                 one -> nowNanos - one.deadlineNanos() >= 0,
-                ticket -> new LeaderEffect.StartRefused<>(
+                ticket -> new LeaderEffect.StartRejected<>(
                         ticket,
                         Fault.OUTCOME_UNKNOWN,
                         "The leader has deleted the records, but not all in-sync replicas have confirmed it in time."),
@@ -70,11 +70,12 @@ final class Deletions<T> {
     }
 
     void stopped(Fault fault, String detail, List<LeaderEffect<T>> effects) {
-        answer(_ -> true, ticket -> new LeaderEffect.StartRefused<>(ticket, fault, detail), effects);
+        respond(_ -> true, ticket -> new LeaderEffect.StartRejected<>(ticket, fault, detail), effects);
     }
 
-    private void answer(Predicate<Waiting<T>> due, Function<T, LeaderEffect<T>> answer, List<LeaderEffect<T>> effects) {
-        waiting.stream().filter(due).forEach(one -> effects.add(answer.apply(one.ticket())));
+    private void respond(
+            Predicate<Waiting<T>> due, Function<T, LeaderEffect<T>> response, List<LeaderEffect<T>> effects) {
+        waiting.stream().filter(due).forEach(one -> effects.add(response.apply(one.ticket())));
         waiting.removeIf(due);
     }
 }

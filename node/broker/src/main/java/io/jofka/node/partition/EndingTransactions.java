@@ -21,7 +21,7 @@ public final class EndingTransactions {
         all.put(ended.lastOffset(), ended);
     }
 
-    /** Those that remain at this high watermark. */
+    /** Drops the transactions whose markers are below the high watermark, and returns the others. */
     public List<EndedTransaction> above(long highWatermark) {
         TreeMap<Long, EndedTransaction> all = byMarker;
         if (all == null) {

@@ -25,14 +25,14 @@ final class InSyncReplicas {
     /** Replicas proposed since the last commit; the controller may have committed them. */
     private Set<Integer> proposed;
 
-    private boolean underWay;
+    private boolean proposalInFlight;
     /**
      * Whether the outcome of a proposal is unknown: then no proposed replica may be forgotten until the next commit.
      */
     private boolean uncertain;
 
-    private boolean resting;
-    private long restUntilNanos;
+    private boolean backingOff;
+    private long backoffEndNanos;
     private Map<Integer, Follower> followers = Map.of();
 
     /** Progress of a follower, from its fetches in this leader epoch. */
@@ -108,7 +108,7 @@ final class InSyncReplicas {
     }
 
     /** The larger set to propose if the node has everything below {@code needed}. */
-    Optional<Set<Integer>> expansion(int node, long end, long needed, long nowNanos) {
+    Optional<Set<Integer>> maybeExpand(int node, long end, long needed, long nowNanos) {
         if (isr().contains(node) || end < needed || !mayPropose(nowNanos)) {
             return Optional.empty();
         }
@@ -122,7 +122,7 @@ final class InSyncReplicas {
      * is unknown, a set is proposed in any case: its decision brings or reveals a newer partition epoch and so resolves
      * the uncertainty. Otherwise the high watermark could wait for a dead follower.
      */
-    Optional<Set<Integer>> shrinking(long requiredStart, long leaderEnd, long nowNanos, long lagNanos) {
+    Optional<Set<Integer>> maybeShrink(long requiredStart, long leaderEnd, long nowNanos, long lagNanos) {
         if ((isr().size() == 1 && !uncertain) || !mayPropose(nowNanos)) {
             return Optional.empty();
         }
@@ -142,14 +142,14 @@ final class InSyncReplicas {
     }
 
     private boolean mayPropose(long nowNanos) {
-        if (resting && nowNanos - restUntilNanos >= 0) {
-            resting = false;
+        if (backingOff && nowNanos - backoffEndNanos >= 0) {
+            backingOff = false;
         }
-        return !underWay && !resting;
+        return !proposalInFlight && !backingOff;
     }
 
     private Set<Integer> propose(Set<Integer> set) {
-        underWay = true;
+        proposalInFlight = true;
         Set<Integer> all = new HashSet<>(proposed);
         all.addAll(set);
         proposed = Set.copyOf(all);
@@ -157,11 +157,11 @@ final class InSyncReplicas {
     }
 
     /** Called when a proposal was rejected or, if not {@code certain}, when its outcome is unknown. */
-    void refused(int ofPartitionEpoch, boolean certain, long nowNanos) {
-        if (ofPartitionEpoch == partitionEpoch() && underWay) {
-            underWay = false;
-            resting = true;
-            restUntilNanos = nowNanos + BACKOFF_NANOS;
+    void rejected(int ofPartitionEpoch, boolean certain, long nowNanos) {
+        if (ofPartitionEpoch == partitionEpoch() && proposalInFlight) {
+            proposalInFlight = false;
+            backingOff = true;
+            backoffEndNanos = nowNanos + BACKOFF_NANOS;
             uncertain |= !certain;
             if (!uncertain) {
                 proposed = Set.of();
@@ -181,7 +181,7 @@ final class InSyncReplicas {
         }
         committed = next;
         proposed = Set.of();
-        underWay = false;
+        proposalInFlight = false;
         uncertain = false;
         if (!followers.isEmpty()) {
             followers.keySet().retainAll(next.replicas());
@@ -194,7 +194,7 @@ final class InSyncReplicas {
      * than the partition has. Unlike there, replicas that a reassignment adds do not count, so that the partition stays
      * writable meanwhile. The controller counts the same way when it elects a leader that is not in sync.
      */
-    boolean enough(int minInsyncReplicas) {
+    boolean meetsMinIsr(int minInsyncReplicas) {
         int has = committed.replicas().size() - committed.adding().size();
         return isr().size() >= Math.min(minInsyncReplicas, has);
     }

@@ -14,10 +14,10 @@ import java.util.UUID;
  *   <li>Effects of one step are carried out in their order, before those of the next step.
  *   <li>{@link Store}s of several steps may be gathered and written with one append, in their order. Then comes {@code
  *     Written} or {@code WriteFailed}; before it, only {@code Proposed} and {@code MarkerProposed} are allowed.
- *   <li>{@link Aborted} is in the index before the {@link Moved} that makes the marker visible to readers.
- *   <li>Offsets are published at {@link Moved}, before the {@link Answer}s after it: an acknowledged producer can read
+ *   <li>{@link Aborted} is in the index before the {@link OffsetsChanged} that makes the marker visible to readers.
+ *   <li>Offsets are published at {@link OffsetsChanged}, before the {@link Response}s after it: an acknowledged producer can read
  *     what it wrote.
- *   <li>{@link Force} requests one flush that starts after this step. Then comes {@code Forced} with the offset that
+ *   <li>{@link Flush} requests one flush that starts after this step. Then comes {@code Forced} with the offset that
  *     the disk confirmed, or {@code Stopped} if the flush failed. A failed flush is never retried.
  * </ol>
  */
@@ -34,12 +34,12 @@ public sealed interface LeaderEffect<T> {
     record Aborted<T>(AbortedTransaction transaction) implements LeaderEffect<T> {}
 
     /** The log end, high watermark, last stable offset or log start has moved: publish the offsets and wake readers. */
-    record Moved<T>() implements LeaderEffect<T> {}
+    record OffsetsChanged<T>() implements LeaderEffect<T> {}
 
-    record Answer<T>(T ticket, AppendAnswer answer) implements LeaderEffect<T> {}
+    record Response<T>(T ticket, AppendResponse response) implements LeaderEffect<T> {}
 
     /** Flush the log, at least everything below the offset. */
-    record Force<T>(long offset) implements LeaderEffect<T> {}
+    record Flush<T>(long offset) implements LeaderEffect<T> {}
 
     /** Move the log start, report {@code StartMoved}, then report {@code StartAsked} for this offset. */
     record MoveStart<T>(T ticket, long offset) implements LeaderEffect<T> {}
@@ -54,5 +54,5 @@ public sealed interface LeaderEffect<T> {
     record ProposeIsr<T>(int leaderEpoch, int partitionEpoch, Set<Integer> isr, Map<Integer, UUID> joining)
             implements LeaderEffect<T> {}
 
-    record StartRefused<T>(T ticket, Fault fault, String detail) implements LeaderEffect<T> {}
+    record StartRejected<T>(T ticket, Fault fault, String detail) implements LeaderEffect<T> {}
 }

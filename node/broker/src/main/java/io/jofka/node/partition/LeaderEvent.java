@@ -64,10 +64,10 @@ public sealed interface LeaderEvent<T> {
     record WriteFailed<T>(Fault fault, String detail, boolean certain) implements LeaderEvent<T> {}
 
     /** Every record of this node's log below the offset survives a power failure. */
-    record Forced<T>(long offset) implements LeaderEvent<T> {}
+    record Flushed<T>(long offset) implements LeaderEvent<T> {}
 
     /** Requests a flush even if no record waits for one (checkpoint). */
-    record ForceAsked<T>() implements LeaderEvent<T> {}
+    record FlushRequested<T>() implements LeaderEvent<T> {}
 
     /**
      * A follower fetches from {@code offset}: it has everything below, as durable as the rules require. {@code epoch}
@@ -90,7 +90,7 @@ public sealed interface LeaderEvent<T> {
     record IsrReviewed<T>(long nowNanos, long lagNanos) implements LeaderEvent<T> {}
 
     /** A {@link LeaderEffect.ProposeIsr} was rejected; if not {@code certain}, it may have been committed. */
-    record IsrRefused<T>(int partitionEpoch, boolean certain, long nowNanos) implements LeaderEvent<T> {}
+    record IsrRejected<T>(int partitionEpoch, boolean certain, long nowNanos) implements LeaderEvent<T> {}
 
     /** The controller has committed these replicas; ignored if the {@code partitionEpoch} is not newer. */
     record IsrCommitted<T>(CommittedReplicas replicas) implements LeaderEvent<T> {}
@@ -102,7 +102,7 @@ public sealed interface LeaderEvent<T> {
     record EpochRaised<T>(int epoch) implements LeaderEvent<T> {}
 
     /** Requests to delete the records below the offset; -1 means all below the high watermark. */
-    record StartAsked<T>(T ticket, long beforeOffset, long deadlineNanos) implements LeaderEvent<T> {}
+    record DeleteRequested<T>(T ticket, long beforeOffset, long deadlineNanos) implements LeaderEvent<T> {}
 
     /** The log now starts at the offset, after {@link LeaderEffect.MoveStart} or retention. */
     record StartMoved<T>(long offset) implements LeaderEvent<T> {}

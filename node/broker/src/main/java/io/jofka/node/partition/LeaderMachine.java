@@ -5,7 +5,7 @@ import io.jofka.api.batch.BatchHeader;
 import io.jofka.api.batch.ControlRecord;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.common.Invariant;
-import io.jofka.node.partition.LeaderEffect.Answer;
+import io.jofka.node.partition.LeaderEffect.Response;
 import io.jofka.node.partition.LeaderEvent.Ack;
 import io.jofka.node.storage.Log.AbortedTransaction;
 import java.util.ArrayList;
@@ -46,10 +46,10 @@ public final class LeaderMachine<T> {
     private long logStart;
     private long end;
     private long plannedEnd;
-    private long forced;
+    private long flushed;
     private long highWatermark;
     private long lastStable;
-    private boolean forcing;
+    private boolean flushing;
     private final EndingTransactions ending = new EndingTransactions();
 
     /** @param producers the state as of {@code start.end()}; owned by the machine from now on */
@@ -57,7 +57,7 @@ public final class LeaderMachine<T> {
             int self, LeaderStart start, LeaderRules rules, ProducerState producers, CommittedReplicas replicas) {
         Invariant.check(
                 start.logStart() <= start.end()
-                        && start.forced() <= start.end()
+                        && start.flushed() <= start.end()
                         && start.highWatermark() <= start.end(),
                 "inconsistent initial state of a leader: %s",
                 start);
@@ -70,7 +70,7 @@ public final class LeaderMachine<T> {
         this.deletions = new Deletions<>(this.replicas, logStart);
         this.end = start.end();
         this.plannedEnd = start.end();
-        this.forced = start.forced();
+        this.flushed = start.flushed();
         this.highWatermark = Math.max(start.logStart(), start.highWatermark());
         start.ended().forEach(ending::add);
         advance();
@@ -89,8 +89,8 @@ public final class LeaderMachine<T> {
         return end;
     }
 
-    public long forcedOffset() {
-        return forced;
+    public long flushedOffset() {
+        return flushed;
     }
 
     public long highWatermark() {
@@ -101,10 +101,7 @@ public final class LeaderMachine<T> {
         return lastStable;
     }
 
-    /**
-     * The partition epoch whose in-sync replicas have all fetched in this leader epoch, so that none has records that
-     * are missing here; empty while some have not.
-     */
+    /** The partition epoch, once all its in-sync replicas have fetched from this leader and so have no other records. */
     public OptionalInt agreedPartitionEpoch() {
         return replicas.haveAllFetched() ? OptionalInt.of(replicas.partitionEpoch()) : OptionalInt.empty();
     }
@@ -131,8 +128,8 @@ public final class LeaderMachine<T> {
     }
 
     /** Whether the high watermark waits for nothing but this node's flush. */
-    public boolean isAlone() {
-        return replicas.size() == 1 && replicas.enough(rules.minInsyncReplicas());
+    public boolean isSoleInSyncReplica() {
+        return replicas.size() == 1 && replicas.meetsMinIsr(rules.minInsyncReplicas());
     }
 
     public boolean isWaiting() {
@@ -154,21 +151,21 @@ public final class LeaderMachine<T> {
             case LeaderEvent.Admitted<T> e ->
                 admissions.take(e.request()).forEach(batch -> propose(batch, e.number(), effects));
             case LeaderEvent.NotAdmitted<T> e ->
-                admissions.take(e.request()).forEach(batch -> refuse(batch.ticket(), e.fault(), e.detail(), effects));
-            case LeaderEvent.Forced<T> e -> forced(e.offset(), effects);
-            case LeaderEvent.ForceAsked<T> e -> force(true, effects);
+                admissions.take(e.request()).forEach(batch -> reject(batch.ticket(), e.fault(), e.detail(), effects));
+            case LeaderEvent.Flushed<T> e -> onFlushed(e.offset(), effects);
+            case LeaderEvent.FlushRequested<T> e -> maybeFlush(true, effects);
             case LeaderEvent.FollowerFetched<T> e -> fetched(e, effects);
             case LeaderEvent.IsrCommitted<T> e -> {
                 if (replicas.committed(e.replicas())) {
-                    moved(effects);
+                    advanceAndAck(effects);
                 }
             }
             case LeaderEvent.IsrReviewed<T> e ->
-                replicas.shrinking(deletions.requiredStart(), end, e.nowNanos(), e.lagNanos())
+                replicas.maybeShrink(deletions.requiredStart(), end, e.nowNanos(), e.lagNanos())
                         .ifPresent(isr -> propose(isr, Map.of(), effects));
-            case LeaderEvent.IsrRefused<T> e -> {
-                replicas.refused(e.partitionEpoch(), e.certain(), e.nowNanos());
-                moved(effects);
+            case LeaderEvent.IsrRejected<T> e -> {
+                replicas.rejected(e.partitionEpoch(), e.certain(), e.nowNanos());
+                advanceAndAck(effects);
             }
             case LeaderEvent.EpochRaised<T> e -> {
                 Invariant.check(plan.isEmpty(), "a new epoch within a plan");
@@ -176,15 +173,15 @@ public final class LeaderMachine<T> {
                     epoch = e.epoch();
                     epochStart = end;
                     replicas.forgetAcknowledgements();
-                    effects.add(new LeaderEffect.Moved<>());
+                    effects.add(new LeaderEffect.OffsetsChanged<>());
                 }
             }
-            case LeaderEvent.StartAsked<T> e -> deletions.asked(e, logStart, highWatermark, effects);
+            case LeaderEvent.DeleteRequested<T> e -> deletions.asked(e, logStart, highWatermark, effects);
             case LeaderEvent.StartMoved<T> e -> startMoved(e.offset(), effects);
             case LeaderEvent.RulesChanged<T> e -> {
                 rules = e.rules();
-                moved(effects);
-                force(false, effects);
+                advanceAndAck(effects);
+                maybeFlush(false, effects);
             }
             case LeaderEvent.TimePassed<T> e -> {
                 waiting.expired(e.nowNanos(), effects);
@@ -204,12 +201,12 @@ public final class LeaderMachine<T> {
 
     /** @param admitted number of the transaction that the coordinator has admitted the batch for */
     private void propose(LeaderEvent.Proposed<T> e, long admitted, List<LeaderEffect<T>> effects) {
-        if (e.ack() == Ack.ALL && refusedForTooFewReplicas(e.ticket(), effects)) {
+        if (e.ack() == Ack.ALL && rejectedForTooFewReplicas(e.ticket(), effects)) {
             return;
         }
         BatchHeader first = e.batches().getFirst();
         if (!first.hasProducerId()) {
-            accept(e.ticket(), decide(e.batches(), e.nowMs()), e.ack(), e.deadlineNanos(), null, null, effects);
+            accept(e.ticket(), assignOffsets(e.batches(), e.nowMs()), e.ack(), e.deadlineNanos(), null, null, effects);
             return;
         }
         Invariant.check(e.batches().size() == 1, "a producer has several batches in one append");
@@ -217,8 +214,8 @@ public final class LeaderMachine<T> {
             return;
         }
         ProducerEntry known = plan.producer(first.producerId(), producers);
-        switch (SequenceCheck.of(known, first, logStart == 0 && !producers.isForgetful(), e.first())) {
-            case SequenceCheck.Refused r -> refuse(e.ticket(), r.fault(), r.detail(), effects);
+        switch (SequenceCheck.of(known, first, logStart == 0 && !producers.hasEvictedProducers(), e.first())) {
+            case SequenceCheck.Rejected r -> reject(e.ticket(), r.fault(), r.detail(), effects);
             case SequenceCheck.Duplicate d -> duplicate(e, d.original(), effects);
             case SequenceCheck.InSequence s -> proposeNext(e, known, admitted, effects);
         }
@@ -235,7 +232,7 @@ public final class LeaderMachine<T> {
                 return;
             }
             if (open) {
-                refuse(
+                reject(
                         e.ticket(),
                         Fault.INVALID_TXN_STATE,
                         "A transaction from an older epoch of the producer is still open.",
@@ -244,22 +241,22 @@ public final class LeaderMachine<T> {
             }
             entry = entry.admitted(admitted);
         } else if (open && !batch.isTransactional()) {
-            refuse(
+            reject(
                     e.ticket(),
                     Fault.INVALID_TXN_STATE,
                     "The producer has an open transaction, but the batch is not transactional.",
                     effects);
             return;
         }
-        List<BatchHeader> decided = decide(e.batches(), e.nowMs());
+        List<BatchHeader> decided = assignOffsets(e.batches(), e.nowMs());
         ProducerEntry after = entry.appended(decided.getFirst(), e.nowMs());
         accept(e.ticket(), decided, e.ack(), e.deadlineNanos(), after, null, effects);
     }
 
-    private boolean refusedForTooFewReplicas(T ticket, List<LeaderEffect<T>> effects) {
-        boolean enough = replicas.enough(rules.minInsyncReplicas());
+    private boolean rejectedForTooFewReplicas(T ticket, List<LeaderEffect<T>> effects) {
+        boolean enough = replicas.meetsMinIsr(rules.minInsyncReplicas());
         if (!enough) {
-            refuse(
+            reject(
                     ticket,
                     Fault.NOT_ENOUGH_REPLICAS,
                     "The partition has " + replicas.size() + " of " + rules.minInsyncReplicas()
@@ -270,7 +267,7 @@ public final class LeaderMachine<T> {
     }
 
     private void proposeMarker(LeaderEvent.MarkerProposed<T> e, List<LeaderEffect<T>> effects) {
-        if (refusedForTooFewReplicas(e.ticket(), effects)) {
+        if (rejectedForTooFewReplicas(e.ticket(), effects)) {
             // appended now, it would be appended again at each retry of the coordinator
             return;
         }
@@ -280,7 +277,7 @@ public final class LeaderMachine<T> {
         int coordinatorEpoch = e.marker().coordinatorEpoch();
         NumberedTransaction latest = entry.latest();
         if (coordinatorEpoch < entry.coordinatorEpoch()) {
-            refuse(
+            reject(
                     e.ticket(),
                     Fault.FENCED_PRODUCER,
                     "A newer coordinator of the transaction has already written to this partition.",
@@ -290,18 +287,18 @@ public final class LeaderMachine<T> {
         if (entry.ignoresMarker(header.producerEpoch(), e.number())) {
 
             long offset = e.number() == latest.number() ? latest.markerOffset() : -1;
-            repeat(e.ticket(), Ack.ALL, new AppendAnswer.Done(offset, offset, -1, true), e.deadlineNanos(), effects);
+            repeat(e.ticket(), Ack.ALL, new AppendResponse.Done(offset, offset, -1, true), e.deadlineNanos(), effects);
             return;
         }
         if (e.lastOffset() >= 0 && (e.lastOffset() != entry.lastOffset() || entry.openTransactionStart() < 0)) {
-            refuse(
+            reject(
                     e.ticket(),
                     Fault.INVALID_TXN_STATE,
                     "Producer " + header.producerId() + " has written or ended its transaction meanwhile.",
                     effects);
             return;
         }
-        List<BatchHeader> decided = decide(List.of(header), e.nowMs());
+        List<BatchHeader> decided = assignOffsets(List.of(header), e.nowMs());
         BatchHeader marker = decided.getFirst();
         EndedTransaction ended = entry.openTransactionStart() < 0
                 ? null
@@ -316,36 +313,40 @@ public final class LeaderMachine<T> {
 
     /** Handles the retry of a batch that is written or planned: it waits like the original. */
     private void duplicate(LeaderEvent.Proposed<T> e, RememberedBatch original, List<LeaderEffect<T>> effects) {
-        AppendAnswer.Done done = new AppendAnswer.Done(
-                original.baseOffset(), original.lastOffset(), rules.stampTime() ? original.timestampMs() : -1, true);
+        AppendResponse.Done done = new AppendResponse.Done(
+                original.baseOffset(),
+                original.lastOffset(),
+                rules.logAppendTime() ? original.timestampMs() : -1,
+                true);
         repeat(e.ticket(), e.ack(), done, e.deadlineNanos(), effects);
     }
 
-    private void repeat(T ticket, Ack ack, AppendAnswer.Done done, long deadlineNanos, List<LeaderEffect<T>> effects) {
+    private void repeat(
+            T ticket, Ack ack, AppendResponse.Done done, long deadlineNanos, List<LeaderEffect<T>> effects) {
         if (done.lastOffset() >= end) {
             plan.add(new AppendPlan.Item<>(ticket, List.of(), ack, done, deadlineNanos, null, null));
         } else {
-            settle(ticket, ack, done, deadlineNanos, effects);
+            ackOrWait(ticket, ack, done, deadlineNanos, effects);
         }
     }
 
     /** The headers as they will be in the log, with offsets from the planned end on. */
-    private List<BatchHeader> decide(List<BatchHeader> batches, long nowMs) {
+    private List<BatchHeader> assignOffsets(List<BatchHeader> batches, long nowMs) {
         if (batches.size() == 1) {
-            return List.of(decided(batches.getFirst(), plannedEnd, nowMs));
+            return List.of(assignOffset(batches.getFirst(), plannedEnd, nowMs));
         }
         List<BatchHeader> decided = new ArrayList<>(batches.size());
         long offset = plannedEnd;
         for (BatchHeader batch : batches) {
-            BatchHeader header = decided(batch, offset, nowMs);
+            BatchHeader header = assignOffset(batch, offset, nowMs);
             decided.add(header);
             offset = header.nextOffset();
         }
         return decided;
     }
 
-    private BatchHeader decided(BatchHeader header, long offset, long nowMs) {
-        boolean stamp = rules.stampTime() && !header.isControl();
+    private BatchHeader assignOffset(BatchHeader header, long offset, long nowMs) {
+        boolean stamp = rules.logAppendTime() && !header.isControl();
         return new BatchHeader(
                 offset,
                 header.sizeBytes(),
@@ -371,7 +372,7 @@ public final class LeaderMachine<T> {
         BatchHeader first = decided.getFirst();
         BatchHeader last = decided.getLast();
         plannedEnd = last.nextOffset();
-        AppendAnswer.Done done = new AppendAnswer.Done(
+        AppendResponse.Done done = new AppendResponse.Done(
                 first.baseOffset(), last.lastOffset(), first.isLogAppendTime() ? first.maxTimestampMs() : -1, false);
         plan.add(new AppendPlan.Item<>(ticket, decided, ack, done, deadlineNanos, producer, ended));
         effects.add(new LeaderEffect.Store<>(ticket, decided));
@@ -383,13 +384,13 @@ public final class LeaderMachine<T> {
             apply(item, effects);
         }
         advance();
-        effects.add(new LeaderEffect.Moved<>());
-        waiting.passed(highWatermark, replicas.enough(rules.minInsyncReplicas()), effects);
+        effects.add(new LeaderEffect.OffsetsChanged<>());
+        waiting.completeBelow(highWatermark, replicas.meetsMinIsr(rules.minInsyncReplicas()), effects);
         for (AppendPlan.Item<T> item : plan.items()) {
-            settle(item.ticket(), item.ack(), item.done(), item.deadlineNanos(), effects);
+            ackOrWait(item.ticket(), item.ack(), item.done(), item.deadlineNanos(), effects);
         }
         plan.clear();
-        force(false, effects);
+        maybeFlush(false, effects);
     }
 
     private void apply(AppendPlan.Item<T> item, List<LeaderEffect<T>> effects) {
@@ -409,9 +410,10 @@ public final class LeaderMachine<T> {
     }
 
     /** Answers now, or once the high watermark has passed the records. */
-    private void settle(T ticket, Ack ack, AppendAnswer.Done done, long deadlineNanos, List<LeaderEffect<T>> effects) {
+    private void ackOrWait(
+            T ticket, Ack ack, AppendResponse.Done done, long deadlineNanos, List<LeaderEffect<T>> effects) {
         if (ack == Ack.LEADER || done.lastOffset() < highWatermark) {
-            effects.add(new Answer<>(ticket, done));
+            effects.add(new Response<>(ticket, done));
         } else {
             waiting.add(ticket, done, deadlineNanos);
         }
@@ -420,41 +422,41 @@ public final class LeaderMachine<T> {
     private void writeFailed(LeaderEvent.WriteFailed<T> e, List<LeaderEffect<T>> effects) {
         plannedEnd = end;
         for (AppendPlan.Item<T> item : plan.items()) {
-            AppendAnswer answer = e.certain()
-                    ? new AppendAnswer.Refused(e.fault(), e.detail())
-                    : new AppendAnswer.Unknown(e.fault(), e.detail());
-            effects.add(new Answer<>(item.ticket(), answer));
+            AppendResponse response = e.certain()
+                    ? new AppendResponse.Rejected(e.fault(), e.detail())
+                    : new AppendResponse.Unknown(e.fault(), e.detail());
+            effects.add(new Response<>(item.ticket(), response));
         }
         plan.clear();
     }
 
-    private void forced(long offset, List<LeaderEffect<T>> effects) {
+    private void onFlushed(long offset, List<LeaderEffect<T>> effects) {
         Invariant.check(offset <= end, "flushed to %s, but the log ends at %s", offset, end);
-        forcing = false;
-        if (offset > forced) {
-            forced = offset;
-            moved(effects);
+        flushing = false;
+        if (offset > flushed) {
+            flushed = offset;
+            advanceAndAck(effects);
         }
-        force(false, effects);
+        maybeFlush(false, effects);
     }
 
     /** Starts one flush at a time; the next one covers everything that arrives meanwhile. */
-    private void force(boolean asked, List<LeaderEffect<T>> effects) {
-        if ((asked || rules.needFlush(forced, end, ending)) && !forcing && forced < end) {
-            forcing = true;
-            effects.add(new LeaderEffect.Force<>(end));
+    private void maybeFlush(boolean asked, List<LeaderEffect<T>> effects) {
+        if ((asked || rules.needFlush(flushed, end, ending)) && !flushing && flushed < end) {
+            flushing = true;
+            effects.add(new LeaderEffect.Flush<>(end));
         }
     }
 
     private void fetched(LeaderEvent.FollowerFetched<T> e, List<LeaderEffect<T>> effects) {
         if (e.epoch() == epoch && e.offset() <= end && replicas.isFollower(e.node())) {
             replicas.fetched(e.node(), e.incarnation(), e.logStart(), e.offset(), end, e.nowNanos());
-            moved(effects);
+            advanceAndAck(effects);
             // only now, since a proposal holds back the high watermark until it is decided
             if (e.mayJoin() && e.logStart() >= deletions.requiredStart()) {
                 // a joining replica needs all acknowledged records, and everything that this leader began with
                 // (KIP-101)
-                replicas.expansion(e.node(), e.offset(), Math.max(highWatermark, epochStart), e.nowNanos())
+                replicas.maybeExpand(e.node(), e.offset(), Math.max(highWatermark, epochStart), e.nowNanos())
                         .ifPresent(isr -> propose(isr, Map.of(e.node(), e.incarnation()), effects));
             }
         }
@@ -468,30 +470,30 @@ public final class LeaderMachine<T> {
         if (offset > logStart) {
             Invariant.check(offset <= highWatermark, "start %s above high watermark %s", offset, highWatermark);
             logStart = offset;
-            effects.add(new LeaderEffect.Moved<>());
+            effects.add(new LeaderEffect.OffsetsChanged<>());
         }
     }
 
-    private void moved(List<LeaderEffect<T>> effects) {
+    private void advanceAndAck(List<LeaderEffect<T>> effects) {
         long before = highWatermark;
         advance();
         deletions.confirm(logStart, effects);
         if (highWatermark > before) {
-            effects.add(new LeaderEffect.Moved<>());
-            waiting.passed(highWatermark, replicas.enough(rules.minInsyncReplicas()), effects);
+            effects.add(new LeaderEffect.OffsetsChanged<>());
+            waiting.completeBelow(highWatermark, replicas.meetsMinIsr(rules.minInsyncReplicas()), effects);
         }
     }
 
     private void advance() {
-        if (replicas.enough(rules.minInsyncReplicas())) {
-            long own = rules.needFlush(forced, end, ending) ? forced : end;
+        if (replicas.meetsMinIsr(rules.minInsyncReplicas())) {
+            long own = rules.needFlush(flushed, end, ending) ? flushed : end;
             highWatermark = Math.max(highWatermark, replicas.commonEnd(own));
         }
         long unstable = Math.min(producers.firstOpenTransaction(), ending.firstOffset(highWatermark));
         lastStable = Math.max(lastStable, Math.min(highWatermark, Math.max(logStart, unstable)));
     }
 
-    private void refuse(T ticket, Fault fault, String detail, List<LeaderEffect<T>> effects) {
-        effects.add(new Answer<>(ticket, new AppendAnswer.Refused(fault, detail)));
+    private void reject(T ticket, Fault fault, String detail, List<LeaderEffect<T>> effects) {
+        effects.add(new Response<>(ticket, new AppendResponse.Rejected(fault, detail)));
     }
 }

@@ -14,7 +14,7 @@ public record LeaderStart(
         int epoch,
         long logStart,
         long end,
-        long forced,
+        long flushed,
         long highWatermark,
         Set<Integer> undecidedIsr,
         List<EndedTransaction> ended) {}

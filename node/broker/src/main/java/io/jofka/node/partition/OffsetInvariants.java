@@ -13,7 +13,7 @@ final class OffsetInvariants {
         boolean ordered = now.logStartOffset() <= now.highWatermark()
                 && now.lastStableOffset() <= now.highWatermark()
                 && now.highWatermark() <= now.logEndOffset()
-                && now.forcedOffset() <= now.logEndOffset();
+                && now.flushedOffset() <= now.logEndOffset();
         boolean rising = now.logStartOffset() >= logStart
                 && now.lastStableOffset() >= lastStable
                 && now.highWatermark() >= highWatermark

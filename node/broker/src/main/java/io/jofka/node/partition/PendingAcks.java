@@ -1,7 +1,7 @@
 package io.jofka.node.partition;
 
 import io.jofka.api.fault.Fault;
-import io.jofka.node.partition.LeaderEffect.Answer;
+import io.jofka.node.partition.LeaderEffect.Response;
 import java.util.ArrayDeque;
 import java.util.Iterator;
 import java.util.List;
@@ -14,12 +14,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class PendingAcks<T> {
     /** An append that waits until the high watermark is at least {@code done.lastOffset() + 1}. */
-    private record Entry<T>(T ticket, AppendAnswer.Done done, long deadlineNanos) {}
+    private record Entry<T>(T ticket, AppendResponse.Done done, long deadlineNanos) {}
 
     private @Nullable ArrayDeque<Entry<T>> inOrder;
     private @Nullable ArrayDeque<Entry<T>> retries;
 
-    void add(T ticket, AppendAnswer.Done done, long deadlineNanos) {
+    void add(T ticket, AppendResponse.Done done, long deadlineNanos) {
         Entry<T> entry = new Entry<>(ticket, done, deadlineNanos);
         if (done.duplicate()) {
             retries = retries == null ? new ArrayDeque<>(2) : retries;
@@ -35,10 +35,10 @@ final class PendingAcks<T> {
     }
 
     /** Answers all appends below the high watermark; if not {@code enough}, too few replicas are in sync by now. */
-    void passed(long highWatermark, boolean enough, List<LeaderEffect<T>> effects) {
+    void completeBelow(long highWatermark, boolean enough, List<LeaderEffect<T>> effects) {
         ArrayDeque<Entry<T>> first = inOrder;
         while (first != null && !first.isEmpty() && first.peek().done().lastOffset() < highWatermark) {
-            effects.add(answer(first.remove(), enough));
+            effects.add(response(first.remove(), enough));
         }
         ArrayDeque<Entry<T>> second = retries;
         if (second != null && !second.isEmpty()) {
@@ -46,7 +46,7 @@ final class PendingAcks<T> {
                 Entry<T> entry = i.next();
                 if (entry.done().lastOffset() < highWatermark) {
                     i.remove();
-                    effects.add(answer(entry, enough));
+                    effects.add(response(entry, enough));
                 }
             }
         }
@@ -86,9 +86,9 @@ final class PendingAcks<T> {
         }
     }
 
-    private LeaderEffect<T> answer(Entry<T> entry, boolean enough) {
+    private LeaderEffect<T> response(Entry<T> entry, boolean enough) {
         return enough
-                ? new Answer<>(entry.ticket(), entry.done())
+                ? new Response<>(entry.ticket(), entry.done())
                 : unknown(
                         entry,
                         Fault.NOT_ENOUGH_REPLICAS,
@@ -97,6 +97,6 @@ final class PendingAcks<T> {
     }
 
     private LeaderEffect<T> unknown(Entry<T> entry, Fault fault, String detail) {
-        return new Answer<>(entry.ticket(), new AppendAnswer.Unknown(fault, detail, Optional.of(entry.done())));
+        return new Response<>(entry.ticket(), new AppendResponse.Unknown(fault, detail, Optional.of(entry.done())));
     }
 }

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The state of one producer in a partition. Immutable, so that a plan can simply be dropped.
  *
- * @param batches the last batches of this epoch, oldest first, at most {@link #REMEMBERED}
+ * @param batches the last batches of this epoch, oldest first, at most {@link #MAX_RETAINED_BATCHES}
  * @param lastTimestampMs largest record timestamp of the newest batch or marker, -1 if there is none; for display
  * @param lastSeenMs wall time of this node when the producer was last seen; expiry is based on it and not on record
  *     timestamps, which may be years old in imported data
@@ -28,7 +28,7 @@ public record ProducerEntry(
         boolean restarts,
         NumberedTransaction latest) {
     /** Maximum batches that a producer may have in flight (KIP-98: max.in.flight.requests.per.connection of 5). */
-    public static final int REMEMBERED = 5;
+    public static final int MAX_RETAINED_BATCHES = 5;
 
     public ProducerEntry {
         batches = List.copyOf(batches);
@@ -72,9 +72,9 @@ public record ProducerEntry(
 
     /** The state after a data batch that has its final offsets. */
     ProducerEntry appended(BatchHeader header, long nowMs) {
-        List<RememberedBatch> kept = new ArrayList<>(REMEMBERED);
+        List<RememberedBatch> kept = new ArrayList<>(MAX_RETAINED_BATCHES);
         if (header.producerEpoch() == epoch) {
-            for (int i = Math.max(0, batches.size() - REMEMBERED + 1); i < batches.size(); i++) {
+            for (int i = Math.max(0, batches.size() - MAX_RETAINED_BATCHES + 1); i < batches.size(); i++) {
                 kept.add(batches.get(i));
             }
         }

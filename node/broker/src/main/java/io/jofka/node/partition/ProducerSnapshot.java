@@ -33,7 +33,7 @@ public final class ProducerSnapshot {
             size = Math.addExact(size, ENTRY + BATCH * entry.batches().size());
         }
         ByteBuffer out = ByteBuffer.allocate(size);
-        out.putShort(VERSION).putLong(offset).put((byte) (state.isForgetful() ? 1 : 0));
+        out.putShort(VERSION).putLong(offset).put((byte) (state.hasEvictedProducers() ? 1 : 0));
         out.putInt(state.size());
         for (ProducerEntry entry : state.entries()) {
             out.putLong(entry.producerId())
@@ -66,13 +66,13 @@ public final class ProducerSnapshot {
             return Optional.empty();
         }
         in.limit(end);
-        boolean forgetful = in.get() != 0;
+        boolean hasEvicted = in.get() != 0;
         int count = in.getInt();
         if (count < 0 || count > in.remaining() / ENTRY) {
             return Optional.empty();
         }
         ProducerState state = new ProducerState(maxProducers);
-        state.setForgetful(forgetful);
+        state.setEvictedProducers(hasEvicted);
         try {
             for (int i = 0; i < count; i++) {
                 Optional<ProducerEntry> entry = entry(in, offset);
@@ -97,7 +97,11 @@ public final class ProducerSnapshot {
         byte lastField = in.get();
         boolean restarts = lastField == RESTARTS;
         int batchCount = restarts ? 0 : lastField;
-        if (id < 0 || open < -1 || open >= offset || batchCount < 0 || batchCount > ProducerEntry.REMEMBERED) {
+        if (id < 0
+                || open < -1
+                || open >= offset
+                || batchCount < 0
+                || batchCount > ProducerEntry.MAX_RETAINED_BATCHES) {
             return Optional.empty();
         }
         List<RememberedBatch> batches = new ArrayList<>(batchCount);

@@ -23,7 +23,7 @@ public final class ProducerState {
     private static final int SWEEP_SHARE = 16;
 
     private final int maxProducers;
-    private boolean forgetful;
+    private boolean evictedProducers;
     private Map<Long, ProducerEntry> entries = Map.of();
 
     /** Producers with an open transaction, by its first offset. */
@@ -47,17 +47,17 @@ public final class ProducerState {
     }
 
     /** Whether a producer that is not known may have written here before. */
-    boolean isForgetful() {
-        return forgetful;
+    boolean hasEvictedProducers() {
+        return evictedProducers;
     }
 
     /** Called when compaction has removed batches, and with them perhaps everything that a producer wrote. */
-    public void batchesAreGone() {
-        forgetful = true;
+    public void markIncomplete() {
+        evictedProducers = true;
     }
 
-    void setForgetful(boolean value) {
-        forgetful = value;
+    void setEvictedProducers(boolean value) {
+        evictedProducers = value;
     }
 
     /** Smallest first offset of an open transaction; {@link Long#MAX_VALUE} if none is open. */
@@ -103,7 +103,7 @@ public final class ProducerState {
      */
     public ProducerState before(long offset) {
         ProducerState earlier = new ProducerState(maxProducers);
-        earlier.forgetful = true;
+        earlier.evictedProducers = true;
         entries.values().forEach(entry -> earlier.put(entry.before(offset)));
         return earlier;
     }
@@ -135,7 +135,7 @@ public final class ProducerState {
             }
         }
         if (entries.size() > maxProducers) {
-            sweep();
+            evictIdle();
         }
     }
 
@@ -152,7 +152,7 @@ public final class ProducerState {
             }
         }
         int gone = before - entries.size();
-        forgetful |= gone > 0;
+        evictedProducers |= gone > 0;
         if (entries.isEmpty()) {
             entries = Map.of();
         }
@@ -160,14 +160,14 @@ public final class ProducerState {
     }
 
     /** Forgets the producers that were idle for longest, so that a flood of producer ids cannot exhaust the memory. */
-    private void sweep() {
+    private void evictIdle() {
         List<ProducerEntry> idle = entries.values().stream()
                 .filter(e -> e.openTransactionStart() < 0)
                 .sorted(Comparator.comparingLong(ProducerEntry::lastSeenMs)
                         .thenComparingLong(ProducerEntry::lastOffset))
                 .toList();
         int most = Math.min(idle.size(), Math.max(1, maxProducers / SWEEP_SHARE));
-        forgetful |= most > 0;
+        evictedProducers |= most > 0;
         for (ProducerEntry entry : idle.subList(0, most)) {
             entries.remove(entry.producerId());
         }
@@ -178,7 +178,7 @@ public final class ProducerState {
         return batch.hasProducerId()
                 && switch (SequenceCheck.of(entry(batch.producerId()), batch, true, FirstSequence.ANY)) {
                     case SequenceCheck.Duplicate _ -> true;
-                    case SequenceCheck.Refused refused -> refused.fault() == Fault.DUPLICATE_SEQUENCE;
+                    case SequenceCheck.Rejected rejected -> rejected.fault() == Fault.DUPLICATE_SEQUENCE;
                     case SequenceCheck.InSequence _ -> false;
                 };
     }

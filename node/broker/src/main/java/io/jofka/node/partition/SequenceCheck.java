@@ -12,7 +12,7 @@ sealed interface SequenceCheck {
     /** The batch is already in the log. */
     record Duplicate(RememberedBatch original) implements SequenceCheck {}
 
-    record Refused(Fault fault, String detail) implements SequenceCheck {}
+    record Rejected(Fault fault, String detail) implements SequenceCheck {}
 
     SequenceCheck IN_SEQUENCE = new InSequence();
 
@@ -27,20 +27,21 @@ sealed interface SequenceCheck {
      * answer is {@code SEQUENCE_GAP}. And a producer counts as unknown if only a marker of it is left in the log (its
      * records were deleted).
      *
-     * @param whole whether every producer that ever wrote to the partition is known
+     * @param allProducersKnown whether every producer that ever wrote to the partition is known
      */
-    static SequenceCheck of(@Nullable ProducerEntry known, BatchHeader header, boolean whole, FirstSequence start) {
-        boolean any = start == FirstSequence.ANY || (start == FirstSequence.ANY_IF_FORGOTTEN && !whole);
+    static SequenceCheck of(
+            @Nullable ProducerEntry known, BatchHeader header, boolean allProducersKnown, FirstSequence start) {
+        boolean any = start == FirstSequence.ANY || (start == FirstSequence.ANY_IF_FORGOTTEN && !allProducersKnown);
         if (known == null) {
             return any || header.baseSequence() == 0
                     ? IN_SEQUENCE
-                    : new Refused(
+                    : new Rejected(
                             Fault.SEQUENCE_GAP,
                             "Producer " + header.producerId() + " started with sequence " + header.baseSequence()
                                     + "; expected 0.");
         }
         if (header.producerEpoch() < known.epoch()) {
-            return new Refused(
+            return new Rejected(
                     Fault.FENCED_PRODUCER,
                     "Producer " + header.producerId() + " is at epoch " + known.epoch() + "; the batch has epoch "
                             + header.producerEpoch() + ".");
@@ -53,7 +54,7 @@ sealed interface SequenceCheck {
         if (header.producerEpoch() > known.epoch()) {
             return first == 0
                     ? IN_SEQUENCE
-                    : new Refused(
+                    : new Rejected(
                             Fault.SEQUENCE_GAP,
                             "Producer " + header.producerId() + " started epoch " + header.producerEpoch()
                                     + " with sequence " + first + "; expected 0.");
@@ -65,14 +66,14 @@ sealed interface SequenceCheck {
         if (first == expected) {
             return IN_SEQUENCE;
         }
-        if (known.batches().size() == ProducerEntry.REMEMBERED
+        if (known.batches().size() == ProducerEntry.MAX_RETAINED_BATCHES
                 && before(header.lastSequence(), known.batches().getFirst().firstSequence())) {
-            return new Refused(
+            return new Rejected(
                     Fault.DUPLICATE_SEQUENCE,
                     "Sequences " + first + " to " + header.lastSequence() + " of producer " + header.producerId()
                             + " are already stored, but their offsets are no longer known.");
         }
-        return new Refused(
+        return new Rejected(
                 Fault.SEQUENCE_GAP,
                 "Producer " + header.producerId() + " sent sequence " + first + "; expected " + expected + ".");
     }

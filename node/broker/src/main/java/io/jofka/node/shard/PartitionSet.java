@@ -55,11 +55,11 @@ public final class PartitionSet implements Iterable<TopicPartition> {
     }
 
     public PartitionSet minus(PartitionSet others) {
-        return others.isEmpty() ? this : where(partition -> !others.contains(partition));
+        return others.isEmpty() ? this : filter(partition -> !others.contains(partition));
     }
 
-    public PartitionSet and(PartitionSet others) {
-        return where(others::contains);
+    public PartitionSet intersect(PartitionSet others) {
+        return filter(others::contains);
     }
 
     public PartitionSet plus(PartitionSet others) {
@@ -71,7 +71,7 @@ public final class PartitionSet implements Iterable<TopicPartition> {
         return of(all);
     }
 
-    public PartitionSet where(Predicate<TopicPartition> wanted) {
+    public PartitionSet filter(Predicate<TopicPartition> wanted) {
         List<TopicPartition> kept = new ArrayList<>(sorted.size());
         for (TopicPartition partition : sorted) {
             if (wanted.test(partition)) {

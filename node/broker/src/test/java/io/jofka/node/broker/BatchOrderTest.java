@@ -73,8 +73,8 @@ final class BatchOrderTest {
     }
 
     private static String name(ProduceOutcome outcome) {
-        return outcome instanceof ProduceOutcome.Refused refused
-                ? refused.fault().name()
+        return outcome instanceof ProduceOutcome.Rejected rejected
+                ? rejected.fault().name()
                 : STORED;
     }
 
@@ -148,12 +148,12 @@ final class BatchOrderTest {
 
     @Test
     void batchDoesNotOvertakeOneThatTimedOutWhileBothWaitedForTheCoordinator() {
-        CompletableFuture<TransactionAdmission.Answer> admission = new CompletableFuture<>();
-        kit.broker.admitting((_, _) -> admission);
+        CompletableFuture<TransactionAdmission.Response> admission = new CompletableFuture<>();
+        kit.broker.setTransactionAdmission((_, _) -> admission);
         CompletableFuture<ProduceOutcome> first = sendInTransaction(0, 300);
         CompletableFuture<ProduceOutcome> second = sendInTransaction(1, 20_000);
         assertThat(name(first.join()), is(Fault.COORDINATOR_NOT_AVAILABLE.name()));
-        admission.complete(new TransactionAdmission.Answer.Admitted(1));
+        admission.complete(new TransactionAdmission.Response.Admitted(1));
         // held back if it arrived after the timeout
         assertThat(name(second.join()), oneOf(Fault.SEQUENCE_GAP.name(), HELD_BACK));
         assertThat(name(sendInTransaction(0, 20_000).join()), is(STORED));

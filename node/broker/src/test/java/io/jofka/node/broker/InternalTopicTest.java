@@ -13,8 +13,8 @@ import io.jofka.node.metadata.ImageReplay;
 import io.jofka.node.metadata.MetadataCommand;
 import io.jofka.node.metadata.MetadataCommand.CreatedTopic;
 import io.jofka.node.metadata.MetadataCommand.FenceNode;
-import io.jofka.node.metadata.MetadataCommand.Growth;
 import io.jofka.node.metadata.MetadataCommand.NewTopic;
+import io.jofka.node.metadata.MetadataCommand.PartitionIncrease;
 import io.jofka.node.metadata.MetadataCommand.RegisterNode;
 import io.jofka.node.metadata.MetadataCommand.RemovedTopic;
 import io.jofka.node.metadata.MetadataCommand.TopicKey;
@@ -53,7 +53,7 @@ final class InternalTopicTest {
 
     @Test
     void nobodyHasUsedItAlsoWhereItCouldNotBeMadeByDefault() throws Exception {
-        assertThat(topic.isUnused(60_000), is(true));
+        assertThat(topic.isConfirmedAbsent(60_000), is(true));
         assertThat("nothing is made", controller.image.topics().size(), is(0));
     }
 
@@ -61,7 +61,7 @@ final class InternalTopicTest {
     void theControllerKnowsOfAFirstUseThatThisNodeHasNotHeardOf() throws Exception {
         NewTopic made = new NewTopic(NAME, new UUID(2, 2), 3, 1, Map.of(), Map.of());
         controller.decide(new MetadataCommand.CreateTopics(List.of(made)), false);
-        assertThat(topic.isUnused(60_000), is(false));
+        assertThat(topic.isConfirmedAbsent(60_000), is(false));
         assertThat("nothing is removed", controller.image.topics().size(), is(1));
     }
 
@@ -92,22 +92,22 @@ final class InternalTopicTest {
                 }
                 image = replay.image();
             }
-            return decision.answer();
+            return decision.response();
         }
 
-        private <T> CompletableFuture<Answer<T>> answer(List<? extends Outcome<?>> verdicts, T value) {
+        private <T> CompletableFuture<AdminResult<T>> response(List<? extends Outcome<?>> verdicts, T value) {
             List<Outcome<T>> outcomes = new ArrayList<>();
             for (Outcome<?> verdict : verdicts) {
                 outcomes.add(
-                        verdict instanceof Outcome.Refused<?> no
-                                ? new Outcome.Refused<>(no.fault(), no.detail(), no.pointer())
+                        verdict instanceof Outcome.Rejected<?> no
+                                ? new Outcome.Rejected<>(no.fault(), no.detail(), no.pointer())
                                 : new Outcome.Ok<>(value));
             }
-            return CompletableFuture.completedFuture(new Answer<>(-1, outcomes));
+            return CompletableFuture.completedFuture(new AdminResult<>(-1, outcomes));
         }
 
         @Override
-        public CompletableFuture<Answer<CreatedTopic>> createTopics(
+        public CompletableFuture<AdminResult<CreatedTopic>> createTopics(
                 List<TopicSpec> topics, boolean validateOnly, int timeoutMs) {
             List<NewTopic> asked = topics.stream()
                     .map(spec -> new NewTopic(
@@ -118,30 +118,30 @@ final class InternalTopicTest {
                             spec.assignment(),
                             spec.configs()))
                     .toList();
-            return answer(
+            return response(
                     decide(new MetadataCommand.CreateTopics(asked), validateOnly),
                     new CreatedTopic(NAME, new UUID(3, 3), 1, 1, Map.of()));
         }
 
         @Override
-        public CompletableFuture<Answer<RemovedTopic>> deleteTopics(
+        public CompletableFuture<AdminResult<RemovedTopic>> deleteTopics(
                 List<TopicKey> topics, boolean validateOnly, int timeoutMs) {
             List<TopicKey> asked = topics.stream()
                     .map(ref -> new TopicKey(ref.name(), ref.id(), ref.expectedChangedIndex()))
                     .toList();
-            return answer(
+            return response(
                     decide(new MetadataCommand.DeleteTopics(asked), validateOnly),
                     new RemovedTopic(NAME, new UUID(3, 3)));
         }
 
         @Override
-        public CompletableFuture<Answer<Grown>> createPartitions(
-                List<Growth> growths, boolean validateOnly, int timeoutMs) {
+        public CompletableFuture<AdminResult<ExpandedTopic>> createPartitions(
+                List<PartitionIncrease> growths, boolean validateOnly, int timeoutMs) {
             throw new AssertionError("grown " + growths);
         }
 
         @Override
-        public CompletableFuture<Answer<Altered>> alterConfigs(
+        public CompletableFuture<AdminResult<AlteredResource>> alterConfigs(
                 List<ConfigChange> changes, boolean validateOnly, int timeoutMs) {
             throw new AssertionError("altered " + changes);
         }

@@ -14,9 +14,9 @@ import io.jofka.node.broker.replica.TestImages;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.controller.ClusterAdmin;
-import io.jofka.node.controller.ClusterAdmin.Ballot;
-import io.jofka.node.controller.ClusterAdmin.Place;
-import io.jofka.node.controller.TopicAdmin.Answer;
+import io.jofka.node.controller.ClusterAdmin.ElectionRequest;
+import io.jofka.node.controller.ClusterAdmin.PartitionRef;
+import io.jofka.node.controller.TopicAdmin.AdminResult;
 import io.jofka.node.metadata.MetadataCommand;
 import io.jofka.node.metadata.MetadataCommand.ElectLeaders.Election;
 import io.jofka.node.metadata.NodeImage;
@@ -35,70 +35,70 @@ import org.junit.jupiter.api.Test;
 /** Who is put up before the controller decides. */
 final class LeaderElectionsTest {
     private static final UUID TOPIC = new UUID(3, 3);
-    private static final Place PLACE = new Place("t", 0);
+    private static final PartitionRef PLACE = new PartitionRef("t", 0);
 
     private final TestImages images = new TestImages();
     private final Map<Integer, LogEnd> ends = new HashMap<>();
-    private final List<Ballot> cast = new ArrayList<>();
+    private final List<ElectionRequest> cast = new ArrayList<>();
     private final List<Integer> asked = new ArrayList<>();
     private final LeaderElections elections = new LeaderElections(new Controller(), images, new Replicas());
 
     /** Takes whoever the ballot names. */
     private final class Controller implements ClusterAdmin {
         @Override
-        public CompletableFuture<Answer<Integer>> electLeaders(
-                Election kind, List<Ballot> ballots, boolean validateOnly, int timeoutMs) {
+        public CompletableFuture<AdminResult<Integer>> electLeaders(
+                Election kind, List<ElectionRequest> ballots, boolean validateOnly, int timeoutMs) {
             cast.addAll(ballots);
-            return CompletableFuture.completedFuture(new Answer<>(
+            return CompletableFuture.completedFuture(new AdminResult<>(
                     77,
                     ballots.stream()
                             .<Outcome<Integer>>map(b -> b.node() < 0
-                                    ? new Outcome.Refused<>(Fault.ELIGIBLE_LEADERS_NOT_AVAILABLE, "nobody", "")
+                                    ? new Outcome.Rejected<>(Fault.ELIGIBLE_LEADERS_NOT_AVAILABLE, "nobody", "")
                                     : new Outcome.Ok<>(b.node()))
                             .toList()));
         }
 
         @Override
-        public CompletableFuture<Answer<List<Integer>>> moveReplicas(
+        public CompletableFuture<AdminResult<List<Integer>>> moveReplicas(
                 List<Move> moves, boolean validateOnly, int timeoutMs) {
             throw new UnsupportedOperationException("nothing moves");
         }
 
         @Override
-        public CompletableFuture<Answer<List<Integer>>> movePlanned(
+        public CompletableFuture<AdminResult<List<Integer>>> movePlanned(
                 MetadataCommand.MoveReplicas command, int timeoutMs) {
             throw new UnsupportedOperationException("nothing is balanced");
         }
 
         @Override
-        public CompletableFuture<Answer<String>> pin(
+        public CompletableFuture<AdminResult<String>> pin(
                 String topic, OptionalInt partition, boolean pinned, int timeoutMs) {
             throw new UnsupportedOperationException("nothing is balanced");
         }
 
         @Override
-        public CompletableFuture<Answer<String>> setBalanceMode(String mode, int timeoutMs) {
+        public CompletableFuture<AdminResult<String>> setBalanceMode(String mode, int timeoutMs) {
             throw new UnsupportedOperationException("nothing is balanced");
         }
 
         @Override
-        public CompletableFuture<Answer<Integer>> drain(
+        public CompletableFuture<AdminResult<Integer>> drain(
                 int node, boolean draining, boolean validateOnly, int timeoutMs) {
             throw new UnsupportedOperationException("nobody drains");
         }
 
         @Override
-        public CompletableFuture<Answer<Integer>> raiseLevel(int level, int timeoutMs) {
+        public CompletableFuture<AdminResult<Integer>> raiseLevel(int level, int timeoutMs) {
             throw new UnsupportedOperationException("nothing is upgraded");
         }
 
         @Override
-        public CompletableFuture<Answer<Integer>> unregister(int node, int timeoutMs) {
+        public CompletableFuture<AdminResult<Integer>> unregister(int node, int timeoutMs) {
             throw new UnsupportedOperationException("nobody is forgotten");
         }
 
         @Override
-        public CompletableFuture<Answer<Integer>> decommission(int node, boolean validateOnly, int timeoutMs) {
+        public CompletableFuture<AdminResult<Integer>> decommission(int node, boolean validateOnly, int timeoutMs) {
             throw new UnsupportedOperationException("nobody goes");
         }
     }
@@ -112,7 +112,7 @@ final class LeaderElectionsTest {
         }
 
         @Override
-        public List<Optional<Led>> led(List<TopicPartition> partitions) {
+        public List<Optional<LeaderDescription>> describeLeaders(List<TopicPartition> partitions) {
             return List.of();
         }
 
@@ -150,11 +150,11 @@ final class LeaderElectionsTest {
     }
 
     private Outcome<Elected> elect(Election kind, int node) {
-        Answer<Elected> answer = elections
-                .elect(kind, List.of(new Ballot(PLACE, node)), false, 1_000)
+        AdminResult<Elected> response = elections
+                .elect(kind, List.of(new ElectionRequest(PLACE, node)), false, 1_000)
                 .join();
-        assertThat(answer.index(), is(77L));
-        return answer.outcomes().getFirst();
+        assertThat(response.index(), is(77L));
+        return response.outcomes().getFirst();
     }
 
     private static LogEnd end(int epoch, long end) {
@@ -184,9 +184,9 @@ final class LeaderElectionsTest {
         ends.put(2, end(4, 500));
         ends.put(3, end(4, 500));
         elect(Election.UNCLEAN, -1);
-        assertThat(cast, contains(new Ballot(PLACE, 2)));
+        assertThat(cast, contains(new ElectionRequest(PLACE, 2)));
         ends.clear();
-        assertThat(elect(Election.UNCLEAN, -1), instanceOf(Outcome.Refused.class));
+        assertThat(elect(Election.UNCLEAN, -1), instanceOf(Outcome.Rejected.class));
     }
 
     @Test
@@ -194,7 +194,7 @@ final class LeaderElectionsTest {
         ends.put(1, end(3, 1));
         ends.put(2, end(4, 500));
         elect(Election.UNCLEAN, 1);
-        assertThat(cast, contains(new Ballot(PLACE, 1)));
+        assertThat(cast, contains(new ElectionRequest(PLACE, 1)));
     }
 
     @Test
@@ -211,7 +211,7 @@ final class LeaderElectionsTest {
         partition(List.of(1, 2, 3), List.of(1, 2, 3), 2);
         assertThat(elect(Election.DESIGNATED, 1), is(new Outcome.Ok<>(new Elected(1, false, List.of()))));
         assertThat(asked, is(empty()));
-        assertThat(elections.wanting(Election.PREFERRED), contains(PLACE));
-        assertThat(elections.wanting(Election.UNCLEAN), is(empty()));
+        assertThat(elections.partitionsNeedingElection(Election.PREFERRED), contains(PLACE));
+        assertThat(elections.partitionsNeedingElection(Election.UNCLEAN), is(empty()));
     }
 }

@@ -60,17 +60,17 @@ class RepairSim {
     @ParameterizedTest
     @CsvSource({"needsRepair,false,damaged,8", "isEndConfirmed,true,A1,1", "restoreAborted,,G1a,2"})
     @Tag("slow")
-    void plantedBugIsFound(String method, @Nullable Boolean answer, String violation, long pinned) {
-        UnaryOperator<Log> planted = log ->
-                replacing(Log.class, log, "integrity", replacing(LogIntegrity.class, log.integrity(), method, answer));
+    void plantedBugIsFound(String method, @Nullable Boolean response, String violation, long pinned) {
+        UnaryOperator<Log> planted = log -> replacing(
+                Log.class, log, "integrity", replacing(LogIntegrity.class, log.integrity(), method, response));
         PinnedSeeds.assertFinds(method, violation, seed -> run(seed, planted), pinned);
     }
 
-    private static <T> T replacing(Class<T> type, T real, String name, @Nullable Object answer) {
+    private static <T> T replacing(Class<T> type, T real, String name, @Nullable Object response) {
         return type.cast(Proxy.newProxyInstance(
                 type.getClassLoader(), new Class<?>[] {type}, (_, method, arguments) -> {
                     try {
-                        return method.getName().equals(name) ? answer : method.invoke(real, arguments);
+                        return method.getName().equals(name) ? response : method.invoke(real, arguments);
                     } catch (InvocationTargetException e) {
                         throw Objects.requireNonNull(e.getCause());
                     }

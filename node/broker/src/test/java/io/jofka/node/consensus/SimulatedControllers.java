@@ -175,7 +175,7 @@ public final class SimulatedControllers {
         }
 
         @Override
-        public Pulse pulse() {
+        public RaftState raftState() {
             throw new UnsupportedOperationException("nobody asks");
         }
 

@@ -23,20 +23,20 @@ final class DeletionsTest {
         leader.append("a", Headers.plain(5), Ack.ALL);
         fetch(2, 0);
         leader.step(new LeaderEvent.StartMoved<>(3));
-        leader.step(new LeaderEvent.StartAsked<>("d", 3, DEADLINE));
+        leader.step(new LeaderEvent.DeleteRequested<>("d", 3, DEADLINE));
     }
 
     private void fetch(int node, long logStart) {
         leader.step(new LeaderEvent.FollowerFetched<>(node, Leader.LIFE, 7, 5, 0, true, logStart));
     }
 
-    private List<String> answers() {
+    private List<String> responses() {
         return leader.last.stream()
-                .<String>mapMulti((effect, answers) -> {
+                .<String>mapMulti((effect, responses) -> {
                     if (effect instanceof LeaderEffect.StartConfirmed<String> confirmed) {
-                        answers.accept("starts at " + confirmed.offset());
-                    } else if (effect instanceof LeaderEffect.StartRefused<String> refused) {
-                        answers.accept(refused.fault().name());
+                        responses.accept("starts at " + confirmed.offset());
+                    } else if (effect instanceof LeaderEffect.StartRejected<String> rejected) {
+                        responses.accept(rejected.fault().name());
                     }
                 })
                 .toList();
@@ -44,24 +44,24 @@ final class DeletionsTest {
 
     @Test
     void theAnswerWaitsForTheInSyncFollower() {
-        assertThat(answers(), is(empty()));
+        assertThat(responses(), is(empty()));
         fetch(2, 2);
-        assertThat(answers(), is(empty()));
+        assertThat(responses(), is(empty()));
         fetch(2, 3);
-        assertThat(answers(), contains("starts at 3"));
+        assertThat(responses(), contains("starts at 3"));
         assertThat(leader.machine.isWaiting(), is(false));
     }
 
     @Test
     void aFollowerOfAnEarlierVersionIsNotWaitedFor() {
         fetch(2, Long.MAX_VALUE);
-        assertThat(answers(), contains("starts at 3"));
+        assertThat(responses(), contains("starts at 3"));
     }
 
     @Test
     void aFollowerThatLeavesIsNotWaitedFor() {
         leader.step(new LeaderEvent.IsrCommitted<>(new CommittedReplicas(1, Set.of(1), Set.of(1, 2, 3))));
-        assertThat(answers(), contains("starts at 3"));
+        assertThat(responses(), contains("starts at 3"));
     }
 
     @Test
@@ -84,14 +84,14 @@ final class DeletionsTest {
     void theOutcomeIsUnknownAtTheDeadline() {
         assertThat(leader.machine.isWaiting(), is(true));
         leader.step(new LeaderEvent.TimePassed<>(DEADLINE - 1));
-        assertThat(answers(), is(empty()));
+        assertThat(responses(), is(empty()));
         leader.step(new LeaderEvent.TimePassed<>(DEADLINE));
-        assertThat(answers(), contains("OUTCOME_UNKNOWN"));
+        assertThat(responses(), contains("OUTCOME_UNKNOWN"));
     }
 
     @Test
     void theCallerIsSentToTheNextLeader() {
         leader.step(new LeaderEvent.Stopped<>(Fault.NOT_LEADER, "moved"));
-        assertThat(answers(), contains("NOT_LEADER"));
+        assertThat(responses(), contains("NOT_LEADER"));
     }
 }

@@ -35,7 +35,7 @@ final class IsrUpkeepTest {
         leader.step(fetched(2, 5, 0));
         assertThat(leader.proposed, contains(Set.of(1, 2)));
         leader.append("b", Headers.plain(1), Ack.ALL);
-        assertThat("the controller may have committed the larger set", leader.answers, not(hasKey("b")));
+        assertThat("the controller may have committed the larger set", leader.responses, not(hasKey("b")));
         leader.step(fetched(2, 6, 0));
         assertThat(leader.done("b").lastOffset(), is(5L));
         assertThat("one proposal at a time", leader.proposed.size(), is(1));
@@ -66,7 +66,7 @@ final class IsrUpkeepTest {
         UUID nextLife = new UUID(2, 2);
         leader.step(new LeaderEvent.FollowerFetched<>(3, nextLife, 7, 2, 0));
         leader.step(fetched(2, 8, 0));
-        assertThat("the proposed third has not got it any more", leader.answers, not(hasKey("b")));
+        assertThat("the proposed third has not got it any more", leader.responses, not(hasKey("b")));
         leader.step(new LeaderEvent.FollowerFetched<>(3, nextLife, 7, 8, 0));
         assertThat(leader.done("b").lastOffset(), is(7L));
     }
@@ -76,7 +76,7 @@ final class IsrUpkeepTest {
         Leader leader = leader(Set.of(1));
         leader.step(fetched(2, 0, 0));
         leader.append("a", Headers.plain(1), Ack.ALL);
-        leader.step(new LeaderEvent.IsrRefused<>(0, true, SECOND));
+        leader.step(new LeaderEvent.IsrRejected<>(0, true, SECOND));
         assertThat(leader.done("a").lastOffset(), is(0L));
         leader.step(fetched(2, 1, SECOND + 1));
         assertThat(leader.proposed.size(), is(1));
@@ -89,11 +89,11 @@ final class IsrUpkeepTest {
         Leader leader = leader(Set.of(1));
         leader.step(fetched(2, 0, 0));
         leader.append("a", Headers.plain(1), Ack.ALL);
-        leader.step(new LeaderEvent.IsrRefused<>(0, false, SECOND));
-        assertThat(leader.answers, not(hasKey("a")));
+        leader.step(new LeaderEvent.IsrRejected<>(0, false, SECOND));
+        assertThat(leader.responses, not(hasKey("a")));
         leader.step(fetched(3, 1, 3 * SECOND));
-        leader.step(new LeaderEvent.IsrRefused<>(0, true, 4 * SECOND));
-        assertThat("a later refusal says nothing of the first", leader.answers, not(hasKey("a")));
+        leader.step(new LeaderEvent.IsrRejected<>(0, true, 4 * SECOND));
+        assertThat("a later refusal says nothing of the first", leader.responses, not(hasKey("a")));
         leader.step(new LeaderEvent.IsrCommitted<>(new CommittedReplicas(1, Set.of(1), Set.of(1, 2, 3))));
         assertThat(leader.done("a").lastOffset(), is(0L));
     }
@@ -104,14 +104,14 @@ final class IsrUpkeepTest {
         Leader leader = leader(Set.of(1));
         leader.step(fetched(2, 0, 0));
         leader.append("a", Headers.plain(1), Ack.ALL);
-        leader.step(new LeaderEvent.IsrRefused<>(0, false, SECOND));
+        leader.step(new LeaderEvent.IsrRejected<>(0, false, SECOND));
         leader.proposed.clear();
         leader.step(new LeaderEvent.IsrReviewed<>(SECOND + 1, LAG));
         assertThat("not at once", leader.proposed, empty());
         leader.step(new LeaderEvent.IsrReviewed<>(2 * SECOND, LAG));
         assertThat(leader.proposed, contains(Set.of(1)));
-        leader.step(new LeaderEvent.IsrRefused<>(0, true, 2 * SECOND));
-        assertThat("the first may still be under way", leader.answers, not(hasKey("a")));
+        leader.step(new LeaderEvent.IsrRejected<>(0, true, 2 * SECOND));
+        assertThat("the first may still be under way", leader.responses, not(hasKey("a")));
         leader.step(new LeaderEvent.IsrReviewed<>(3 * SECOND, LAG));
         assertThat(leader.proposed, contains(Set.of(1), Set.of(1)));
         leader.step(new LeaderEvent.IsrCommitted<>(new CommittedReplicas(1, Set.of(1), Set.of(1, 2, 3))));
@@ -128,7 +128,7 @@ final class IsrUpkeepTest {
         assertThat(leader.proposed, empty());
         leader.step(new LeaderEvent.IsrReviewed<>(LAG + 1, LAG));
         assertThat(leader.proposed, contains(Set.of(1, 2)));
-        assertThat("still in the committed set", leader.answers, not(hasKey("a")));
+        assertThat("still in the committed set", leader.responses, not(hasKey("a")));
         leader.step(new LeaderEvent.IsrCommitted<>(new CommittedReplicas(1, Set.of(1, 2), Set.of(1, 2, 3))));
         assertThat(leader.done("a").lastOffset(), is(0L));
     }

@@ -20,7 +20,7 @@ final class Leader {
     static final UUID LIFE = new UUID(1, 1);
 
     final LeaderMachine<String> machine;
-    final Map<String, AppendAnswer> answers = new HashMap<>();
+    final Map<String, AppendResponse> responses = new HashMap<>();
     final List<String> order = new ArrayList<>();
     final List<AbortedTransaction> aborted = new ArrayList<>();
     final List<LeaderEffect<String>> last = new ArrayList<>();
@@ -64,19 +64,19 @@ final class Leader {
         machine.step(event, last);
         for (LeaderEffect<String> effect : last) {
             switch (effect) {
-                case LeaderEffect.Answer<String> a -> {
-                    answers.put(a.ticket(), a.answer());
+                case LeaderEffect.Response<String> a -> {
+                    responses.put(a.ticket(), a.response());
                     order.add(a.ticket());
                 }
                 case LeaderEffect.Admit<String> a -> requests.add(a.request());
                 case LeaderEffect.Aborted<String> a -> aborted.add(a.transaction());
-                case LeaderEffect.Force<String> f -> forces++;
+                case LeaderEffect.Flush<String> f -> forces++;
                 case LeaderEffect.Store<String> s -> {}
-                case LeaderEffect.Moved<String> m -> {}
+                case LeaderEffect.OffsetsChanged<String> m -> {}
                 case LeaderEffect.ProposeIsr<String> p -> proposed.add(p.isr());
                 case LeaderEffect.MoveStart<String> m -> {}
                 case LeaderEffect.StartConfirmed<String> m -> {}
-                case LeaderEffect.StartRefused<String> m -> {}
+                case LeaderEffect.StartRejected<String> m -> {}
             }
         }
     }
@@ -137,18 +137,18 @@ final class Leader {
     }
 
     void forcedTo(long offset) {
-        step(new LeaderEvent.Forced<>(offset));
+        step(new LeaderEvent.Flushed<>(offset));
     }
 
-    AppendAnswer.Done done(String ticket) {
-        return (AppendAnswer.Done) Objects.requireNonNull(answers.get(ticket), ticket);
+    AppendResponse.Done done(String ticket) {
+        return (AppendResponse.Done) Objects.requireNonNull(responses.get(ticket), ticket);
     }
 
-    Optional<Fault> refusal(String ticket) {
-        return answers.get(ticket) instanceof AppendAnswer.Refused r ? Optional.of(r.fault()) : Optional.empty();
+    Optional<Fault> rejection(String ticket) {
+        return responses.get(ticket) instanceof AppendResponse.Rejected r ? Optional.of(r.fault()) : Optional.empty();
     }
 
     Optional<Fault> unknown(String ticket) {
-        return answers.get(ticket) instanceof AppendAnswer.Unknown u ? Optional.of(u.fault()) : Optional.empty();
+        return responses.get(ticket) instanceof AppendResponse.Unknown u ? Optional.of(u.fault()) : Optional.empty();
     }
 }

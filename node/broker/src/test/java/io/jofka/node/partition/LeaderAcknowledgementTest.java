@@ -19,11 +19,11 @@ class LeaderAcknowledgementTest {
     void forcedAnswersAllOnlyAfterTheForce() {
         Leader leader = new Leader(Leader.forced());
         leader.append("a", Headers.plain(3), Ack.ALL);
-        assertThat(leader.answers, not(hasKey("a")));
+        assertThat(leader.responses, not(hasKey("a")));
         assertThat(leader.machine.highWatermark(), is(0L));
         assertThat(leader.forces, is(1));
         leader.forcedTo(3);
-        assertThat(leader.done("a"), equalTo(new AppendAnswer.Done(0, 2, -1, false)));
+        assertThat(leader.done("a"), equalTo(new AppendResponse.Done(0, 2, -1, false)));
         assertThat(leader.machine.highWatermark(), is(3L));
     }
 
@@ -63,9 +63,9 @@ class LeaderAcknowledgementTest {
     void positionsMoveBeforeTheAnswerSoThatWritersReadTheirWrites() {
         Leader leader = new Leader(Leader.replicated());
         leader.append("a", Headers.plain(2), Ack.ALL);
-        int moved = indexOf(leader.last, LeaderEffect.Moved.class);
-        int answer = indexOf(leader.last, LeaderEffect.Answer.class);
-        assertThat(moved >= 0 && moved < answer, is(true));
+        int moved = indexOf(leader.last, LeaderEffect.OffsetsChanged.class);
+        int response = indexOf(leader.last, LeaderEffect.Response.class);
+        assertThat(moved >= 0 && moved < response, is(true));
     }
 
     @Test
@@ -76,7 +76,7 @@ class LeaderAcknowledgementTest {
         assertThat(leader.machine.highWatermark(), is(0L));
         leader.step(new LeaderEvent.FollowerFetched<>(3, Leader.LIFE, 7, 4, 0));
         assertThat(leader.machine.highWatermark(), is(4L));
-        assertThat(leader.answers, not(hasKey("a")));
+        assertThat(leader.responses, not(hasKey("a")));
         leader.step(new LeaderEvent.FollowerFetched<>(3, Leader.LIFE, 7, 5, 0));
         assertThat(leader.done("a").lastOffset(), is(4L));
     }
@@ -107,7 +107,7 @@ class LeaderAcknowledgementTest {
         leader.append("a", Headers.plain(5), Ack.ALL);
         leader.step(new LeaderEvent.EpochRaised<>(9));
         leader.step(new LeaderEvent.FollowerFetched<>(2, Leader.LIFE, 7, 5, 0));
-        assertThat(leader.answers, not(hasKey("a")));
+        assertThat(leader.responses, not(hasKey("a")));
         leader.step(new LeaderEvent.FollowerFetched<>(2, Leader.LIFE, 9, 5, 0));
         assertThat(leader.done("a").baseOffset(), is(0L));
         leader.propose("b", Headers.plain(1), Ack.ALL);
@@ -133,7 +133,7 @@ class LeaderAcknowledgementTest {
     void tooFewInSyncRefuseAllAndStillTakeLeaderAck() {
         Leader leader = new Leader(new LeaderRules(false, 2, false), Set.of(1), 3, 0);
         leader.append("a", Headers.plain(1), Ack.ALL);
-        assertThat(leader.refusal("a"), equalTo(Optional.of(Fault.NOT_ENOUGH_REPLICAS)));
+        assertThat(leader.rejection("a"), equalTo(Optional.of(Fault.NOT_ENOUGH_REPLICAS)));
         leader.append("b", Headers.plain(1), Ack.LEADER);
         assertThat(leader.done("b").lastOffset(), is(0L));
         assertThat("too few hold it to be visible (KIP-966)", leader.machine.highWatermark(), is(0L));
@@ -151,7 +151,7 @@ class LeaderAcknowledgementTest {
         Leader leader = new Leader(Leader.forced());
         leader.append("a", Headers.plain(1), Ack.ALL);
         leader.step(new LeaderEvent.TimePassed<>(Leader.DEADLINE - 1));
-        assertThat(leader.answers, not(hasKey("a")));
+        assertThat(leader.responses, not(hasKey("a")));
         leader.step(new LeaderEvent.TimePassed<>(Leader.DEADLINE));
         assertThat(leader.unknown("a"), equalTo(Optional.of(Fault.OUTCOME_UNKNOWN)));
         leader.forcedTo(1);
@@ -165,11 +165,11 @@ class LeaderAcknowledgementTest {
         leader.propose("b", Headers.producer(9, 0, 2, 2), Ack.ALL);
         leader.propose("c", Headers.plain(1), Ack.LEADER);
         leader.step(new LeaderEvent.WriteFailed<>(Fault.DISK_FULL, "full", true));
-        assertThat(leader.refusal("b"), equalTo(Optional.of(Fault.DISK_FULL)));
-        assertThat(leader.refusal("c"), equalTo(Optional.of(Fault.DISK_FULL)));
+        assertThat(leader.rejection("b"), equalTo(Optional.of(Fault.DISK_FULL)));
+        assertThat(leader.rejection("c"), equalTo(Optional.of(Fault.DISK_FULL)));
         assertThat(leader.machine.logEndOffset(), is(2L));
         leader.append("d", Headers.producer(9, 0, 2, 2), Ack.ALL);
-        assertThat(leader.done("d"), equalTo(new AppendAnswer.Done(2, 3, -1, false)));
+        assertThat(leader.done("d"), equalTo(new AppendResponse.Done(2, 3, -1, false)));
     }
 
     @Test
@@ -200,7 +200,7 @@ class LeaderAcknowledgementTest {
         leader.step(new LeaderEvent.Proposed<>(
                 "a", List.of(Headers.plain(3), Headers.plain(2)), Ack.ALL, Leader.DEADLINE, 0));
         leader.written();
-        assertThat(leader.done("a"), equalTo(new AppendAnswer.Done(10, 14, -1, false)));
+        assertThat(leader.done("a"), equalTo(new AppendResponse.Done(10, 14, -1, false)));
     }
 
     @Test
@@ -217,15 +217,15 @@ class LeaderAcknowledgementTest {
     void deleteRecordsIsHeldWithinLogStartAndHighWatermark() {
         Leader leader = new Leader(Leader.forced());
         leader.append("a", Headers.plain(5), Ack.ALL);
-        leader.step(new LeaderEvent.StartAsked<>("d1", 1, Leader.DEADLINE));
-        assertThat(leader.last.getFirst() instanceof LeaderEffect.StartRefused<String>, is(true));
+        leader.step(new LeaderEvent.DeleteRequested<>("d1", 1, Leader.DEADLINE));
+        assertThat(leader.last.getFirst() instanceof LeaderEffect.StartRejected<String>, is(true));
         leader.forcedTo(5);
-        leader.step(new LeaderEvent.StartAsked<>("d2", 3, Leader.DEADLINE));
+        leader.step(new LeaderEvent.DeleteRequested<>("d2", 3, Leader.DEADLINE));
         assertThat(leader.last, contains(equalTo(new LeaderEffect.MoveStart<>("d2", 3))));
         leader.step(new LeaderEvent.StartMoved<>(3));
-        leader.step(new LeaderEvent.StartAsked<>("d3", 2, Leader.DEADLINE));
+        leader.step(new LeaderEvent.DeleteRequested<>("d3", 2, Leader.DEADLINE));
         assertThat(leader.last, contains(equalTo(new LeaderEffect.StartConfirmed<>("d3", 3))));
-        leader.step(new LeaderEvent.StartAsked<>("d4", -1, Leader.DEADLINE));
+        leader.step(new LeaderEvent.DeleteRequested<>("d4", -1, Leader.DEADLINE));
         assertThat(leader.last, contains(equalTo(new LeaderEffect.MoveStart<>("d4", 5))));
     }
 

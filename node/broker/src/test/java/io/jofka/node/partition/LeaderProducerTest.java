@@ -38,7 +38,7 @@ class LeaderProducerTest {
         send("a", 0, 0, 3);
         send("b", 0, 3, 2);
         send("a again", 0, 0, 3);
-        assertThat(leader.done("a again"), equalTo(new AppendAnswer.Done(0, 2, -1, true)));
+        assertThat(leader.done("a again"), equalTo(new AppendResponse.Done(0, 2, -1, true)));
         assertThat(leader.machine.logEndOffset(), is(5L));
     }
 
@@ -59,7 +59,7 @@ class LeaderProducerTest {
             send("b" + i, 0, i, 1);
         }
         send("old", 0, 0, 1);
-        assertThat(leader.refusal("old"), equalTo(Optional.of(Fault.DUPLICATE_SEQUENCE)));
+        assertThat(leader.rejection("old"), equalTo(Optional.of(Fault.DUPLICATE_SEQUENCE)));
     }
 
     @Test
@@ -69,15 +69,15 @@ class LeaderProducerTest {
         send("before it", 0, 9, 1);
         assertThat(
                 "it may never have been stored: success must not be claimed",
-                leader.refusal("before it"),
+                leader.rejection("before it"),
                 equalTo(Optional.of(Fault.SEQUENCE_GAP)));
     }
 
     @Test
-    void gapIsRefused() {
+    void gapIsRejected() {
         send("a", 0, 0, 3);
         send("b", 0, 4, 1);
-        assertThat(leader.refusal("b"), equalTo(Optional.of(Fault.SEQUENCE_GAP)));
+        assertThat(leader.rejection("b"), equalTo(Optional.of(Fault.SEQUENCE_GAP)));
         send("c", 0, 3, 1);
         assertThat(leader.done("c").baseOffset(), is(3L));
     }
@@ -86,14 +86,14 @@ class LeaderProducerTest {
     void overlapThatIsNoExactRetryIsRefused() {
         send("a", 0, 0, 3);
         send("b", 0, 0, 4);
-        assertThat(leader.refusal("b"), equalTo(Optional.of(Fault.SEQUENCE_GAP)));
+        assertThat(leader.rejection("b"), equalTo(Optional.of(Fault.SEQUENCE_GAP)));
     }
 
     /** KIP-360 lets it start anywhere; but then its second batch would stay before a first that was held up. */
     @Test
     void unknownProducerStartsAtZeroWhereNobodyWasForgotten() {
         send("second", 0, 3, 1);
-        assertThat(leader.refusal("second"), equalTo(Optional.of(Fault.SEQUENCE_GAP)));
+        assertThat(leader.rejection("second"), equalTo(Optional.of(Fault.SEQUENCE_GAP)));
         send("first", 0, 0, 3);
         send("second again", 0, 3, 1);
         assertThat(leader.done("second again").baseOffset(), is(3L));
@@ -112,18 +112,18 @@ class LeaderProducerTest {
     void lowerEpochIsFenced() {
         send("a", 1, 0, 1);
         send("b", 0, 1, 1);
-        assertThat(leader.refusal("b"), equalTo(Optional.of(Fault.FENCED_PRODUCER)));
+        assertThat(leader.rejection("b"), equalTo(Optional.of(Fault.FENCED_PRODUCER)));
     }
 
     @Test
     void higherEpochStartsAtZero() {
         send("a", 0, 0, 1);
         send("b", 1, 1, 1);
-        assertThat(leader.refusal("b"), equalTo(Optional.of(Fault.SEQUENCE_GAP)));
+        assertThat(leader.rejection("b"), equalTo(Optional.of(Fault.SEQUENCE_GAP)));
         send("c", 1, 0, 1);
         assertThat(leader.done("c").baseOffset(), is(1L));
         send("retry of the old epoch", 0, 0, 1);
-        assertThat(leader.refusal("retry of the old epoch"), equalTo(Optional.of(Fault.FENCED_PRODUCER)));
+        assertThat(leader.rejection("retry of the old epoch"), equalTo(Optional.of(Fault.FENCED_PRODUCER)));
     }
 
     @Test
@@ -151,10 +151,10 @@ class LeaderProducerTest {
         leader.propose("a", Headers.producer(P, 0, 0, 2), Ack.LEADER);
         leader.propose("a again", Headers.producer(P, 0, 0, 2), Ack.LEADER);
         leader.propose("b", Headers.producer(P, 0, 2, 1), Ack.LEADER);
-        assertThat(leader.answers, not(hasKey("a again")));
+        assertThat(leader.responses, not(hasKey("a again")));
         leader.written();
         assertThat(leader.order, contains("a", "a again", "b"));
-        assertThat(leader.done("a again"), equalTo(new AppendAnswer.Done(0, 1, -1, true)));
+        assertThat(leader.done("a again"), equalTo(new AppendResponse.Done(0, 1, -1, true)));
         assertThat(leader.done("b").baseOffset(), is(2L));
     }
 
@@ -163,7 +163,7 @@ class LeaderProducerTest {
         Leader forced = new Leader(Leader.forced());
         forced.append("a", Headers.producer(P, 0, 0, 1), Ack.ALL);
         forced.append("a again", Headers.producer(P, 0, 0, 1), Ack.ALL);
-        assertThat(forced.answers.isEmpty(), is(true));
+        assertThat(forced.responses.isEmpty(), is(true));
         forced.forcedTo(1);
         assertThat(forced.done("a").duplicate(), is(false));
         assertThat(forced.done("a again").duplicate(), is(true));
@@ -174,6 +174,6 @@ class LeaderProducerTest {
         leader.propose("a", Headers.producer(P, 0, 0, 2), Ack.ALL);
         leader.step(new LeaderEvent.WriteFailed<>(Fault.DISK_FULL, "full", true));
         send("a again", 0, 0, 2);
-        assertThat(leader.done("a again"), equalTo(new AppendAnswer.Done(0, 1, -1, false)));
+        assertThat(leader.done("a again"), equalTo(new AppendResponse.Done(0, 1, -1, false)));
     }
 }

@@ -41,7 +41,7 @@ final class LeaderStage implements Scenarios.Stage {
             case "commit" -> end(command, ControlRecord.Outcome.COMMIT, trace);
             case "abort" -> end(command, ControlRecord.Outcome.ABORT, trace);
             case "fetch" -> fetch(command, trace);
-            case "flushed" -> step(new LeaderEvent.Forced<>(Long.parseLong(command.subject())), trace);
+            case "flushed" -> step(new LeaderEvent.Flushed<>(Long.parseLong(command.subject())), trace);
             case "wait" -> {
                 nowNanos += ScenarioCommand.time(command.subject()).toNanos();
                 step(new LeaderEvent.TimePassed<>(nowNanos), trace);
@@ -147,9 +147,9 @@ final class LeaderStage implements Scenarios.Stage {
                                         batches.getFirst().baseOffset(),
                                         batches.getLast().lastOffset()),
                                 batches.getFirst().leaderEpoch());
-            case LeaderEffect.Moved<String>() -> offsets();
-            case LeaderEffect.Answer<String>(String ticket, AppendAnswer answer) -> text(ticket, answer);
-            case LeaderEffect.Force<String>(long offset) -> "flush up to " + offset;
+            case LeaderEffect.OffsetsChanged<String>() -> offsets();
+            case LeaderEffect.Response<String>(String ticket, AppendResponse response) -> text(ticket, response);
+            case LeaderEffect.Flush<String>(long offset) -> "flush up to " + offset;
             case LeaderEffect.ProposeIsr<String> proposal -> "propose to the controller: isr " + names(proposal.isr());
             case LeaderEffect.Admit<String> admit -> {
                 lastRequest = admit.request();
@@ -159,18 +159,18 @@ final class LeaderStage implements Scenarios.Stage {
                 "index as aborted: " + range(transaction.firstOffset(), transaction.lastOffset());
             case LeaderEffect.MoveStart<String> _,
                     LeaderEffect.StartConfirmed<String> _,
-                    LeaderEffect.StartRefused<String> _ -> effect.toString();
+                    LeaderEffect.StartRejected<String> _ -> effect.toString();
         };
     }
 
-    private String text(String ticket, AppendAnswer answer) {
-        return switch (answer) {
-            case AppendAnswer.Done done ->
+    private String text(String ticket, AppendResponse response) {
+        return switch (response) {
+            case AppendResponse.Done done ->
                 "acknowledge " + ticket + " at " + range(done.baseOffset(), done.lastOffset())
                         + (done.duplicate() ? ", a duplicate" : "");
-            case AppendAnswer.Refused(Fault fault, String detail) ->
+            case AppendResponse.Rejected(Fault fault, String detail) ->
                 "refuse " + ticket + ": " + fault + ". " + named(detail);
-            case AppendAnswer.Unknown unknown -> ticket + " may be stored or not: " + unknown.fault();
+            case AppendResponse.Unknown unknown -> ticket + " may be stored or not: " + unknown.fault();
         };
     }
 

@@ -44,7 +44,7 @@ class LeaderTransactionTest {
     void batchThatTheCoordinatorDoesNotAdmitIsRefused() {
         send("a", 1, 0);
         leader.step(new LeaderEvent.NotAdmitted<>(1, Fault.INVALID_TXN_STATE, "no transaction"));
-        assertThat(leader.refusal("a"), equalTo(Optional.of(Fault.INVALID_TXN_STATE)));
+        assertThat(leader.rejection("a"), equalTo(Optional.of(Fault.INVALID_TXN_STATE)));
         assertThat(leader.machine.isWaiting(), is(false));
     }
 
@@ -53,7 +53,7 @@ class LeaderTransactionTest {
         send("a", 1, 0);
         assertThat(leader.machine.isWaiting(), is(true));
         leader.step(new LeaderEvent.TimePassed<>(Leader.DEADLINE));
-        assertThat(leader.refusal("a"), equalTo(Optional.of(Fault.COORDINATOR_NOT_AVAILABLE)));
+        assertThat(leader.rejection("a"), equalTo(Optional.of(Fault.COORDINATOR_NOT_AVAILABLE)));
         leader.admit(1);
         assertThat(leader.machine.logEndOffset(), is(0L));
     }
@@ -62,7 +62,7 @@ class LeaderTransactionTest {
     void batchThatWaitsForTheCoordinatorIsRefusedWhenTheLeaderStops() {
         send("a", 1, 0);
         leader.step(new LeaderEvent.Stopped<>(Fault.NOT_LEADER, "another leads"));
-        assertThat(leader.refusal("a"), equalTo(Optional.of(Fault.NOT_LEADER)));
+        assertThat(leader.rejection("a"), equalTo(Optional.of(Fault.NOT_LEADER)));
     }
 
     /** Appended after the marker, it would hold back committed readers until the next transaction of the producer. */
@@ -142,7 +142,7 @@ class LeaderTransactionTest {
         begin("a", 1, 0, 1);
         send("b", 1, 1);
         leader.markHanging("late", 1, 0, 0);
-        assertThat(leader.refusal("late"), equalTo(Optional.of(Fault.INVALID_TXN_STATE)));
+        assertThat(leader.rejection("late"), equalTo(Optional.of(Fault.INVALID_TXN_STATE)));
         assertThat(leader.machine.lastStableOffset(), is(0L));
         leader.markHanging("abort", 1, 0, 1);
         assertThat(leader.done("abort").baseOffset(), is(2L));
@@ -183,7 +183,7 @@ class LeaderTransactionTest {
         leader.mark("abort", 1, 0, Outcome.ABORT);
         assertThat(leader.aborted, contains(new AbortedTransaction(1, 0, 1, 2)));
         assertThat(leader.last.get(0) instanceof LeaderEffect.Aborted<String>, is(true));
-        assertThat(leader.last.get(1) instanceof LeaderEffect.Moved<String>, is(true));
+        assertThat(leader.last.get(1) instanceof LeaderEffect.OffsetsChanged<String>, is(true));
     }
 
     @Test
@@ -214,7 +214,7 @@ class LeaderTransactionTest {
     void plainBatchWithinATransactionIsRefused() {
         begin("a", 1, 0, 1);
         leader.append("b", Headers.producer(1, 0, 1, 1), Ack.ALL);
-        assertThat(leader.refusal("b"), equalTo(Optional.of(Fault.INVALID_TXN_STATE)));
+        assertThat(leader.rejection("b"), equalTo(Optional.of(Fault.INVALID_TXN_STATE)));
     }
 
     @Test
@@ -223,7 +223,7 @@ class LeaderTransactionTest {
         leader.mark("abort", 1, 1, Outcome.ABORT);
         assertThat(leader.aborted.size(), is(1));
         send("b", 1, 1);
-        assertThat(leader.refusal("b"), equalTo(Optional.of(Fault.FENCED_PRODUCER)));
+        assertThat(leader.rejection("b"), equalTo(Optional.of(Fault.FENCED_PRODUCER)));
         leader.mark("late", 1, 0, Outcome.COMMIT);
         assertThat("it was ended before", leader.done("late").duplicate(), is(true));
         assertThat(leader.machine.logEndOffset(), is(2L));
@@ -233,7 +233,7 @@ class LeaderTransactionTest {
     void markerIsNotAppendedWhileTooFewReplicasAreInSync() {
         Leader alone = new Leader(new LeaderRules(false, 2, false), Set.of(1), 2, 0);
         alone.mark("abort", 1, 0, Outcome.ABORT);
-        assertThat(alone.refusal("abort"), equalTo(Optional.of(Fault.NOT_ENOUGH_REPLICAS)));
+        assertThat(alone.rejection("abort"), equalTo(Optional.of(Fault.NOT_ENOUGH_REPLICAS)));
         assertThat(alone.machine.logEndOffset(), is(0L));
     }
 
@@ -253,7 +253,7 @@ class LeaderTransactionTest {
         leader.step(new LeaderEvent.StartMoved<>(1));
         leader.mark("commit", 1, 1, Outcome.COMMIT);
         leader.append("second", Headers.producer(1, 1, 1, 1), Ack.ALL);
-        assertThat(leader.refusal("second"), equalTo(Optional.of(Fault.SEQUENCE_GAP)));
+        assertThat(leader.rejection("second"), equalTo(Optional.of(Fault.SEQUENCE_GAP)));
         leader.append("first", Headers.producer(1, 1, 0, 1), Ack.ALL);
         assertThat(leader.done("first").baseOffset(), is(2L));
     }

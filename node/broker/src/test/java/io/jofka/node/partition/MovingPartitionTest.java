@@ -21,7 +21,7 @@ final class MovingPartitionTest {
         leader.append("b", Headers.plain(1), Ack.ALL);
         assertThat(
                 "all count from the end of the move on",
-                leader.refusal("b"),
+                leader.rejection("b"),
                 is(Optional.of(Fault.NOT_ENOUGH_REPLICAS)));
     }
 }

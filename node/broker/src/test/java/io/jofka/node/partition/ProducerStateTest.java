@@ -122,10 +122,10 @@ class ProducerStateTest {
         assertThat(state.expire(1_000, 980), is(1));
         assertThat(state.entry(1), nullValue());
         assertThat(state.entry(2), notNullValue());
-        assertThat(sample().isForgetful(), is(false));
+        assertThat(sample().hasEvictedProducers(), is(false));
         ProducerState read = ProducerSnapshot.decode(ProducerSnapshot.encode(state, 22), 22, 100)
                 .orElseThrow();
-        assertThat(read.isForgetful(), is(true));
+        assertThat(read.hasEvictedProducers(), is(true));
     }
 
     @Test

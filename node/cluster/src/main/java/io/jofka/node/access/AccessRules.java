@@ -29,7 +29,7 @@ public record AccessRules(AclIndex acls, Set<String> superUsers, boolean allowIf
         this(acls, superUsers, allowIfNoAcl, true);
     }
 
-    private boolean isCovered(List<String> principals) {
+    private boolean defaultsApplyTo(List<String> principals) {
         return coversAnonymous || !principals.contains(ANONYMOUS);
     }
 
@@ -39,14 +39,14 @@ public record AccessRules(AclIndex acls, Set<String> superUsers, boolean allowIf
         if (superUser != null) {
             return superUser;
         }
-        AclRule acl = acls.deciding(principals, true, host, operation, resource);
-        if (acl != null && acl.permission() == Permission.ALLOW && !isCovered(principals)) {
-            acl = acls.deciding(principals, false, host, operation, resource);
+        AclRule acl = acls.findDecidingAcl(principals, true, host, operation, resource);
+        if (acl != null && acl.permission() == Permission.ALLOW && !defaultsApplyTo(principals)) {
+            acl = acls.findDecidingAcl(principals, false, host, operation, resource);
         }
         if (acl != null) {
             return new Verdict.Matched(acl);
         }
-        return allowIfNoAcl && isCovered(principals) && !acls.names(resource)
+        return allowIfNoAcl && defaultsApplyTo(principals) && !acls.hasAclFor(resource)
                 ? UNPROTECTED
                 : new Verdict.Missing(operation, resource);
     }
@@ -60,14 +60,14 @@ public record AccessRules(AclIndex acls, Set<String> superUsers, boolean allowIf
         if (superUser != null) {
             return superUser;
         }
-        AclRule acl = acls.allowingAny(principals, true, host, operation, type);
-        if (acl != null && !isCovered(principals)) {
-            acl = acls.allowingAny(principals, false, host, operation, type);
+        AclRule acl = acls.findAnyAllow(principals, true, host, operation, type);
+        if (acl != null && !defaultsApplyTo(principals)) {
+            acl = acls.findAnyAllow(principals, false, host, operation, type);
         }
         if (acl != null) {
             return new Verdict.Matched(acl);
         }
-        return allowIfNoAcl && isCovered(principals) && !acls.namesAll(type)
+        return allowIfNoAcl && defaultsApplyTo(principals) && !acls.hasWildcardAclFor(type)
                 ? UNPROTECTED
                 : new Verdict.Missing(operation, Resource.all(type));
     }

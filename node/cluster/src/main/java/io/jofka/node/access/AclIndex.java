@@ -44,12 +44,12 @@ public final class AclIndex {
     }
 
     public boolean contains(AclRule acl) {
-        return same(acl).contains(acl);
+        return aclsWithSamePattern(acl).contains(acl);
     }
 
     /** Returns an index that also has this ACL. */
     public AclIndex plus(AclRule acl) {
-        List<AclRule> same = same(acl);
+        List<AclRule> same = aclsWithSamePattern(acl);
         if (same.contains(acl)) {
             return this;
         }
@@ -60,7 +60,7 @@ public final class AclIndex {
 
     /** Returns an index without this ACL. */
     public AclIndex minus(AclRule acl) {
-        List<AclRule> same = same(acl);
+        List<AclRule> same = aclsWithSamePattern(acl);
         if (!same.contains(acl)) {
             return this;
         }
@@ -80,21 +80,21 @@ public final class AclIndex {
     }
 
     /** Whether any principal has an ACL that matches a resource. */
-    boolean names(Resource resource) {
+    boolean hasAclFor(Resource resource) {
         return counts.anyMatching(resource, _ -> true);
     }
 
     /** Whether any principal has an ACL for all resources of a type. */
-    boolean namesAll(ResourceType type) {
+    boolean hasWildcardAclFor(ResourceType type) {
         return counts.literalMatches(Resource.all(type), _ -> true);
     }
 
     /** Returns the ACL that decides an operation: a deny if there is one, else an allow. */
     @Nullable
-    AclRule deciding(
+    AclRule findDecidingAcl(
             List<String> principals, boolean withEverybody, String host, AclOperation operation, Resource resource) {
         Search search = new Search(host, operation);
-        for (PatternMap<List<AclRule>> acls : ofCaller(principals, withEverybody)) {
+        for (PatternMap<List<AclRule>> acls : aclsOfCaller(principals, withEverybody)) {
             if (acls.anyMatching(resource, search)) {
                 break;
             }
@@ -104,9 +104,9 @@ public final class AclIndex {
 
     /** Returns an ACL that allows an operation on resources of a type and that no deny covers completely. */
     @Nullable
-    AclRule allowingAny(
+    AclRule findAnyAllow(
             List<String> principals, boolean withEverybody, String host, AclOperation operation, ResourceType type) {
-        List<PatternMap<List<AclRule>>> own = ofCaller(principals, withEverybody);
+        List<PatternMap<List<AclRule>>> own = aclsOfCaller(principals, withEverybody);
         Search all = new Search(host, operation);
         for (PatternMap<List<AclRule>> acls : own) {
             if (acls.literalMatches(Resource.all(type), all)) {
@@ -118,18 +118,18 @@ public final class AclIndex {
         }
         for (PatternMap<List<AclRule>> acls : own) {
             List<AclRule> found = acls.firstOf(type, same -> {
-                AclRule acl = Search.deciding(same, host, operation);
-                return acl != null && acl.permission() == Permission.ALLOW && !isCovered(acl, own, host, operation);
+                AclRule acl = Search.selectAcl(same, host, operation);
+                return acl != null && acl.permission() == Permission.ALLOW && !isFullyDenied(acl, own, host, operation);
             });
             if (found != null) {
-                return Search.deciding(found, host, operation);
+                return Search.selectAcl(found, host, operation);
             }
         }
         return null;
     }
 
     /** Whether a deny matches every resource that an ACL matches. */
-    private static boolean isCovered(
+    private static boolean isFullyDenied(
             AclRule acl, List<PatternMap<List<AclRule>>> own, String host, AclOperation operation) {
         Search search = new Search(host, operation);
         return own.stream()
@@ -138,7 +138,7 @@ public final class AclIndex {
                         : acls.anyPrefixOf(acl.resource(), search));
     }
 
-    private List<PatternMap<List<AclRule>>> ofCaller(List<String> principals, boolean withEverybody) {
+    private List<PatternMap<List<AclRule>>> aclsOfCaller(List<String> principals, boolean withEverybody) {
         List<PatternMap<List<AclRule>>> own = new ArrayList<>(principals.size() + 1);
         if (withEverybody) {
             own.add(of(AclRule.EVERYBODY));
@@ -155,7 +155,7 @@ public final class AclIndex {
     }
 
     /** The ACLs that differ from this one only in host, operation or permission. */
-    private List<AclRule> same(AclRule acl) {
+    private List<AclRule> aclsWithSamePattern(AclRule acl) {
         List<AclRule> same = of(acl.principal()).get(acl.resource(), acl.pattern());
         return same == null ? List.of() : same;
     }
@@ -185,7 +185,7 @@ public final class AclIndex {
 
         @Override
         public boolean test(List<AclRule> same) {
-            AclRule found = deciding(same, host, operation);
+            AclRule found = selectAcl(same, host, operation);
             if (found == null) {
                 return false;
             }
@@ -196,10 +196,10 @@ public final class AclIndex {
             return denies;
         }
 
-        static @Nullable AclRule deciding(List<AclRule> same, String host, AclOperation operation) {
+        static @Nullable AclRule selectAcl(List<AclRule> same, String host, AclOperation operation) {
             AclRule allow = null;
             for (AclRule acl : same) {
-                if (acl.decides(operation, host)) {
+                if (acl.appliesTo(operation, host)) {
                     if (acl.permission() == Permission.DENY) {
                         return acl;
                     }

@@ -70,7 +70,7 @@ public record AclRule(
     }
 
     /** Whether this ACL decides an operation of a caller at an address, if principal and resource match. */
-    boolean decides(AclOperation requested, String address) {
+    boolean appliesTo(AclOperation requested, String address) {
         boolean covered = operation == requested
                 || operation == AclOperation.ALL
                 || (permission == Permission.ALLOW && operation.implies(requested));

@@ -24,7 +24,7 @@ public record Login(
         return new Login(Principal.user(user), mechanism, Optional.of(credential), List.of(), Long.MAX_VALUE);
     }
 
-    /** A login that somebody else vouches for, until a time. */
+    /** A login that was authenticated by a token or certificate, and expires at the given time. */
     public static Login until(long endMs, String user, String mechanism, List<String> groups) {
         return new Login(Principal.user(user), mechanism, Optional.empty(), groups, endMs);
     }

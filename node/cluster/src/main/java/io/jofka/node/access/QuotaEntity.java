@@ -10,7 +10,7 @@ import java.util.stream.Stream;
  * by user, client id and address.
  */
 public record QuotaEntity(Match user, Match clientId, Match ip) implements Comparable<QuotaEntity> {
-    /** What people write for {@link Kind#DEFAULT}, so nothing may have this name. */
+    /** The notation for {@link Kind#DEFAULT} in user input. It is therefore not a valid name. */
     public static final String ANY = "*";
 
     private static final Comparator<QuotaEntity> ORDER = Comparator.comparing(QuotaEntity::user)
@@ -51,10 +51,10 @@ public record QuotaEntity(Match user, Match clientId, Match ip) implements Compa
     }
 
     /** Whether quotas with this key can limit the entity. */
-    public boolean has(QuotaKey key) {
+    public boolean supports(QuotaKey key) {
         boolean client = user.kind() != Kind.IGNORED || clientId.kind() != Kind.IGNORED;
         boolean address = ip.kind() != Kind.IGNORED;
-        return client != address && address == key.isOfAddress();
+        return client != address && address == key.isIpQuota();
     }
 
     /** Why no quota can be set for this entity, as a sentence; empty if it is valid. */

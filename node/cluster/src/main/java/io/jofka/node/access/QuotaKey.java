@@ -27,7 +27,7 @@ public enum QuotaKey {
     }
 
     /** Whether this limits IP addresses; the others limit users and client ids. */
-    public boolean isOfAddress() {
+    public boolean isIpQuota() {
         return this == CONNECTION_CREATION_RATE;
     }
 

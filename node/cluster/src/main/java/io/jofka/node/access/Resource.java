@@ -13,7 +13,7 @@ public record Resource(ResourceType type, String name) implements Comparable<Res
         return new Resource(type, ANY_NAME);
     }
 
-    /** The same in every run, unlike that of an enum constant, so that collections keep their order. */
+    /** Avoids the enum's hash code, which differs between runs, so that iteration order is deterministic. */
     @Override
     public int hashCode() {
         return 31 * name.hashCode() + type.code();

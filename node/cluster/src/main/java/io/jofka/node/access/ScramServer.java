@@ -8,7 +8,7 @@ import java.util.Base64;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The server side of one SCRAM login (RFC 5802): {@link #first}, then {@link #last}, once each. Channel binding is not
+ * The server side of one SCRAM login (RFC 5802): {@link #handleClientFirst}, then {@link #handleClientFinal}, once each. Channel binding is not
  * offered. Confined to one thread.
  */
 public final class ScramServer {
@@ -38,7 +38,7 @@ public final class ScramServer {
     }
 
     /** Returns the challenge. An unknown user receives one, too, and fails in the next step. */
-    public byte[] first(byte[] message) throws AuthenticationFailure {
+    public byte[] handleClientFirst(byte[] message) throws AuthenticationFailure {
         // gs2-cbind-flag, [authzid], username, nonce [, extensions]
         String text = text(message);
         String[] parts = text.split(",", 5);
@@ -61,7 +61,7 @@ public final class ScramServer {
         }
         user = name;
         if (!parts[1].isEmpty() && !name(parts[1].substring(2)).equals(name)) {
-            throw new AuthenticationFailure(shown(name) + " must not log in as another user");
+            throw new AuthenticationFailure(describeUser(name) + " must not log in as another user");
         }
         String clientNonce = parts[3].substring(2);
         if (!isNonce(clientNonce)) {
@@ -69,15 +69,15 @@ public final class ScramServer {
         }
         ScramCredential credential = users.credential(name, mechanism).orElseGet(() -> users.decoy(name, mechanism));
         String nonce = clientNonce + serverNonce;
-        String answer = "r=" + nonce + ",s=" + credential.salt() + ",i=" + credential.iterations();
+        String response = "r=" + nonce + ",s=" + credential.salt() + ",i=" + credential.iterations();
         String header = parts[0] + "," + parts[1] + ",";
         challenge = new Challenge(
-                name, header, clientNonce, nonce, text.substring(header.length()) + "," + answer + ",", credential);
-        return answer.getBytes(StandardCharsets.UTF_8);
+                name, header, clientNonce, nonce, text.substring(header.length()) + "," + response + ",", credential);
+        return response.getBytes(StandardCharsets.UTF_8);
     }
 
     /** Verifies the proof and returns the server's signature. */
-    public byte[] last(byte[] message) throws AuthenticationFailure {
+    public byte[] handleClientFinal(byte[] message) throws AuthenticationFailure {
         Challenge asked = challenge;
         challenge = null;
         if (asked == null) {
@@ -113,7 +113,7 @@ public final class ScramServer {
         boolean proven = MessageDigest.isEqual(mechanism.hash(clientKey), credential.storedKeyBytes());
         if (!proven || users.credential(asked.user(), mechanism).isEmpty()) {
             throw new AuthenticationFailure(
-                    shown(asked.user()) + " is unknown for " + mechanism.text() + " or has another password");
+                    describeUser(asked.user()) + " is unknown for " + mechanism.text() + " or has another password");
         }
         login = Login.of(asked.user(), mechanism.text(), credential);
         return ("v=" + Base64.getEncoder().encodeToString(mechanism.hmac(credential.serverKeyBytes(), exchange)))
@@ -124,12 +124,12 @@ public final class ScramServer {
         return mechanism;
     }
 
-    /** The name that the client has sent; empty before {@link #first}. */
+    /** The name that the client has sent; empty before {@link #handleClientFirst}. */
     public String user() {
         return user;
     }
 
-    /** The result, after {@link #last}. */
+    /** The result, after {@link #handleClientFinal}. */
     public Login login() {
         if (login == null) {
             throw new IllegalStateException("the login is not complete");
@@ -171,7 +171,7 @@ public final class ScramServer {
         return escaped.replace("=2C", ",").replace("=3D", "=");
     }
 
-    private static String shown(String name) {
+    private static String describeUser(String name) {
         return "user '" + name + "'";
     }
 }

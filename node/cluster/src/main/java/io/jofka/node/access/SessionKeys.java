@@ -10,7 +10,7 @@ import org.pcollections.TreePMap;
  * others. A node creates a key each time it starts; its last ones stay valid. Immutable.
  */
 public final class SessionKeys {
-    private static final int KEPT = 3;
+    private static final int MAX_KEYS_PER_NODE = 3;
     private static final SessionKeys EMPTY = new SessionKeys(TreePMap.empty());
 
     private final TreePMap<Integer, List<String>> byNode;
@@ -40,7 +40,7 @@ public final class SessionKeys {
         keys.remove(key);
         keys.add(key);
         return new SessionKeys(byNode.plus(
-                node, List.copyOf(keys.subList(Math.max(0, keys.size() - KEPT), keys.size()))));
+                node, List.copyOf(keys.subList(Math.max(0, keys.size() - MAX_KEYS_PER_NODE), keys.size()))));
     }
 
     public SessionKeys without(int node) {

@@ -18,9 +18,9 @@ public record SessionTicket(String user, String credential, long beganMs, long e
     public static final long IDLE_MS = 15 * 60_000L;
 
     /** Time after the login at which a session ends in any case. */
-    public static final long LONGEST_MS = 12 * 60 * 60_000L;
+    public static final long MAX_LIFETIME_MS = 12 * 60 * 60_000L;
 
-    /** Spares most requests a new signature. */
+    /** Minimum age for renewal, so that most requests do not need a newly signed ticket. */
     private static final long RENEWED_AFTER_MS = 60_000;
 
     private static final String SEPARATOR = ".";
@@ -31,8 +31,8 @@ public record SessionTicket(String user, String credential, long beganMs, long e
         return new SessionTicket(user, credential, nowMs, nowMs + IDLE_MS, node, index);
     }
 
-    public boolean isOver(long nowMs) {
-        return nowMs >= endsMs || nowMs >= beganMs + LONGEST_MS;
+    public boolean isExpired(long nowMs) {
+        return nowMs >= endsMs || nowMs >= beganMs + MAX_LIFETIME_MS;
     }
 
     /** Whether the user should get a ticket that ends later. */

@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Whose rights limit the topics that a pattern matches. A group's coordinator matches patterns long after the request,
+ * The caller whose ACLs limit the topics that a pattern matches. A group's coordinator matches patterns long after the request,
  * so the scope is stored with the pattern, as text in front of it.
  *
  * @param allowIfNoAcl whether topics that no ACL names are visible
@@ -54,7 +54,7 @@ public record TopicScope(List<String> principals, String address, boolean allowI
     }
 
     /** Whether the principals may know of a topic. */
-    public boolean shows(AclIndex acls, String topic) {
+    public boolean canDescribe(AclIndex acls, String topic) {
         return new AccessRules(acls, Set.of(), allowIfNoAcl, coversAnonymous)
                 .decide(principals, address, AclOperation.DESCRIBE, new Resource(ResourceType.TOPIC, topic))
                 .allowed();

@@ -14,7 +14,7 @@ import org.pcollections.TreePMap;
 public final class UserTable {
     private static final UserTable EMPTY = new UserTable(TreePMap.empty(), "");
     public static final int MAX_NAME = 249;
-    /** Of the credentials that nodes compute. */
+    /** Salt length of the credentials that nodes compute from a password. */
     public static final int SALT_BYTES = 16;
 
     private static final int FINGERPRINT_BYTES = 16;
@@ -113,7 +113,7 @@ public final class UserTable {
                 Base64.getEncoder().encodeToString(salt),
                 Base64.getEncoder().encodeToString(secret),
                 Base64.getEncoder().encodeToString(secret),
-                neighbour(user).values().stream()
+                decoyTemplate(user).values().stream()
                         .mapToInt(ScramCredential::iterations)
                         .findFirst()
                         .orElse(ScramCredential.DEFAULT_ITERATIONS));
@@ -121,13 +121,13 @@ public final class UserTable {
 
     /** As many decoys as a real user has credentials, so that checking them takes as long. */
     public List<ScramCredential> decoys(String user) {
-        return neighbour(user).keySet().stream()
+        return decoyTemplate(user).keySet().stream()
                 .map(mechanism -> decoy(user, mechanism))
                 .toList();
     }
 
     /** The credentials of the user that a decoy imitates: tools differ in their mechanisms and iterations. */
-    private Map<ScramMechanism, ScramCredential> neighbour(String user) {
+    private Map<ScramMechanism, ScramCredential> decoyTemplate(String user) {
         String next = users.ceilingKey(user);
         return users.isEmpty() ? Map.of() : credentials(next == null ? users.firstKey() : next);
     }
@@ -136,7 +136,7 @@ public final class UserTable {
      * The credentials that a node has computed from one password: their salts have its length, and their iterations are
      * equal. Kafka's clients send longer salts.
      */
-    public Set<ScramMechanism> ofOnePassword(String user) {
+    public Set<ScramMechanism> mechanismsSharingPassword(String user) {
         Collection<ScramCredential> all = credentials(user).values();
         boolean together = all.size() > 1
                 && all.stream().allMatch(one -> one.saltBytes().length == SALT_BYTES)

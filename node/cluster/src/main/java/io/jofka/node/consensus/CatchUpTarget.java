@@ -16,14 +16,14 @@ record CatchUpTarget(int term, long end, Map<Integer, UUID> voters) {
      * Empty unless all other voters have answered, only a minority has lost its disks, the others have the same voter set,
      * and one of them leads the latest term that any of them knows.
      */
-    static Optional<CatchUpTarget> of(int self, Map<Integer, UUID> voters, Map<Integer, VoterHistory> answers) {
+    static Optional<CatchUpTarget> of(int self, Map<Integer, UUID> voters, Map<Integer, VoterHistory> responses) {
         int lost = 0;
         for (int node : voters.keySet()) {
-            VoterHistory answer = answers.get(node);
-            if (node == self || (answer != null && answer.past() != VoterHistory.Past.HISTORY)) {
+            VoterHistory response = responses.get(node);
+            if (node == self || (response != null && response.past() != VoterHistory.Past.HISTORY)) {
                 lost++;
-            } else if (answer == null
-                    || answer.details()
+            } else if (response == null
+                    || response.details()
                             .filter(known -> !known.voters().equals(voters))
                             .isPresent()) {
                 return Optional.empty();
@@ -32,10 +32,11 @@ record CatchUpTarget(int term, long end, Map<Integer, UUID> voters) {
         if (2 * lost > voters.size()) {
             return Optional.empty();
         }
-        int term = answers.values().stream().mapToInt(VoterHistory::term).max().orElse(0);
-        return answers.entrySet().stream()
-                .filter(answer -> answer.getValue().leader() == answer.getKey()
-                        && answer.getValue().term() == term)
+        int term =
+                responses.values().stream().mapToInt(VoterHistory::term).max().orElse(0);
+        return responses.entrySet().stream()
+                .filter(response -> response.getValue().leader() == response.getKey()
+                        && response.getValue().term() == term)
                 .findFirst()
                 .map(leader -> new CatchUpTarget(term, leader.getValue().logEnd(), voters));
     }

@@ -22,7 +22,7 @@ final class ChecksummedProperties {
 
     private ChecksummedProperties() {}
 
-    /** Reads the values; throws {@link UnusableMetadataFolderException} if the file is damaged. */
+    /** Reads the values; throws {@link UnusableMetadataDirectoryException} if the file is damaged. */
     static Map<String, String> read(Path file) throws IOException {
         if (Files.size(file) > MAX_BYTES) {
             throw damaged(file);
@@ -40,8 +40,8 @@ final class ChecksummedProperties {
         return values;
     }
 
-    private static UnusableMetadataFolderException damaged(Path file) {
-        return new UnusableMetadataFolderException("The file " + file + " is damaged. Nothing was changed.");
+    private static UnusableMetadataDirectoryException damaged(Path file) {
+        return new UnusableMetadataDirectoryException("The file " + file + " is damaged. Nothing was changed.");
     }
 
     static void write(Path file, Map<String, String> values) throws IOException {
@@ -60,20 +60,20 @@ final class ChecksummedProperties {
             channel.force(true);
         }
         Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-        forceName(file);
+        flushParentDirectory(file);
     }
 
     /** Makes the creation, renaming or deletion of a file or folder durable. */
-    static void forceName(Path path) throws IOException {
-        Path folder = path.toAbsolutePath().normalize().getParent();
-        if (folder != null) {
-            forceFolder(folder);
+    static void flushParentDirectory(Path path) throws IOException {
+        Path directory = path.toAbsolutePath().normalize().getParent();
+        if (directory != null) {
+            flushDirectory(directory);
         }
     }
 
     /** Flushes the entries of a folder. */
-    static void forceFolder(Path folder) throws IOException {
-        try (FileChannel channel = FileChannel.open(folder, StandardOpenOption.READ)) {
+    static void flushDirectory(Path directory) throws IOException {
+        try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
             channel.force(true);
         }
     }

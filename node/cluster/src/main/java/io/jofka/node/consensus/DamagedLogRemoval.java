@@ -20,54 +20,54 @@ final class DamagedLogRemoval {
     private DamagedLogRemoval() {}
 
     /** Returns the folder with the membership that it has afterwards. */
-    static MetadataFolder run(RaftConfig config, MetadataFolder folder, EventSink events) {
+    static MetadataDirectory run(RaftConfig config, MetadataDirectory folder, EventSink events) {
         // the others need a majority of their own to elect the leader that it catches up with
         boolean replaceable = !config.isVoter() || config.otherVoters().size() >= 2;
         try {
-            Optional<String> damage = replaceable ? damage(folder) : Optional.empty();
+            Optional<String> damage = replaceable ? findDamage(folder) : Optional.empty();
             if (damage.isEmpty()) {
                 removeSpareSnapshots(folder, events);
                 return folder;
             }
-            MetadataFolder lost = folder.with(MetadataFolder.Membership.LOST);
+            MetadataDirectory lost = folder.with(MetadataDirectory.Membership.LOST);
             Path aside = moveAside(folder);
-            String sentence = "The metadata log is damaged (" + damage.get() + "). It was moved to " + aside
+            String message = "The metadata log is damaged (" + damage.get() + "). It was moved to " + aside
                     + " and is fetched again from the controllers.";
-            report(events, sentence, damage.get());
+            report(events, message, damage.get());
             return lost;
         } catch (IOException e) {
             throw new UncheckedIOException("cannot check the metadata log: " + e.getMessage(), e);
         }
     }
 
-    private static Optional<String> damage(MetadataFolder folder) throws IOException {
+    private static Optional<String> findDamage(MetadataDirectory folder) throws IOException {
         Path log = RaftEngine.logDirectory(folder);
-        OptionalLong forced = forcedEnd(folder);
+        OptionalLong flushed = flushedEnd(folder);
         if (!Files.exists(log)) {
-            return forced.orElse(0) > 0 ? Optional.of("its folder is missing") : Optional.empty();
+            return flushed.orElse(0) > 0 ? Optional.of("its folder is missing") : Optional.empty();
         }
         Optional<String> ofLog =
                 missingRecords(folder).or(() -> SnapshotFiles.in(log).loss());
-        return ofLog.isPresent() ? ofLog : voteDamage(folder, forced);
+        return ofLog.isPresent() ? ofLog : voteDamage(folder, flushed);
     }
 
-    private static Optional<String> voteDamage(MetadataFolder folder, OptionalLong forced) throws IOException {
+    private static Optional<String> voteDamage(MetadataDirectory folder, OptionalLong flushed) throws IOException {
         Path vote = folder.directory().resolve(VoteFile.NAME);
         if (!Files.exists(vote)) {
             // a power failure can lose the flushed index of a log that has records
-            boolean hasHistory = forced.orElse(0) > 0 || RaftLogCheck.hasRecords(RaftEngine.logDirectory(folder));
+            boolean hasHistory = flushed.orElse(0) > 0 || RaftLogCheck.hasRecords(RaftEngine.logDirectory(folder));
             return hasHistory ? Optional.of("the vote file is missing") : Optional.empty();
         }
         try {
             var _ = ChecksummedProperties.read(vote);
             return Optional.empty();
-        } catch (UnusableMetadataFolderException | IOException e) {
+        } catch (UnusableMetadataDirectoryException | IOException e) {
             return Optional.of("the vote file is unreadable");
         }
     }
 
     /** Any node can do without damaged snapshots while its log still has their records. */
-    private static void removeSpareSnapshots(MetadataFolder folder, EventSink events) throws IOException {
+    private static void removeSpareSnapshots(MetadataDirectory folder, EventSink events) throws IOException {
         Path log = RaftEngine.logDirectory(folder);
         if (!Files.exists(log)) {
             return;
@@ -86,28 +86,28 @@ final class DamagedLogRemoval {
                                 + "; the log has its records.",
                         detail);
             }
-            ChecksummedProperties.forceFolder(aside);
-            ChecksummedProperties.forceFolder(log);
+            ChecksummedProperties.flushDirectory(aside);
+            ChecksummedProperties.flushDirectory(log);
         }
     }
 
-    private static Optional<String> missingRecords(MetadataFolder folder) throws IOException {
-        return RaftLogCheck.missingRecords(RaftEngine.logDirectory(folder), forcedEnd(folder));
+    private static Optional<String> missingRecords(MetadataDirectory folder) throws IOException {
+        return RaftLogCheck.missingRecords(RaftEngine.logDirectory(folder), flushedEnd(folder));
     }
 
-    private static OptionalLong forcedEnd(MetadataFolder folder) throws IOException {
-        try (ForcedIndexFile mark = ForcedIndexFile.open(folder.directory().resolve(ForcedIndexFile.NAME))) {
+    private static OptionalLong flushedEnd(MetadataDirectory folder) throws IOException {
+        try (FlushedIndexFile mark = FlushedIndexFile.open(folder.directory().resolve(FlushedIndexFile.NAME))) {
             return mark.read();
         }
     }
 
-    private static void report(EventSink events, String sentence, String detail) {
-        LOGGER.log(Level.WARNING, sentence);
-        events.publish("metadata.damaged", sentence, Map.of("detail", detail));
+    private static void report(EventSink events, String message, String detail) {
+        LOGGER.log(Level.WARNING, message);
+        events.publish("metadata.damaged", message, Map.of("detail", detail));
     }
 
-    /** The flushed index goes last: until then, a crash leaves the damage to be found again. */
-    private static Path moveAside(MetadataFolder folder) throws IOException {
+    /** Deletes the flushed index last, so that the damage is detected again after a crash during the move. */
+    private static Path moveAside(MetadataDirectory folder) throws IOException {
         Path directory = folder.directory();
         Path aside = Files.createTempDirectory(directory, "damaged-");
         Path log = RaftEngine.logDirectory(folder);
@@ -117,10 +117,10 @@ final class DamagedLogRemoval {
         if (Files.exists(log)) {
             Files.move(log, aside.resolve(log.getFileName()));
         }
-        ChecksummedProperties.forceFolder(aside);
-        ChecksummedProperties.forceFolder(directory);
-        Files.deleteIfExists(directory.resolve(ForcedIndexFile.NAME));
-        ChecksummedProperties.forceFolder(directory);
+        ChecksummedProperties.flushDirectory(aside);
+        ChecksummedProperties.flushDirectory(directory);
+        Files.deleteIfExists(directory.resolve(FlushedIndexFile.NAME));
+        ChecksummedProperties.flushDirectory(directory);
         return aside;
     }
 }

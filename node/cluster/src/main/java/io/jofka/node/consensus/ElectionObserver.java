@@ -35,11 +35,11 @@ final class ElectionObserver {
             request.topics().stream()
                     .flatMap(topic -> topic.partitions().stream())
                     .filter(partition -> !partition.preVote())
-                    .forEach(partition -> candidacy(partition.replicaEpoch()));
+                    .forEach(partition -> recordCandidacy(partition.replicaEpoch()));
         }
     }
 
-    private synchronized void candidacy(int term) {
+    private synchronized void recordCandidacy(int term) {
         if (term > vote.term()) {
             vote = new Vote(term, self);
             events.publish(
@@ -58,12 +58,12 @@ final class ElectionObserver {
             var requested = request.topics().getFirst().partitions().getFirst();
             var answered = response.topics().getFirst().partitions().getFirst();
             if (!requested.preVote()) {
-                voted(requested.replicaEpoch(), requested.replicaId(), answered.voteGranted());
+                recordVote(requested.replicaEpoch(), requested.replicaId(), answered.voteGranted());
             }
         }
     }
 
-    private synchronized void voted(int term, int candidate, boolean granted) {
+    private synchronized void recordVote(int term, int candidate, boolean granted) {
         if (granted && term >= vote.term()) {
             vote = new Vote(term, candidate);
         }

@@ -22,14 +22,14 @@ record EngineListener(MetadataLog.Listener listener, PendingCommits waiting) imp
             while (reader.hasNext()) {
                 Batch<byte[]> batch = reader.next();
                 if (!batch.records().isEmpty()) {
-                    listener.committed(batch.epoch(), numbered(batch));
+                    listener.committed(batch.epoch(), toIndexedRecords(batch));
                 }
-                waiting.committed(batch.lastOffset(), batch.epoch());
+                waiting.completeUpTo(batch.lastOffset(), batch.epoch());
             }
         }
     }
 
-    static List<MetadataLog.Committed> numbered(Batch<byte[]> batch) {
+    static List<MetadataLog.Committed> toIndexedRecords(Batch<byte[]> batch) {
         List<MetadataLog.Committed> records = new ArrayList<>(batch.records().size());
         long index = batch.baseOffset();
         for (byte[] record : batch.records()) {
@@ -52,7 +52,7 @@ record EngineListener(MetadataLog.Listener listener, PendingCommits waiting) imp
 
     @Override
     public void handleLeaderChange(LeaderAndEpoch leader) {
-        waiting.lost(leader.epoch(), "leadership was lost before the commit");
+        waiting.failBeforeTerm(leader.epoch(), "leadership was lost before the commit");
         listener.leader(leader.leaderId().orElse(-1), leader.epoch());
     }
 

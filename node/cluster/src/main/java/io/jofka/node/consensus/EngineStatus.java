@@ -28,7 +28,7 @@ final class EngineStatus {
         int nodeId = config.nodeId();
         KafkaRaftClient<byte[]> client = replica.client();
         LeaderAndEpoch leader = client.leaderAndEpoch();
-        Known members = leader.isLeader(nodeId) ? described(client, clock) : inLog(replica);
+        QuorumMembers members = leader.isLeader(nodeId) ? describeQuorum(client, clock) : membersFromLog(replica);
         return new QuorumView(
                 nodeId,
                 leader.epoch(),
@@ -40,12 +40,12 @@ final class EngineStatus {
                 checkpoint(replica));
     }
 
-    private record Known(List<QuorumView.Voter> voters, List<QuorumView.Voter> observers) {
-        private static final Known UNKNOWN = new Known(List.of(), List.of());
+    private record QuorumMembers(List<QuorumView.Voter> voters, List<QuorumView.Voter> observers) {
+        private static final QuorumMembers UNKNOWN = new QuorumMembers(List.of(), List.of());
     }
 
-    private static Known inLog(RaftReplica replica) {
-        return new Known(
+    private static QuorumMembers membersFromLog(RaftReplica replica) {
+        return new QuorumMembers(
                 replica.voters().entrySet().stream()
                         .map(voter -> new QuorumView.Voter(voter.getKey(), voter.getValue(), -1, -1, -1))
                         .toList(),
@@ -65,7 +65,7 @@ final class EngineStatus {
                 latest.get().offset() - 1, latest.get().epoch(), size));
     }
 
-    private static Known described(KafkaRaftClient<byte[]> client, Clock clock) {
+    private static QuorumMembers describeQuorum(KafkaRaftClient<byte[]> client, Clock clock) {
         DescribeQuorumRequestData request = new DescribeQuorumRequestData()
                 .setTopics(List.of(new DescribeQuorumRequestData.TopicData()
                         .setTopicName("__cluster_metadata")
@@ -73,25 +73,25 @@ final class EngineStatus {
         RaftRequest.Inbound inbound =
                 new RaftRequest.Inbound(VoterDirectory.LISTENER, 0, (short) 2, request, clock.wallMs());
         try {
-            RaftResponse.Outbound answer =
+            RaftResponse.Outbound response =
                     client.handle(inbound).toCompletableFuture().get(WAIT_MS, TimeUnit.MILLISECONDS);
-            if (answer.data() instanceof DescribeQuorumResponseData data
+            if (response.data() instanceof DescribeQuorumResponseData data
                     && data.errorCode() == 0
                     && !data.topics().isEmpty()) {
                 var partition = data.topics().getFirst().partitions().getFirst();
-                return new Known(
+                return new QuorumMembers(
                         partition.currentVoters().stream()
                                 .map(EngineStatus::voter)
                                 .toList(),
                         partition.observers().stream().map(EngineStatus::voter).toList());
             }
-            return Known.UNKNOWN;
+            return QuorumMembers.UNKNOWN;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return Known.UNKNOWN;
+            return QuorumMembers.UNKNOWN;
         } catch (ExecutionException | TimeoutException e) {
             LOGGER.log(System.Logger.Level.WARNING, "cannot get the quorum state from the Raft engine", e);
-            return Known.UNKNOWN;
+            return QuorumMembers.UNKNOWN;
         }
     }
 

@@ -11,7 +11,7 @@ import org.apache.kafka.raft.ReplicaKey;
 import org.apache.kafka.raft.VoterSet;
 import org.apache.kafka.raft.internals.KRaftControlRecordStateMachine;
 
-/** Reads the voters that an engine goes by. Its API tells their directory ids only on the leader. Thread-safe. */
+/** Reads the engine's voter set by reflection, since its API gives directory ids only on the leader. Thread-safe. */
 final class EngineVoters {
     private static final Field STATE = stateField();
 

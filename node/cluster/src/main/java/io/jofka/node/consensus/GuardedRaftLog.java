@@ -24,16 +24,16 @@ import org.apache.kafka.snapshot.RawSnapshotWriter;
  */
 final class GuardedRaftLog implements RaftLog {
     private final RaftLog log;
-    private final Mark mark;
+    private final FlushedIndexStore flushedIndex;
     private final RaftDamage damage;
 
     /** The first offset that this node has appended as the leader, and not flushed. */
     private long unflushedFrom = Long.MAX_VALUE;
 
-    private GuardedRaftLog(RaftLog log, Mark mark, RaftDamage damage) {
+    private GuardedRaftLog(RaftLog log, FlushedIndexStore mark, RaftDamage damage) {
         this.damage = damage;
         this.log = log;
-        this.mark = mark;
+        this.flushedIndex = mark;
     }
 
     /**
@@ -41,7 +41,7 @@ final class GuardedRaftLog implements RaftLog {
      * records that the leader will count as durable. Also truncates a log that ends before the latest snapshot, in case
      * the process was killed before it did.
      */
-    static GuardedRaftLog over(RaftLog log, Mark mark, RaftDamage damage) {
+    static GuardedRaftLog wrap(RaftLog log, FlushedIndexStore mark, RaftDamage damage) {
         GuardedRaftLog guarded = new GuardedRaftLog(log, mark, damage);
         if (guarded.endsBeforeSnapshot()) {
             guarded.truncateToLatestSnapshot();
@@ -50,8 +50,8 @@ final class GuardedRaftLog implements RaftLog {
         return guarded;
     }
 
-    /** Stores the index (exclusive) up to which the log was flushed, see {@link ForcedIndexFile}. */
-    interface Mark extends AutoCloseable {
+    /** Stores the index (exclusive) up to which the log was flushed, see {@link FlushedIndexFile}. */
+    interface FlushedIndexStore extends AutoCloseable {
         /** Reads the index; empty if unknown. */
         OptionalLong read() throws IOException;
 
@@ -59,17 +59,17 @@ final class GuardedRaftLog implements RaftLog {
         void write(long endIndex) throws IOException;
 
         /** Writes the index durably. */
-        void force(long endIndex) throws IOException;
+        void writeAndFlush(long endIndex) throws IOException;
 
         @Override
         void close() throws IOException;
     }
 
     /** Called before a truncation: if a power failure restored a larger index, the shorter log would look damaged. */
-    private void lowerMark(long endIndex) {
+    private void lowerFlushedIndex(long endIndex) {
         try {
             // never raise it: a follower may not have flushed the records that it truncates
-            mark.force(Math.min(endIndex, mark.read().orElse(0)));
+            flushedIndex.writeAndFlush(Math.min(endIndex, flushedIndex.read().orElse(0)));
         } catch (IOException e) {
             throw new UncheckedIOException("cannot write the flushed index of the metadata log", e);
         }
@@ -80,10 +80,10 @@ final class GuardedRaftLog implements RaftLog {
     }
 
     /** Stops one run of the engine; the log on disk is valid. */
-    static final class Shortened extends RuntimeException {
+    static final class LogTruncatedException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
-        Shortened(long from, long to) {
+        LogTruncatedException(long from, long to) {
             super("the metadata log was truncated from index " + from + " to " + to + ": restarting the Raft engine");
         }
     }
@@ -91,19 +91,19 @@ final class GuardedRaftLog implements RaftLog {
     @Override
     public void truncateTo(long offset) {
         long before = log.endOffset().offset();
-        lowerMark(offset);
+        lowerFlushedIndex(offset);
         log.truncateTo(offset);
         long after = log.endOffset().offset();
         if (after < before) {
             log.flush(true);
-            throw new Shortened(before, after);
+            throw new LogTruncatedException(before, after);
         }
     }
 
     @Override
     public boolean truncateToLatestSnapshot() {
         long before = log.endOffset().offset();
-        lowerMark(0);
+        lowerFlushedIndex(0);
         boolean truncated = log.truncateToLatestSnapshot();
         if (!truncated && endsBeforeSnapshot()) {
             // the engine's log compares terms first: it would keep an uncommitted tail with a later term, and the
@@ -115,7 +115,7 @@ final class GuardedRaftLog implements RaftLog {
         // the log has changed even if its end index is the same
         if (truncated && after <= before) {
             log.flush(true);
-            throw new Shortened(before, after);
+            throw new LogTruncatedException(before, after);
         }
         return truncated;
     }
@@ -193,7 +193,7 @@ final class GuardedRaftLog implements RaftLog {
         long end = log.endOffset().offset();
         log.flush(forceFlushActiveSegment);
         try {
-            mark.write(end);
+            flushedIndex.write(end);
         } catch (IOException e) {
             throw new UncheckedIOException("cannot write the flushed index of the metadata log", e);
         }
@@ -253,7 +253,7 @@ final class GuardedRaftLog implements RaftLog {
     public void close() {
         log.close();
         try {
-            mark.close();
+            flushedIndex.close();
         } catch (IOException e) {
             throw new UncheckedIOException("cannot close the flushed index of the metadata log", e);
         }

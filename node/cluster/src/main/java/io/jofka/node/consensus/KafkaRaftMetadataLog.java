@@ -39,7 +39,7 @@ public final class KafkaRaftMetadataLog implements MetadataLog {
     private final Clock clock;
     private final RandomSource random;
     private final ElectionObserver elections;
-    private volatile MetadataFolder folder;
+    private volatile MetadataDirectory directory;
     private final PendingCommits waiting = new PendingCommits();
     private final ReentrantLock engineLock = new ReentrantLock();
     private volatile @Nullable RaftEngine engine;
@@ -59,7 +59,7 @@ public final class KafkaRaftMetadataLog implements MetadataLog {
     /**
      * Opens the metadata folder, and formats it if it is new.
      *
-     * @throws UnusableMetadataFolderException if the folder cannot be used in its current state
+     * @throws UnusableMetadataDirectoryException if the folder cannot be used in its current state
      */
     public KafkaRaftMetadataLog(RaftConfig config, Network net, Clock clock, RandomSource random, EventSink events) {
         this.elections = new ElectionObserver(config.nodeId(), events);
@@ -67,32 +67,32 @@ public final class KafkaRaftMetadataLog implements MetadataLog {
         this.net = net;
         this.clock = clock;
         this.random = random;
-        this.folder = DamagedLogRemoval.run(config, MetadataFolder.open(config, random), events);
+        this.directory = DamagedLogRemoval.run(config, MetadataDirectory.open(config, random), events);
         net.serve(Network.Call.RAFT, (from, bytes) -> {
             RaftEngine running = engine;
             return running == null
                     ? CompletableFuture.failedFuture(new IllegalStateException("the metadata log is not running"))
                     : receive(running.replica(), from, bytes);
         });
-        net.serve(Network.Call.STANDING, (from, bytes) -> {
+        net.serve(Network.Call.VOTER_HISTORY, (from, bytes) -> {
             if (closed) {
                 throw new IllegalStateException("the metadata log is closing");
             }
             RaftEngine running = engine;
             VoterHistory history = VoterHistory.of(
-                    folder.membership(), folder.identity(), config, running == null ? null : running.replica());
-            return CompletableFuture.completedFuture(history.answerTo(bytes));
+                    directory.membership(), directory.identity(), config, running == null ? null : running.replica());
+            return CompletableFuture.completedFuture(history.encodeResponse(bytes));
         });
     }
 
-    /** A single node that is to grow first makes sure that the new controllers have not founded a cluster without it. */
+    /** A sole voter first checks that the sending controller has not bootstrapped a separate cluster. */
     private CompletableFuture<byte[]> receive(RaftReplica replica, int from, byte[] message) {
         if (!config.voters().contains(from) || !replica.voters().keySet().equals(Set.of(config.nodeId()))) {
             return replica.receive(message);
         }
-        return VoterHistory.request(net, List.of(from)).thenCompose(answers -> {
-            VoterHistory theirs = answers.get(from);
-            return theirs == null || replica.history().isFoundedApartFrom(config.nodeId(), theirs)
+        return VoterHistory.request(net, List.of(from)).thenCompose(responses -> {
+            VoterHistory theirs = responses.get(from);
+            return theirs == null || replica.history().isBootstrappedSeparately(config.nodeId(), theirs)
                     ? CompletableFuture.failedFuture(
                             new IllegalStateException("node " + from + " may belong to another cluster"))
                     : replica.receive(message);
@@ -101,11 +101,11 @@ public final class KafkaRaftMetadataLog implements MetadataLog {
 
     @Override
     public void start(Listener listener) {
-        if (folder.membership().isClear()) {
+        if (directory.membership().canStartWithoutRecovery()) {
             startEngine(listener);
         }
         AtomicBoolean hasFailed = new AtomicBoolean();
-        MembershipWatch watch = new MembershipWatch(config, net, clock, new Joining(listener), failure -> {
+        MembershipWatch watch = new MembershipWatch(config, net, clock, new RecoveryHost(listener), failure -> {
             if (!closed && hasFailed.compareAndSet(false, true)) {
                 listener.failed(failure);
             }
@@ -115,16 +115,16 @@ public final class KafkaRaftMetadataLog implements MetadataLog {
         thread.start();
     }
 
-    private final class Joining implements VoterRecovery.Host {
+    private final class RecoveryHost implements VoterRecovery.Host {
         private final Listener listener;
 
-        Joining(Listener listener) {
+        RecoveryHost(Listener listener) {
             this.listener = listener;
         }
 
         @Override
-        public MetadataFolder.Membership membership() {
-            return folder.membership();
+        public MetadataDirectory.Membership membership() {
+            return directory.membership();
         }
 
         @Override
@@ -134,10 +134,10 @@ public final class KafkaRaftMetadataLog implements MetadataLog {
         }
 
         @Override
-        public void found(int term) {
+        public void bootstrap(int term) {
             restartEngine(listener, () -> {
-                RaftReplica.skipVotes(new VoteFile(folder.directory()), term);
-                folder = folder.with(MetadataFolder.Membership.SETTLED);
+                RaftReplica.skipVotes(new VoteFile(directory.directory()), term);
+                directory = directory.with(MetadataDirectory.Membership.SETTLED);
             });
         }
 
@@ -147,14 +147,16 @@ public final class KafkaRaftMetadataLog implements MetadataLog {
                     System.Logger.Level.INFO,
                     "this node has no metadata, but the cluster has: it follows as an observer");
             restartEngine(
-                    listener, () -> folder = folder.with(MetadataFolder.Membership.GUEST, random.nextUuid(), lineage));
+                    listener,
+                    () -> directory = directory.with(MetadataDirectory.Membership.GUEST, random.nextUuid(), lineage));
         }
 
         @Override
         public void resume(UUID directoryId) {
             restartEngine(
                     listener,
-                    () -> folder = folder.with(MetadataFolder.Membership.SETTLED, directoryId, folder.lineage()));
+                    () -> directory =
+                            directory.with(MetadataDirectory.Membership.SETTLED, directoryId, directory.lineage()));
             LOGGER.log(System.Logger.Level.INFO, "this voter has caught up and can vote");
         }
     }
@@ -181,7 +183,7 @@ public final class KafkaRaftMetadataLog implements MetadataLog {
             }
             EngineListener forward = new EngineListener(listener, waiting);
             listener.loaded(-1, 0, Collections.emptyIterator());
-            RaftEngine started = open(forward, (message, cause) -> ended(listener, message, cause));
+            RaftEngine started = open(forward, (message, cause) -> handleEngineFault(listener, message, cause));
             engine = started;
             started.start();
         } finally {
@@ -195,28 +197,28 @@ public final class KafkaRaftMetadataLog implements MetadataLog {
      */
     private RaftEngine open(EngineListener forward, FaultHandler faults) {
         try {
-            return new RaftEngine(config, folder, net, clock, elections, forward, faults);
+            return new RaftEngine(config, directory, net, clock, elections, forward, faults);
         } catch (IllegalStateException | KafkaException e) {
             Optional<String> snapshot =
-                    SnapshotFiles.in(RaftEngine.logDirectory(folder)).loss();
+                    SnapshotFiles.in(RaftEngine.logDirectory(directory)).loss();
             if (snapshot.isPresent()) {
-                throw new UnusableMetadataFolderException(
-                        "The metadata in " + RaftEngine.logDirectory(folder) + " cannot be loaded: " + snapshot.get()
+                throw new UnusableMetadataDirectoryException(
+                        "The metadata in " + RaftEngine.logDirectory(directory) + " cannot be loaded: " + snapshot.get()
                                 + ". Restore the folder, or start with an empty one if other controllers have the log.");
             }
             if (e instanceof KafkaException) {
                 throw e;
             }
             LOGGER.log(System.Logger.Level.WARNING, "ignoring the stored vote of this node", e);
-            VoteFile vote = new VoteFile(folder.directory());
+            VoteFile vote = new VoteFile(directory.directory());
             vote.readElectionState().ifPresent(state -> RaftReplica.skipVotes(vote, state.epoch()));
-            return new RaftEngine(config, folder, net, clock, elections, forward, faults);
+            return new RaftEngine(config, directory, net, clock, elections, forward, faults);
         }
     }
 
-    private RuntimeException ended(Listener listener, String message, Throwable cause) {
+    private RuntimeException handleEngineFault(Listener listener, String message, Throwable cause) {
         for (Throwable step = cause; step != null; step = step.getCause()) {
-            if (step instanceof GuardedRaftLog.Shortened shortened) {
+            if (step instanceof GuardedRaftLog.LogTruncatedException shortened) {
                 LOGGER.log(System.Logger.Level.INFO, shortened.getMessage());
                 Thread.ofPlatform().name("jofka-metadata-restart").start(() -> restart(listener));
                 return shortened;
@@ -225,9 +227,9 @@ public final class KafkaRaftMetadataLog implements MetadataLog {
         boolean stateError = cause instanceof IllegalArgumentException || cause instanceof IllegalStateException;
         RaftEngine failed = engine;
         boolean isJoining = failed != null
-                && folder.membership() == MetadataFolder.Membership.GUEST
+                && directory.membership() == MetadataDirectory.Membership.GUEST
                 && config.isVoter()
-                && !failed.replica().votes();
+                && !failed.replica().isActiveVoter();
         if (stateError && (isJoining || restarts.incrementAndGet() <= MAX_RESTARTS)) {
             LOGGER.log(System.Logger.Level.WARNING, "restarting the Raft engine: {0}", cause.getMessage());
             Thread.ofPlatform().name("jofka-metadata-restart").start(() -> {
@@ -238,7 +240,7 @@ public final class KafkaRaftMetadataLog implements MetadataLog {
             return new IllegalStateException(message, cause);
         }
         if (!closed) {
-            waiting.lost(Integer.MAX_VALUE, "the metadata log failed");
+            waiting.failBeforeTerm(Integer.MAX_VALUE, "the metadata log failed");
             listener.failed(cause);
         }
         return new IllegalStateException(message, cause);
@@ -246,7 +248,7 @@ public final class KafkaRaftMetadataLog implements MetadataLog {
 
     private void restart(Listener listener) {
         try {
-            restartEngine(listener, () -> waiting.lost(Integer.MAX_VALUE, "the Raft engine was restarted"));
+            restartEngine(listener, () -> waiting.failBeforeTerm(Integer.MAX_VALUE, "the Raft engine was restarted"));
         } catch (RuntimeException e) {
             listener.failed(e);
         }
@@ -274,7 +276,7 @@ public final class KafkaRaftMetadataLog implements MetadataLog {
         RaftEngine running = engine;
         return running == null
                 ? CompletableFuture.completedFuture(VoterOutcome.NOT_LEADER)
-                : VoterChanges.ask(running.replica(), change);
+                : VoterChanges.submit(running.replica(), change);
     }
 
     @Override
@@ -311,11 +313,11 @@ public final class KafkaRaftMetadataLog implements MetadataLog {
     }
 
     @Override
-    public Pulse pulse() {
+    public RaftState raftState() {
         RaftEngine running = engine;
         return running == null
-                ? new Pulse(0, -1, -1, config.isVoter() ? Role.FOLLOWER : Role.OBSERVER, 0, 0)
-                : running.replica().pulse();
+                ? new RaftState(0, -1, -1, config.isVoter() ? Role.FOLLOWER : Role.OBSERVER, 0, 0)
+                : running.replica().raftState();
     }
 
     @Override
@@ -335,17 +337,17 @@ public final class KafkaRaftMetadataLog implements MetadataLog {
     @Override
     public Optional<String> damage() {
         RaftEngine running = engine;
-        return running == null ? Optional.empty() : running.log().damage().found();
+        return running == null ? Optional.empty() : running.log().damage().currentDamage();
     }
 
     @Override
     public UUID directoryId() {
-        return folder.directoryId();
+        return directory.directoryId();
     }
 
     @Override
     public String clusterId() {
-        return folder.clusterId();
+        return directory.clusterId();
     }
 
     @Override
@@ -356,8 +358,8 @@ public final class KafkaRaftMetadataLog implements MetadataLog {
         if (thread != null) {
             thread.close();
         }
-        waiting.lost(Integer.MAX_VALUE, "the node is shutting down");
-        folder.unlock();
+        waiting.failBeforeTerm(Integer.MAX_VALUE, "the node is shutting down");
+        directory.unlock();
     }
 
     private void stopEngine() {

@@ -61,16 +61,16 @@ final class MembershipWatch {
         nextCheckNanos = clock.nanos() + CHECK_NANOS;
         VoterHistory own = running.history();
         var _ = VoterHistory.request(net, config.otherVoters())
-                .thenAccept(answers -> answers.forEach((node, theirs) -> compare(own, node, theirs)));
+                .thenAccept(responses -> responses.forEach((node, theirs) -> compare(own, node, theirs)));
     }
 
     private void compare(VoterHistory own, int node, VoterHistory theirs) {
-        boolean isSingle = own.isFoundedApartFrom(config.nodeId(), theirs);
+        boolean isSingle = own.isBootstrappedSeparately(config.nodeId(), theirs);
         if (theirs.lineage() > own.lineage()) {
-            failed.accept(new UnusableMetadataFolderException("The metadata in " + config.directory()
+            failed.accept(new UnusableMetadataDirectoryException("The metadata in " + config.directory()
                     + " is from before 'jofka raft recover' at " + Instant.ofEpochMilli(theirs.lineage())
                     + ". Move that folder away, keep the folder 'log' beside it, and start the node again."));
-        } else if (isSingle || theirs.isFoundedApartFrom(node, own)) {
+        } else if (isSingle || theirs.isBootstrappedSeparately(node, own)) {
             LOGGER.log(
                     System.Logger.Level.ERROR,
                     "this node and node " + node

@@ -57,7 +57,7 @@ public interface MetadataLog extends AutoCloseable {
     QuorumView status();
 
     /** A cheap summary of the engine's state, for callers that poll every second. */
-    Pulse pulse();
+    RaftState raftState();
 
     /**
      * Writes a snapshot of the state up to and including {@code index} and deletes the log before it. Returns false if
@@ -125,7 +125,7 @@ public interface MetadataLog extends AutoCloseable {
     }
 
     /** {@code leader} and {@code votedFor} are -1 if there is none; offsets are exclusive. */
-    record Pulse(int term, int leader, int votedFor, Role role, long logEndOffset, long committedOffset) {}
+    record RaftState(int term, int leader, int votedFor, Role role, long logEndOffset, long committedOffset) {}
 
     /** A committed record and its index. */
     record Committed(long index, byte[] bytes) {}

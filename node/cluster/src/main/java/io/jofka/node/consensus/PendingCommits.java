@@ -26,7 +26,7 @@ final class PendingCommits {
     }
 
     /** Completes the appends up to {@code index}, which were committed in {@code term}. */
-    void committed(long index, int term) {
+    void completeUpTo(long index, int term) {
         TreeMap<Long, Append> ready = new TreeMap<>();
         synchronized (this) {
             Map<Long, Append> head = byIndex.headMap(index, true);
@@ -44,7 +44,7 @@ final class PendingCommits {
     }
 
     /** Fails all pending appends of terms before {@code term}. */
-    void lost(int term, String why) {
+    void failBeforeTerm(int term, String why) {
         List<Append> lost;
         synchronized (this) {
             lost = byIndex.values().stream()

@@ -35,20 +35,20 @@ public final class QuorumReset implements AutoCloseable {
 
     private static final long INDEX_MARGIN = 1_000_000_000;
 
-    private final MetadataFolder folder;
+    private final MetadataDirectory folder;
     private final Clock clock;
     private final KafkaScheduler scheduler = new KafkaScheduler(1, true, "jofka-metadata-");
     private final GuardedRaftLog log;
 
-    /** @throws UnusableMetadataFolderException if the folder is in use, is another node's or has no metadata */
+    /** @throws UnusableMetadataDirectoryException if the folder is in use, is another node's or has no metadata */
     public QuorumReset(RaftConfig config, Clock clock, RandomSource random) {
-        if (!MetadataFolder.isFormatted(config.directory())
+        if (!MetadataDirectory.isFormatted(config.directory())
                 || !Files.exists(config.directory().resolve(RaftEngine.LOG.toString()))) {
-            throw new UnusableMetadataFolderException("The folder " + config.directory()
+            throw new UnusableMetadataDirectoryException("The folder " + config.directory()
                     + " has no metadata. Check jofka.data-dir, or use another node.");
         }
         this.clock = clock;
-        folder = MetadataFolder.open(config, random);
+        folder = MetadataDirectory.open(config, random);
         scheduler.startup();
         try {
             log = RaftEngine.openLog(config, RaftEngine.logDirectory(folder), new EngineTime(clock), scheduler);
@@ -59,21 +59,21 @@ public final class QuorumReset implements AutoCloseable {
     }
 
     /** Sets the files of an unusable folder aside, and leaves one with an empty log. */
-    public static void replaceFolder(RaftConfig config, String clusterId, RandomSource random) {
+    public static void replaceDirectory(RaftConfig config, String clusterId, RandomSource random) {
         try {
             Path directory = Files.createDirectories(config.directory());
-            try (FileChannel lock = MetadataFolder.lock(directory);
+            try (FileChannel lock = MetadataDirectory.lock(directory);
                     Stream<Path> files = Files.list(directory)) {
                 List<Path> old = files.filter(
-                                file -> !file.endsWith(MetadataFolder.LOCK) && !file.endsWith("lost+found"))
+                                file -> !file.endsWith(MetadataDirectory.LOCK) && !file.endsWith("lost+found"))
                         .toList();
                 Path aside = Files.createTempDirectory(directory, "before-recovery-");
                 for (Path file : old) {
                     Files.move(file, aside.resolve(file.getFileName()));
                 }
-                var lost = MetadataFolder.Membership.LOST;
+                var lost = MetadataDirectory.Membership.LOST;
                 Files.createDirectory(RaftEngine.logDirectory(
-                        new MetadataFolder(directory, clusterId, 0, config.nodeId(), random.nextUuid(), lost, lock)
+                        new MetadataDirectory(directory, clusterId, 0, config.nodeId(), random.nextUuid(), lost, lock)
                                 .with(lost)));
             }
         } catch (IOException e) {
@@ -104,7 +104,7 @@ public final class QuorumReset implements AutoCloseable {
             long end =
                     read(log.read(next, Isolation.UNCOMMITTED, KafkaRaftClient.MAX_BATCH_SIZE_BYTES).records, target);
             if (end <= next) {
-                throw new UnusableMetadataFolderException("The metadata log is damaged at index " + next + ".");
+                throw new UnusableMetadataDirectoryException("The metadata log is damaged at index " + next + ".");
             }
             next = end;
         }
@@ -122,7 +122,7 @@ public final class QuorumReset implements AutoCloseable {
                 new LogContext())) {
             while (batches.hasNext()) {
                 Batch<byte[]> batch = batches.next();
-                EngineListener.numbered(batch).forEach(target);
+                EngineListener.toIndexedRecords(batch).forEach(target);
                 end = batch.lastOffset() + 1;
             }
         }
@@ -140,7 +140,7 @@ public final class QuorumReset implements AutoCloseable {
             copyFiles();
             // first, so that the new voter set can never reach a node of the old lineage
             var _ = folder.with(
-                    MetadataFolder.Membership.SETTLED,
+                    MetadataDirectory.Membership.SETTLED,
                     folder.directoryId(),
                     Math.max(folder.lineage() + 1, clock.wallMs()));
             RaftReplica.skipVotes(vote, term);
@@ -150,7 +150,7 @@ public final class QuorumReset implements AutoCloseable {
                             List.of(folder.nodeId()), folder.clusterId(), folder.nodeId(), folder.directoryId()),
                     FileRawSnapshotWriter.create(directory, new OffsetAndEpoch(lastIndex + INDEX_MARGIN, term)),
                     records);
-            ChecksummedProperties.forceFolder(directory);
+            ChecksummedProperties.flushDirectory(directory);
         } catch (IOException e) {
             throw new UncheckedIOException("Cannot write to " + folder.directory() + ": " + e.getMessage(), e);
         }
@@ -164,7 +164,7 @@ public final class QuorumReset implements AutoCloseable {
             try (Stream<Path> files = Files.list(directory)) {
                 for (Path file : files.filter(Files::isRegularFile).toList()) {
                     // closing another descriptor of the lock file would release the lock
-                    if (!file.endsWith(MetadataFolder.LOCK)) {
+                    if (!file.endsWith(MetadataDirectory.LOCK)) {
                         Files.copy(file, target.resolve(file.getFileName()));
                     }
                 }

@@ -29,7 +29,7 @@ final class RaftChannel implements NetworkChannel {
 
     private final Network net;
     private final ElectionObserver elections;
-    private final IntConsumer refused;
+    private final IntConsumer rejected;
     private final int fetchWaitMs;
     private final AtomicInteger correlation = new AtomicInteger();
     private volatile Succession succession = new Succession(-1, -1);
@@ -40,15 +40,15 @@ final class RaftChannel implements NetworkChannel {
     private record Succession(int term, int successor) {}
 
     /**
-     * @param refused called with the id of each node that refuses a connection
+     * @param rejected called with the id of each node that refuses a connection
      * @param fetchWaitMs maximum time in ms that a leader may hold a fetch while it has no new records. A pause of the
      *     leader triggers an election if it takes the rest of the fetch timeout
      */
-    RaftChannel(Network net, ElectionObserver elections, IntConsumer refused, int fetchWaitMs) {
+    RaftChannel(Network net, ElectionObserver elections, IntConsumer rejected, int fetchWaitMs) {
         this.fetchWaitMs = fetchWaitMs;
         this.net = net;
         this.elections = elections;
-        this.refused = refused;
+        this.rejected = rejected;
     }
 
     @Override
@@ -65,11 +65,11 @@ final class RaftChannel implements NetworkChannel {
             fetch.setMaxWaitMs(Math.min(fetch.maxWaitMs(), fetchWaitMs));
         }
         if (data instanceof EndQuorumEpochRequestData end) {
-            order(end, succession);
+            preferSuccessor(end, succession);
             end.topics().stream()
                     .flatMap(topic -> topic.partitions().stream())
                     .findFirst()
-                    .ifPresent(partition -> nameLeader(end, partition.leaderId()));
+                    .ifPresent(partition -> addLeaderEndpoint(end, partition.leaderId()));
         }
         int node = VoterDirectory.id(request.destination());
         return net.call(node, Network.Call.RAFT, RaftWire.request(data), TIMEOUT_MS)
@@ -82,11 +82,11 @@ final class RaftChannel implements NetworkChannel {
      * Makes this node the only preferred candidate when the term ends, so that the other voters wait for a whole
      * election timeout. The engine would list all voters by their log end offset.
      */
-    void succeed(int term, int successor) {
+    void setSuccessor(int term, int successor) {
         succession = new Succession(term, successor);
     }
 
-    private static void order(EndQuorumEpochRequestData end, Succession wanted) {
+    private static void preferSuccessor(EndQuorumEpochRequestData end, Succession wanted) {
         for (EndQuorumEpochRequestData.TopicData topic : end.topics()) {
             for (EndQuorumEpochRequestData.PartitionData partition : topic.partitions()) {
                 var successor = partition.preferredCandidates().stream()
@@ -100,7 +100,7 @@ final class RaftChannel implements NetworkChannel {
     }
 
     /** Notes whether a leader that resigns names this node as the first candidate. */
-    void resigned(EndQuorumEpochRequestData end, int self) {
+    void onLeaderResigned(EndQuorumEpochRequestData end, int self) {
         end.topics().stream()
                 .flatMap(topic -> topic.partitions().stream())
                 .filter(partition -> !partition.preferredCandidates().isEmpty()
@@ -135,7 +135,7 @@ final class RaftChannel implements NetworkChannel {
      * Adds the leader's address, which the engine omits: a voter that has lost its log would look it up in an empty
      * voter set and fail.
      */
-    private static void nameLeader(EndQuorumEpochRequestData end, int leader) {
+    private static void addLeaderEndpoint(EndQuorumEpochRequestData end, int leader) {
         var address = VoterDirectory.address(leader);
         end.leaderEndpoints()
                 .add(new EndQuorumEpochRequestData.LeaderEndpoint()
@@ -146,8 +146,8 @@ final class RaftChannel implements NetworkChannel {
 
     private Errors error(int node, Throwable failure) {
         Throwable cause = failure.getCause() == null ? failure : failure.getCause();
-        if (cause instanceof Network.Refused) {
-            refused.accept(node);
+        if (cause instanceof Network.PortClosed) {
+            rejected.accept(node);
         }
         // the engine handles all errors alike, but logs any other as unexpected
         return Errors.BROKER_NOT_AVAILABLE;
@@ -183,7 +183,7 @@ final class RaftChannel implements NetworkChannel {
                 .setTopics(List.of(new EndQuorumEpochRequestData.TopicData()
                         .setTopicName(RaftEngine.LOG.topic())
                         .setPartitions(List.of(partition))));
-        nameLeader(data, from);
+        addLeaderEndpoint(data, from);
         return new RaftRequest.Inbound(
                 VoterDirectory.LISTENER, 0, ApiKeys.END_QUORUM_EPOCH.latestVersion(), data, nowMs);
     }

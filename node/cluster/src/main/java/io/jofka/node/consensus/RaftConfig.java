@@ -26,11 +26,11 @@ public record RaftConfig(
     /** Leaves room to add replacements to five voters before the old ones are removed. */
     public static final int MAX_VOTERS = 7;
 
-    private static final int LEAST_SEGMENT = 8 << 20;
+    private static final int MIN_SEGMENT_BYTES = 8 << 20;
 
     public RaftConfig {
         voters = List.copyOf(voters);
-        if (nodeId < 0 || electionMs < 50 || fetchMs < 50 || segmentBytes < LEAST_SEGMENT || voters.isEmpty()) {
+        if (nodeId < 0 || electionMs < 50 || fetchMs < 50 || segmentBytes < MIN_SEGMENT_BYTES || voters.isEmpty()) {
             throw new IllegalArgumentException("Raft configuration out of range");
         }
         if (clusterId.isEmpty() && !voters.equals(List.of(nodeId))) {
@@ -39,7 +39,7 @@ public record RaftConfig(
     }
 
     public static RaftConfig defaults(Path directory, int nodeId) {
-        return new RaftConfig(directory, nodeId, "", List.of(nodeId), 1_000, 2_000, LEAST_SEGMENT);
+        return new RaftConfig(directory, nodeId, "", List.of(nodeId), 1_000, 2_000, MIN_SEGMENT_BYTES);
     }
 
     boolean isVoter() {

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class RaftDamage {
     /** A snapshot is sent in many parts, and checked only once in this time. */
-    private static final int TRUSTED_MS = 1_000;
+    private static final int RECHECK_INTERVAL_MS = 1_000;
 
     private record Checked(OffsetAndEpoch id, long atMs) {}
 
@@ -46,7 +46,7 @@ final class RaftDamage {
     }
 
     /** The damage that a new snapshot would cure. */
-    Optional<String> found() {
+    Optional<String> currentDamage() {
         OffsetAndEpoch id = damagedSnapshot;
         if (id != null && log.latestSnapshotId().equals(Optional.of(id))) {
             return Optional.of("the snapshot " + Snapshots.filenameFromSnapshotId(id) + Snapshots.SUFFIX);
@@ -59,12 +59,12 @@ final class RaftDamage {
         return log.latestSnapshotId().filter(id -> id.offset() > offset).isPresent();
     }
 
-    /** Empty if it is damaged; the node that asked for it then starts over. */
+    /** Returns empty if the snapshot is damaged; the fetching node then restarts its fetch. */
     Optional<RawSnapshotReader> readSnapshot(OffsetAndEpoch id) {
         long replacementsBefore = replacements.get();
         Optional<RawSnapshotReader> reader = log.readSnapshot(id);
         Checked last = intact;
-        if (last != null && last.id().equals(id) && time.milliseconds() - last.atMs() < TRUSTED_MS) {
+        if (last != null && last.id().equals(id) && time.milliseconds() - last.atMs() < RECHECK_INTERVAL_MS) {
             return reader;
         }
         if (reader.filter(RaftDamage::isIntact).isPresent()) {

@@ -42,7 +42,7 @@ final class RaftEngine implements AutoCloseable {
     private static final int RETENTION_BYTES = 32 << 20;
 
     /** Interval between checks for a possible successor. */
-    private static final int LOOK_MS = 100;
+    private static final int SUCCESSOR_CHECK_MS = 100;
 
     private static final ConfigDef CONFIG = new ConfigDef(QuorumConfig.CONFIG_DEF);
 
@@ -60,14 +60,14 @@ final class RaftEngine implements AutoCloseable {
 
     RaftEngine(
             RaftConfig config,
-            MetadataFolder folder,
+            MetadataDirectory folder,
             Network net,
             Clock clock,
             ElectionObserver elections,
             RaftClient.Listener<byte[]> listener,
             FaultHandler faults) {
         writeBootstrap(config, folder);
-        forceNames(folder);
+        flushDirectoryEntries(folder);
         time = new EngineTime(clock);
         scheduler = new KafkaScheduler(1, true, "jofka-metadata-");
         scheduler.startup();
@@ -99,9 +99,9 @@ final class RaftEngine implements AutoCloseable {
         try {
             replica.initialize(new VoteFile(folder.directory()), metrics);
         } catch (RuntimeException e) {
-            quietly("log", log::close);
-            quietly("timer", expiration::close);
-            quietly("scheduler", scheduler::shutdown);
+            closeQuietly("log", log::close);
+            closeQuietly("timer", expiration::close);
+            closeQuietly("scheduler", scheduler::shutdown);
             throw e;
         }
         client.register(listener);
@@ -110,7 +110,7 @@ final class RaftEngine implements AutoCloseable {
 
     static GuardedRaftLog openLog(RaftConfig config, Path directory, Time time, Scheduler scheduler) {
         try {
-            ForcedIndexFile mark = ForcedIndexFile.open(directory.resolveSibling(ForcedIndexFile.NAME));
+            FlushedIndexFile mark = FlushedIndexFile.open(directory.resolveSibling(FlushedIndexFile.NAME));
             RaftLogCheck.Report report = RaftLogCheck.check(directory, mark.read());
             if (!report.damage().isEmpty()) {
                 LOGGER.log(System.Logger.Level.WARNING, "truncating torn metadata log tail: {0}", report.damage());
@@ -120,7 +120,7 @@ final class RaftEngine implements AutoCloseable {
                 Files.deleteIfExists(directory.resolve(derived));
             }
             RaftLog files = openFiles(config, directory, time, scheduler);
-            return GuardedRaftLog.over(
+            return GuardedRaftLog.wrap(
                     files, mark, new RaftDamage(files, id -> FileRawSnapshotWriter.create(directory, id), time));
         } catch (IOException e) {
             throw new UncheckedIOException("cannot open the metadata log: " + e.getMessage(), e);
@@ -141,15 +141,15 @@ final class RaftEngine implements AutoCloseable {
      * Stops the engine's thread. A leader waits up to 5 s for another leader to be elected, unless there is no possible
      * successor.
      */
-    void leave(SuccessorCheck heirs) {
+    void leave(SuccessorCheck successors) {
         driver.initiateShutdown();
         try {
-            driver.join(LOOK_MS);
+            driver.join(SUCCESSOR_CHECK_MS);
             while (driver.isAlive()) {
-                if (!heirs.exist()) {
+                if (!successors.hasSuccessor()) {
                     var _ = replica.client().shutdown(0);
                 }
-                driver.join(LOOK_MS);
+                driver.join(SUCCESSOR_CHECK_MS);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -164,12 +164,12 @@ final class RaftEngine implements AutoCloseable {
         return replica;
     }
 
-    static Path logDirectory(MetadataFolder folder) {
+    static Path logDirectory(MetadataDirectory folder) {
         return folder.directory().resolve(LOG.topic() + "-" + LOG.partition());
     }
 
     /** Writes the first snapshot, which contains the voters; a folder without it was never started. */
-    private static void writeBootstrap(RaftConfig config, MetadataFolder folder) {
+    private static void writeBootstrap(RaftConfig config, MetadataDirectory folder) {
         Path directory = logDirectory(folder);
         if (Files.exists(directory)) {
             return;
@@ -192,7 +192,7 @@ final class RaftEngine implements AutoCloseable {
             VoterDirectory.write(
                     VoterDirectory.voters(config.voters(), folder.clusterId(), folder.nodeId(), folder.directoryId()),
                     FileRawSnapshotWriter.create(temporary, Snapshots.BOOTSTRAP_SNAPSHOT_ID));
-            ChecksummedProperties.forceFolder(temporary);
+            ChecksummedProperties.flushDirectory(temporary);
             Files.move(temporary, directory);
         } catch (IOException e) {
             throw new UncheckedIOException("cannot format the metadata folder: " + e.getMessage(), e);
@@ -203,9 +203,9 @@ final class RaftEngine implements AutoCloseable {
      * Flushes the folder's entries on every start, because the previous one may have stopped just after the move:
      * acknowledged records must not disappear with their folder.
      */
-    private static void forceNames(MetadataFolder folder) {
+    private static void flushDirectoryEntries(MetadataDirectory folder) {
         try {
-            ChecksummedProperties.forceFolder(folder.directory());
+            ChecksummedProperties.flushDirectory(folder.directory());
         } catch (IOException e) {
             throw new UncheckedIOException("cannot flush the metadata folder: " + e.getMessage(), e);
         }
@@ -238,20 +238,20 @@ final class RaftEngine implements AutoCloseable {
     @Override
     public void close() {
         if (driver.isAlive()) {
-            quietly("driver", driver::shutdown);
+            closeQuietly("driver", driver::shutdown);
         }
-        quietly("client", replica.client()::close);
-        quietly("log", log::close);
-        quietly("timer", expiration::close);
-        quietly("scheduler", scheduler::shutdown);
-        quietly("metrics", metrics::close);
+        closeQuietly("client", replica.client()::close);
+        closeQuietly("log", log::close);
+        closeQuietly("timer", expiration::close);
+        closeQuietly("scheduler", scheduler::shutdown);
+        closeQuietly("metrics", metrics::close);
     }
 
     private interface Step {
         void run() throws Exception;
     }
 
-    private static void quietly(String what, Step step) {
+    private static void closeQuietly(String what, Step step) {
         try {
             step.run();
         } catch (InterruptedException e) {
@@ -281,7 +281,7 @@ final class RaftEngine implements AutoCloseable {
                 failed = true;
                 throw e;
             }
-            if (client().leaderAndEpoch().leaderId().isEmpty() && !replica.votes()) {
+            if (client().leaderAndEpoch().leaderId().isEmpty() && !replica.isActiveVoter()) {
                 LockSupport.parkNanos(PAUSE_NANOS);
             }
         }

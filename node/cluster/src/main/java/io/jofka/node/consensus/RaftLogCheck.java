@@ -37,18 +37,18 @@ final class RaftLogCheck {
 
     private RaftLogCheck() {}
 
-    /** Throws {@link UnusableMetadataFolderException} if flushed records or the vote file are missing. */
-    static Report check(Path log, OptionalLong forcedEnd) throws IOException {
+    /** Throws {@link UnusableMetadataDirectoryException} if flushed records or the vote file are missing. */
+    static Report check(Path log, OptionalLong flushedEnd) throws IOException {
         Report report = read(log);
-        Optional<String> missing = missingRecords(log, report, forcedEnd);
+        Optional<String> missing = missingRecords(log, report, flushedEnd);
         if (missing.isPresent()) {
-            throw new UnusableMetadataFolderException(
+            throw new UnusableMetadataDirectoryException(
                     "The metadata log in " + log + " is damaged: " + missing.get() + ". The node"
                             + " does not start. Nothing was changed. Restore the folder, or start with an empty one if other"
                             + " controllers have the log.");
         }
         if (report.validEnd() > 0 && !Files.exists(log.resolveSibling(VoteFile.NAME))) {
-            throw new UnusableMetadataFolderException(
+            throw new UnusableMetadataDirectoryException(
                     "The vote file " + log.resolveSibling(VoteFile.NAME) + " is missing: without it, this node"
                             + " could vote twice in one term. Nothing was changed. Restore the folder.");
         }
@@ -60,16 +60,17 @@ final class RaftLogCheck {
     }
 
     /** Which flushed records cannot be read; empty if all can. */
-    static Optional<String> missingRecords(Path log, OptionalLong forcedEnd) throws IOException {
-        return missingRecords(log, read(log), forcedEnd);
+    static Optional<String> missingRecords(Path log, OptionalLong flushedEnd) throws IOException {
+        return missingRecords(log, read(log), flushedEnd);
     }
 
-    private static Optional<String> missingRecords(Path log, Report report, OptionalLong forcedEnd) throws IOException {
+    private static Optional<String> missingRecords(Path log, Report report, OptionalLong flushedEnd)
+            throws IOException {
         long readable = report.validEnd() < 0 && report.damage().isEmpty() ? newestCheckpoint(log) : report.validEnd();
-        long forced = forcedEnd.orElse(0);
-        return readable < forced
+        long flushed = flushedEnd.orElse(0);
+        return readable < flushed
                 ? Optional.of((report.damage().isEmpty() ? "its end is missing" : report.damage())
-                        + "; it is readable up to index " + Math.max(readable, 0) + ", but index " + forced
+                        + "; it is readable up to index " + Math.max(readable, 0) + ", but index " + flushed
                         + " had been acknowledged")
                 : Optional.empty();
     }

@@ -68,7 +68,7 @@ final class RaftReplica {
         this.log = log;
         this.time = time;
         this.elections = elections;
-        this.channel = new RaftChannel(net, elections, this::refused, (int) (FETCH_WAIT * config.fetchMs()));
+        this.channel = new RaftChannel(net, elections, this::rejected, (int) (FETCH_WAIT * config.fetchMs()));
         this.client = engine.apply(channel);
     }
 
@@ -76,7 +76,7 @@ final class RaftReplica {
     void initialize(QuorumStateStore votes, Metrics metrics) {
         votes.readElectionState()
                 .filter(state -> state.hasLeader() && !state.isLeader(config.nodeId()))
-                .flatMap(this::startable)
+                .flatMap(this::correctedElectionState)
                 .ifPresent(state -> votes.writeElectionState(state, KRaftVersion.KRAFT_VERSION_1));
         client.initialize(Map.of(), votes, metrics, new IgnoredStaticVoters());
     }
@@ -85,7 +85,7 @@ final class RaftReplica {
      * Returns the election state to store instead, if the engine would fail soon after starting with this one;
      * otherwise empty.
      */
-    private Optional<ElectionState> startable(ElectionState state) {
+    private Optional<ElectionState> correctedElectionState(ElectionState state) {
         Optional<ReplicaKey> vote = state.optionalVotedKey();
         if (log.endOffset().offset() == 0 && log.latestSnapshotId().isEmpty()) {
             // without voters in its log, the engine does not know the leader's address and fails when the leader
@@ -123,7 +123,7 @@ final class RaftReplica {
                     RaftWire.response(VoterDirectory.apiVersions(config.isVoter()), request.version()));
         }
         if (request.message() instanceof EndQuorumEpochRequestData end) {
-            channel.resigned(end, config.nodeId());
+            channel.onLeaderResigned(end, config.nodeId());
         }
         var inbound = new RaftRequest.Inbound(
                 VoterDirectory.LISTENER, 0, request.version(), request.message(), time.milliseconds());
@@ -182,15 +182,15 @@ final class RaftReplica {
 
     /** Resigns as leader of the term and asks the successor to stand for election first. */
     void transfer(int term, int successor) {
-        channel.succeed(term, successor);
+        channel.setSuccessor(term, successor);
         client.resign(term);
     }
 
-    /** See {@link MetadataLog#pulse}. */
-    MetadataLog.Pulse pulse() {
+    /** See {@link MetadataLog#raftState}. */
+    MetadataLog.RaftState raftState() {
         LeaderAndEpoch leader = client.leaderAndEpoch();
         int votedFor = elections.votedFor(leader.epoch());
-        return new MetadataLog.Pulse(
+        return new MetadataLog.RaftState(
                 leader.epoch(),
                 leader.leaderId().orElse(-1),
                 votedFor,
@@ -200,7 +200,7 @@ final class RaftReplica {
     }
 
     /** Whether the engine counts this node as a voter. */
-    boolean votes() {
+    boolean isActiveVoter() {
         return identity.directoryId().equals(voters().get(config.nodeId()));
     }
 
@@ -214,14 +214,14 @@ final class RaftReplica {
     }
 
     private MetadataLog.Role role(LeaderAndEpoch leader, int votedFor) {
-        if (!votes()) {
+        if (!isActiveVoter()) {
             return MetadataLog.Role.OBSERVER;
         }
         if (leader.isLeader(config.nodeId())) {
             return MetadataLog.Role.LEADER;
         }
-        boolean stands = leader.leaderId().isEmpty() && votedFor == config.nodeId();
-        return stands ? MetadataLog.Role.CANDIDATE : MetadataLog.Role.FOLLOWER;
+        boolean isCandidate = leader.leaderId().isEmpty() && votedFor == config.nodeId();
+        return isCandidate ? MetadataLog.Role.CANDIDATE : MetadataLog.Role.FOLLOWER;
     }
 
     VoterHistory history() {
@@ -229,7 +229,7 @@ final class RaftReplica {
         VoterHistory.Past past = history ? VoterHistory.Past.HISTORY : VoterHistory.Past.NONE;
         LeaderAndEpoch leader = client.leaderAndEpoch();
         return new VoterHistory(
-                votes() ? past : VoterHistory.Past.LOST,
+                isActiveVoter() ? past : VoterHistory.Past.LOST,
                 leader.epoch(),
                 leader.leaderId().orElse(-1),
                 client.logEndOffset(),
@@ -252,10 +252,10 @@ final class RaftReplica {
      * receives the message that the leader would have sent, so that voters need not wait for the fetch timeout. This
      * only makes the election start earlier: voters that still hear from a leader reject the pre-vote (KIP-996).
      */
-    private void refused(int node) {
+    private void rejected(int node) {
         LeaderAndEpoch leader = client.leaderAndEpoch();
         int before = endedTerm.get();
-        if (votes()
+        if (isActiveVoter()
                 && leader.leaderId().orElse(-1) == node
                 && leader.epoch() > before
                 && endedTerm.compareAndSet(before, leader.epoch())) {

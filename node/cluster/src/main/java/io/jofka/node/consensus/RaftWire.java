@@ -77,7 +77,7 @@ final class RaftWire {
         if (message instanceof FetchSnapshotResponseData snapshot) {
             fillErrors(snapshot);
         }
-        Collected channel = new Collected();
+        InMemoryChannel channel = new InMemoryChannel();
         Send send = SendBuilder.buildResponseSend(new ResponseHeader(0, (short) 0), message, version);
         try {
             while (!send.completed()) {
@@ -117,7 +117,7 @@ final class RaftWire {
     }
 
     /** A channel that collects the bytes in memory. */
-    private static final class Collected implements TransferableChannel {
+    private static final class InMemoryChannel implements TransferableChannel {
         private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         private final WritableByteChannel channel = Channels.newChannel(bytes);
 

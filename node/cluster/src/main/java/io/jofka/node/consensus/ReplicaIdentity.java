@@ -3,7 +3,7 @@ package io.jofka.node.consensus;
 import java.util.UUID;
 
 /**
- * Who a metadata folder is in the quorum. A folder that replaces a lost one is another replica (KIP-853).
+ * Identifies a replica of the metadata log. A folder that replaces a lost one is another replica (KIP-853).
  *
  * @param lineage 0, or the time in ms of the last {@link QuorumReset} of the cluster
  */

@@ -10,19 +10,19 @@ import java.util.concurrent.ExecutionException;
  * shutting down itself. A voter that does not respond in time counts as one.
  */
 record SuccessorCheck(List<Integer> others, Network net) {
-    private static final int ASK_MS = 500;
+    private static final int REQUEST_TIMEOUT_MS = 500;
 
     /** Whether there is a possible successor. Blocks for up to 500 ms. */
-    boolean exist() {
+    boolean hasSuccessor() {
         List<CompletableFuture<byte[]>> calls = others.stream()
-                .map(node -> net.call(node, Network.Call.STANDING, new byte[0], ASK_MS))
+                .map(node -> net.call(node, Network.Call.VOTER_HISTORY, new byte[0], REQUEST_TIMEOUT_MS))
                 .toList();
         return calls.stream().anyMatch(SuccessorCheck::canTakeOver);
     }
 
-    private static boolean canTakeOver(CompletableFuture<byte[]> answer) {
+    private static boolean canTakeOver(CompletableFuture<byte[]> response) {
         try {
-            answer.get();
+            response.get();
             return true;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

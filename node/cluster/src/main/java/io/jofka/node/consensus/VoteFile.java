@@ -24,8 +24,8 @@ final class VoteFile implements QuorumStateStore {
 
     private final Path file;
 
-    VoteFile(Path folder) {
-        this.file = folder.resolve(NAME);
+    VoteFile(Path directory) {
+        this.file = directory.resolve(NAME);
     }
 
     @Override
@@ -36,7 +36,7 @@ final class VoteFile implements QuorumStateStore {
         try {
             Map<String, String> values = ChecksummedProperties.read(file);
             if (!FORMAT.equals(values.get("format"))) {
-                throw new UnusableMetadataFolderException("The vote file " + file + " has format "
+                throw new UnusableMetadataDirectoryException("The vote file " + file + " has format "
                         + values.get("format") + "; this version reads format " + FORMAT + ". Nothing was changed.");
             }
             return Optional.of(ElectionState.fromQuorumStateData(new QuorumStateData()
@@ -47,7 +47,7 @@ final class VoteFile implements QuorumStateStore {
         } catch (IOException e) {
             throw new UncheckedIOException("The vote file " + file + " cannot be read: " + e.getMessage(), e);
         } catch (IllegalArgumentException e) {
-            throw new UnusableMetadataFolderException(
+            throw new UnusableMetadataDirectoryException(
                     "The vote file " + file + " is invalid: " + e.getMessage() + ". Nothing was changed.");
         }
     }
@@ -81,7 +81,7 @@ final class VoteFile implements QuorumStateStore {
     public void clear() {
         try {
             if (Files.deleteIfExists(file)) {
-                ChecksummedProperties.forceName(file);
+                ChecksummedProperties.flushParentDirectory(file);
             }
         } catch (IOException e) {
             throw new UncheckedIOException("The vote file " + file + " cannot be removed: " + e.getMessage(), e);

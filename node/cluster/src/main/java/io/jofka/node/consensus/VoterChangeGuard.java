@@ -28,13 +28,13 @@ final class VoterChangeGuard {
         }
         if (request instanceof VoteRequestData vote
                 && response instanceof VoteResponseData answer
-                && !replica.votes()) {
+                && !replica.isActiveVoter()) {
             grantPreVote(replica.log(), vote.topics().getFirst().partitions().getFirst(), answer);
         }
         return response;
     }
 
-    /** A node that alone has the record of its removal cannot stand for election, and its log is too long to vote for another. */
+    /** If only the removed node had its removal record, it could neither be a candidate nor vote for a shorter log. */
     private static boolean carriesUncommittedRemoval(RaftReplica replica, int fetcher, FetchResponseData answer) {
         return answer.responses().stream()
                 .flatMap(topic -> topic.partitions().stream())

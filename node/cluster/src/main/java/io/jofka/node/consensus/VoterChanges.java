@@ -20,7 +20,7 @@ final class VoterChanges {
 
     private VoterChanges() {}
 
-    static CompletableFuture<VoterOutcome> ask(RaftReplica replica, VoterChange change) {
+    static CompletableFuture<VoterOutcome> submit(RaftReplica replica, VoterChange change) {
         ApiMessage request = request(replica.identity().engineClusterId(), change);
         return replica.receive(RaftWire.request(request))
                 .thenApply(bytes -> outcome(RaftWire.readResponse(request.apiKey(), bytes)))
@@ -35,8 +35,8 @@ final class VoterChanges {
                 : RaftUtil.removeVoterRequest(clusterId, key);
     }
 
-    static VoterOutcome outcome(ApiMessage answer) {
-        return switch (answer) {
+    static VoterOutcome outcome(ApiMessage response) {
+        return switch (response) {
             case AddRaftVoterResponseData added -> outcome(added.errorCode(), added.errorMessage());
             case RemoveRaftVoterResponseData removed -> outcome(removed.errorCode(), removed.errorMessage());
             default -> VoterOutcome.UNKNOWN;

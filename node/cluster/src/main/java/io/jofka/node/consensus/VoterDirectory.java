@@ -55,16 +55,16 @@ final class VoterDirectory {
 
     /** This node's answer when asked whether it can become a voter (KIP-853); without a supported version it cannot. */
     static ApiVersionsResponseData apiVersions(boolean mayJoin) {
-        ApiVersionsResponseData answer = new ApiVersionsResponseData();
+        ApiVersionsResponseData response = new ApiVersionsResponseData();
         if (!mayJoin) {
-            return answer;
+            return response;
         }
-        answer.supportedFeatures()
+        response.supportedFeatures()
                 .add(new ApiVersionsResponseData.SupportedFeatureKey()
                         .setName(KRaftVersion.FEATURE_NAME)
                         .setMinVersion(versions().min())
                         .setMaxVersion(versions().max()));
-        return answer;
+        return response;
     }
 
     /** The directory id of a voter, derived from the cluster and node ids so that all nodes know it without asking. */

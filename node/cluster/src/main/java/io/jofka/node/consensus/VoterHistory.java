@@ -51,29 +51,29 @@ record VoterHistory(Past past, int term, int leader, long logEnd, Optional<Detai
 
     /** This node's answer; throws while it is unknown. {@code running} is null when no engine is running. */
     static VoterHistory of(
-            MetadataFolder.Membership membership,
+            MetadataDirectory.Membership membership,
             ReplicaIdentity own,
             RaftConfig config,
             @Nullable RaftReplica running) {
         if (running != null) {
             return running.history();
         }
-        if (membership.isClear()) {
+        if (membership.canStartWithoutRecovery()) {
             throw new IllegalStateException("the metadata log is not running");
         }
-        Past past = membership == MetadataFolder.Membership.NEW ? Past.NONE : Past.LOST;
+        Past past = membership == MetadataDirectory.Membership.NEW ? Past.NONE : Past.LOST;
         return new VoterHistory(
                 past, 0, -1, 0, Optional.of(new Details(own.lineage(), own.directoryId(), config.voters(), Map.of())));
     }
 
     /** Completes with the answers that have arrived within a second; never fails. */
     static CompletableFuture<Map<Integer, VoterHistory>> request(Network net, Collection<Integer> nodes) {
-        Map<Integer, VoterHistory> answers = new ConcurrentSkipListMap<>();
+        Map<Integer, VoterHistory> responses = new ConcurrentSkipListMap<>();
         return CompletableFuture.allOf(nodes.stream()
-                        .map(node -> net.call(node, Network.Call.STANDING, new byte[] {1}, REQUEST_MS)
-                                .thenAccept(bytes -> answers.put(node, of(bytes))))
+                        .map(node -> net.call(node, Network.Call.VOTER_HISTORY, new byte[] {1}, REQUEST_MS)
+                                .thenAccept(bytes -> responses.put(node, of(bytes))))
                         .toArray(CompletableFuture<?>[]::new))
-                .handle((_, _) -> answers);
+                .handle((_, _) -> responses);
     }
 
     /** Whether the cluster has a history, and this node knows its lineage. */
@@ -83,7 +83,7 @@ record VoterHistory(Past past, int term, int leader, long logEnd, Optional<Detai
     }
 
     /** Whether this node is the only voter of its log, and the other node's voters have it with another directory: two clusters with one id. */
-    boolean isFoundedApartFrom(int self, VoterHistory other) {
+    boolean isBootstrappedSeparately(int self, VoterHistory other) {
         Map<Integer, UUID> ours = details.map(Details::voters).orElse(Map.of());
         return ours.keySet().equals(Set.of(self))
                 && lineage() == other.lineage()
@@ -98,7 +98,7 @@ record VoterHistory(Past past, int term, int leader, long logEnd, Optional<Detai
     }
 
     /** Earlier versions send an empty request, and cannot read the details. */
-    byte[] answerTo(byte[] request) {
+    byte[] encodeResponse(byte[] request) {
         byte[] more = details.filter(_ -> request.length > 0)
                 .map(VoterHistory::encode)
                 .orElse(new byte[0]);

@@ -33,16 +33,17 @@ final class VoterPromotion {
         others.addAll(wanted);
         others.remove(config.nodeId());
         VoterHistory own = leader.history();
-        return VoterHistory.request(net, others).thenApply(answers -> select(config.nodeId(), own, wanted, answers));
+        return VoterHistory.request(net, others)
+                .thenApply(responses -> select(config.nodeId(), own, wanted, responses));
     }
 
     static Optional<VoterChange> select(
-            int self, VoterHistory own, List<Integer> wanted, Map<Integer, VoterHistory> answers) {
+            int self, VoterHistory own, List<Integer> wanted, Map<Integer, VoterHistory> responses) {
         Details ours = own.details().orElseThrow();
         Map<Integer, Details> ready = new TreeMap<>(Map.of(self, ours));
-        answers.forEach((node, answer) -> answer.details()
-                .filter(theirs -> answer.leader() == self
-                        && answer.logEnd() >= own.logEnd() - MAX_LAG_RECORDS
+        responses.forEach((node, response) -> response.details()
+                .filter(theirs -> response.leader() == self
+                        && response.logEnd() >= own.logEnd() - MAX_LAG_RECORDS
                         && theirs.voters().equals(ours.voters())
                         && theirs.directoryId().equals(ours.voters().getOrDefault(node, theirs.directoryId()))
                         && (!wanted.contains(node) || theirs.listed().equals(ours.listed())))

@@ -19,14 +19,14 @@ import org.jspecify.annotations.Nullable;
 final class VoterRecovery {
     /** The node's folder and engine. Changes are durable on return. */
     interface Host {
-        MetadataFolder.Membership membership();
+        MetadataDirectory.Membership membership();
 
         /** Null while no engine runs. */
         @Nullable
         RaftReplica replica();
 
         /** Starts as a first voter. Votes may have been cast up to this term, even by this node before it lost its disk. */
-        void found(int term);
+        void bootstrap(int term);
 
         /** Starts as an observer with a new directory id. */
         void follow(long lineage);
@@ -39,7 +39,7 @@ final class VoterRecovery {
     private final Network net;
     private final Host host;
     private @Nullable CompletableFuture<Map<Integer, VoterHistory>> round;
-    private List<Integer> silent = List.of();
+    private List<Integer> unresponsive = List.of();
     private Optional<CatchUpTarget> target = Optional.empty();
 
     VoterRecovery(RaftConfig config, Network net, Host host) {
@@ -50,13 +50,13 @@ final class VoterRecovery {
 
     /** Takes the next step. Returns what the node waits for, if anything. */
     Optional<String> tick() {
-        if (!host.membership().isClear()) {
+        if (!host.membership().canStartWithoutRecovery()) {
             poll(config.voters()).ifPresent(this::join);
-            if (host.membership() == MetadataFolder.Membership.LOST) {
-                return waiting(
+            if (host.membership() == MetadataDirectory.Membership.LOST) {
+                return waitReason(
                         "this node has lost its metadata, and waits for a controller that has it. If none has, put its folder 'metadata' back");
             }
-            return waiting(
+            return waitReason(
                     "this node has no metadata. It waits for a controller that has it or, in a new cluster, for all"
                             + " controllers, which must have the same server.cluster.peers and no records");
         }
@@ -67,39 +67,41 @@ final class VoterRecovery {
         Map<Integer, UUID> voters = running.voters();
         UUID lostId = voters.get(config.nodeId());
         if (voters.isEmpty()) {
-            return waiting("this node has no metadata, and waits for an active controller");
+            return waitReason("this node has no metadata, and waits for an active controller");
         }
         if (lostId == null || lostId.equals(running.identity().directoryId())) {
             return Optional.empty();
         }
         target = target.filter(known -> !known.isOutdated(running))
-                .or(() -> poll(voters.keySet()).flatMap(answers -> CatchUpTarget.of(config.nodeId(), voters, answers)));
+                .or(() -> poll(voters.keySet())
+                        .flatMap(responses -> CatchUpTarget.of(config.nodeId(), voters, responses)));
         if (target.filter(running::hasReached).isPresent()) {
             target = Optional.empty();
             host.resume(lostId);
             return Optional.empty();
         }
-        return waiting("this voter has lost its metadata. It votes again when all other voters have answered and it has"
-                + " caught up with their leader");
+        return waitReason(
+                "this voter has lost its metadata. It votes again when all other voters have answered and it has"
+                        + " caught up with their leader");
     }
 
-    private Optional<String> waiting(String what) {
-        return Optional.of(silent.isEmpty() ? what : what + "; no answer from " + silent);
+    private Optional<String> waitReason(String what) {
+        return Optional.of(unresponsive.isEmpty() ? what : what + "; no answer from " + unresponsive);
     }
 
-    private void join(Map<Integer, VoterHistory> answers) {
-        Collection<VoterHistory> all = answers.values();
+    private void join(Map<Integer, VoterHistory> responses) {
+        Collection<VoterHistory> all = responses.values();
         if (all.stream().anyMatch(VoterHistory::hasMetadata)) {
             // the engine fails if it is told that it leads a term that it does not know
-            if (all.stream().noneMatch(answer -> answer.leader() == config.nodeId())) {
+            if (all.stream().noneMatch(response -> response.leader() == config.nodeId())) {
                 host.follow(all.stream().mapToLong(VoterHistory::lineage).max().orElseThrow());
             }
-        } else if (host.membership() == MetadataFolder.Membership.NEW
+        } else if (host.membership() == MetadataDirectory.Membership.NEW
                 && config.isVoter()
-                && silent.isEmpty()
-                && all.stream().allMatch(answer -> answer.past() == VoterHistory.Past.NONE)
-                && all.stream().flatMap(answer -> answer.details().stream()).allMatch(this::hasSameFirstVoters)) {
-            host.found(all.stream().mapToInt(VoterHistory::term).max().orElse(0));
+                && unresponsive.isEmpty()
+                && all.stream().allMatch(response -> response.past() == VoterHistory.Past.NONE)
+                && all.stream().flatMap(response -> response.details().stream()).allMatch(this::hasSameFirstVoters)) {
+            host.bootstrap(all.stream().mapToInt(VoterHistory::term).max().orElse(0));
         }
     }
 
@@ -120,9 +122,10 @@ final class VoterRecovery {
         if (!round.isDone()) {
             return Optional.empty();
         }
-        Map<Integer, VoterHistory> answers = round.join();
+        Map<Integer, VoterHistory> responses = round.join();
         round = null;
-        silent = others.stream().filter(node -> !answers.containsKey(node)).toList();
-        return Optional.of(answers);
+        unresponsive =
+                others.stream().filter(node -> !responses.containsKey(node)).toList();
+        return Optional.of(responses);
     }
 }

@@ -2,7 +2,7 @@ package io.jofka.node.controller;
 
 import io.jofka.node.access.AclFilter;
 import io.jofka.node.access.AclRule;
-import io.jofka.node.controller.TopicAdmin.Answer;
+import io.jofka.node.controller.TopicAdmin.AdminResult;
 import io.jofka.node.metadata.MetadataCommand.QuotaChange;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -13,14 +13,15 @@ import java.util.concurrent.CompletableFuture;
  */
 public interface AccessAdmin {
     /** Creates ACLs. Returns 1 for each new one, 0 for each that existed. */
-    CompletableFuture<Answer<Integer>> createAcls(List<AclRule> acls, int timeoutMs);
+    CompletableFuture<AdminResult<Integer>> createAcls(List<AclRule> acls, int timeoutMs);
 
     /** Deletes the ACLs that filters select, and returns them. */
-    CompletableFuture<Answer<List<AclRule>>> deleteAcls(List<AclFilter> filters, boolean validateOnly, int timeoutMs);
+    CompletableFuture<AdminResult<List<AclRule>>> deleteAcls(
+            List<AclFilter> filters, boolean validateOnly, int timeoutMs);
 
     /** Sets and removes quotas. Returns how many each entity has. */
-    CompletableFuture<Answer<Integer>> alterQuotas(List<QuotaChange> changes, boolean validateOnly, int timeoutMs);
+    CompletableFuture<AdminResult<Integer>> alterQuotas(List<QuotaChange> changes, boolean validateOnly, int timeoutMs);
 
     /** Makes a public key known with which a node signs sessions. Returns the node. */
-    CompletableFuture<Answer<Integer>> addSessionKey(int node, String key, int timeoutMs);
+    CompletableFuture<AdminResult<Integer>> addSessionKey(int node, String key, int timeoutMs);
 }

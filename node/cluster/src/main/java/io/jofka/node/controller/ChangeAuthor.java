@@ -7,12 +7,12 @@ import java.util.function.Supplier;
 /**
  * The client on whose behalf a thread changes the metadata. Changes without an author are those of nodes.
  *
- * @param face the protocol that the client uses
+ * @param protocol the protocol that the client uses
  */
-public record ChangeAuthor(Caller caller, String face) {
+public record ChangeAuthor(Caller caller, String protocol) {
     private static final ScopedValue<ChangeAuthor> CURRENT = ScopedValue.newInstance();
 
-    /** Of the request that the calling thread handles. */
+    /** Returns the author of the request that the calling thread handles. */
     public static Optional<ChangeAuthor> current() {
         return CURRENT.isBound() ? Optional.of(CURRENT.get()) : Optional.empty();
     }

@@ -1,6 +1,6 @@
 package io.jofka.node.controller;
 
-import io.jofka.node.controller.TopicAdmin.Answer;
+import io.jofka.node.controller.TopicAdmin.AdminResult;
 import io.jofka.node.metadata.MetadataCommand;
 import io.jofka.node.metadata.MetadataCommand.ElectLeaders.Election;
 import io.jofka.node.metadata.MetadataLevel;
@@ -15,53 +15,53 @@ import java.util.concurrent.CompletableFuture;
  */
 public interface ClusterAdmin {
     /** Elects leaders and returns them. */
-    CompletableFuture<Answer<Integer>> electLeaders(
-            Election kind, List<Ballot> ballots, boolean validateOnly, int timeoutMs);
+    CompletableFuture<AdminResult<Integer>> electLeaders(
+            Election kind, List<ElectionRequest> elections, boolean validateOnly, int timeoutMs);
 
     /** Starts or cancels reassignments, pins their partitions, and returns the target replicas. */
-    CompletableFuture<Answer<List<Integer>>> moveReplicas(List<Move> moves, boolean validateOnly, int timeoutMs);
+    CompletableFuture<AdminResult<List<Integer>>> moveReplicas(List<Move> moves, boolean validateOnly, int timeoutMs);
 
     /** Starts or cancels the moves of a planner, and returns the target replicas. */
-    CompletableFuture<Answer<List<Integer>>> movePlanned(MetadataCommand.MoveReplicas command, int timeoutMs);
+    CompletableFuture<AdminResult<List<Integer>>> movePlanned(MetadataCommand.MoveReplicas command, int timeoutMs);
 
     /** Pins or releases a partition, or all of the topic. */
-    CompletableFuture<Answer<String>> pin(String topic, OptionalInt partition, boolean pinned, int timeoutMs);
+    CompletableFuture<AdminResult<String>> pin(String topic, OptionalInt partition, boolean pinned, int timeoutMs);
 
     /** Sets the balancer's mode for the whole cluster. */
-    CompletableFuture<Answer<String>> setBalanceMode(String mode, int timeoutMs);
+    CompletableFuture<AdminResult<String>> setBalanceMode(String mode, int timeoutMs);
 
     /**
      * Drains a node, which hands over its partition leadership, or ends draining and decommissioning. Returns the node
      * id.
      */
-    CompletableFuture<Answer<Integer>> drain(int node, boolean draining, boolean validateOnly, int timeoutMs);
+    CompletableFuture<AdminResult<Integer>> drain(int node, boolean draining, boolean validateOnly, int timeoutMs);
 
     /**
      * Drains a node and moves its replicas to other nodes. The active controller unregisters it when it has no replicas
      * left and is stopped; {@link #drain} with {@code draining=false} cancels this. Returns the node id.
      */
-    CompletableFuture<Answer<Integer>> decommission(int node, boolean validateOnly, int timeoutMs);
+    CompletableFuture<AdminResult<Integer>> decommission(int node, boolean validateOnly, int timeoutMs);
 
     /** Unregisters a node that is stopped and has no replicas. Returns the node id. */
-    CompletableFuture<Answer<Integer>> unregister(int node, int timeoutMs);
+    CompletableFuture<AdminResult<Integer>> unregister(int node, int timeoutMs);
 
     /**
      * Raises the metadata to the highest level that this version supports; nodes of earlier versions can no longer join.
      * Returns the level.
      */
-    default CompletableFuture<Answer<Integer>> finishUpgrade(int timeoutMs) {
+    default CompletableFuture<AdminResult<Integer>> finishUpgrade(int timeoutMs) {
         return raiseLevel(MetadataLevel.supported(), timeoutMs);
     }
 
     /** Raises the metadata to this level, which a feature needs and all nodes support. Returns the level. */
-    CompletableFuture<Answer<Integer>> raiseLevel(int level, int timeoutMs);
+    CompletableFuture<AdminResult<Integer>> raiseLevel(int level, int timeoutMs);
 
     /** @param node the new leader, or -1 to let the controller choose */
-    record Ballot(Place place, int node) {}
+    record ElectionRequest(PartitionRef partitionRef, int node) {}
 
     /** A partition, identified by topic name. */
-    record Place(String topic, int partition) {}
+    record PartitionRef(String topic, int partition) {}
 
     /** @param target node ids in order of preference; empty to cancel a reassignment */
-    record Move(Place place, Optional<List<Integer>> target) {}
+    record Move(PartitionRef partitionRef, Optional<List<Integer>> target) {}
 }

@@ -12,9 +12,9 @@ public interface QuorumAdmin {
     Status status();
 
     /** A cheap summary of this node's engine state. */
-    Pulse pulse();
+    RaftSummary raftSummary();
 
-    /** Cheap. */
+    /** Returns the voting, configured and removed controllers without blocking. */
     Controllers controllers();
 
     /**
@@ -23,13 +23,13 @@ public interface QuorumAdmin {
     CompletableFuture<Quorum> quorum();
 
     /** Transfers leadership to another voter; completes when it leads. Works on any node; never fails. */
-    CompletableFuture<Handled> transfer(int node, int timeoutMs);
+    CompletableFuture<ChangeResult> transfer(int node, int timeoutMs);
 
     /**
      * Adds or removes a controller as a voter. Completes when the change is committed or, with {@code dryRun}, has been
      * checked. Works on any node; never fails.
      */
-    CompletableFuture<Handled> setVoter(int node, boolean votes, boolean dryRun);
+    CompletableFuture<ChangeResult> setVoter(int node, boolean votes, boolean dryRun);
 
     /** The snapshots on this node's disk, newest first. */
     List<Snapshot> snapshots();
@@ -47,7 +47,7 @@ public interface QuorumAdmin {
             Optional<Snapshot> snapshot) {}
 
     /** {@code leader} is -1 if unknown, {@code votedFor} -1 if this node has not voted in the term. */
-    record Pulse(int term, int leader, int votedFor, String role, long logEndOffset, long committedOffset) {}
+    record RaftSummary(int term, int leader, int votedFor, String role, long logEndOffset, long committedOffset) {}
 
     /**
      * {@code leader} is -1 if unknown. {@code observers} follow the log without voting; only the leader knows them.
@@ -73,10 +73,10 @@ public interface QuorumAdmin {
     record Snapshot(long index, int term, long sizeBytes, String store, long takenAtMs) {}
 
     /** Result of a requested change. */
-    sealed interface Handled {
-        record Done(int leader, int term) implements Handled {}
+    sealed interface ChangeResult {
+        record Done(int leader, int term) implements ChangeResult {}
 
         /** {@code pointer} names the invalid field, or is empty. */
-        record Refused(Fault fault, String detail, String pointer) implements Handled {}
+        record Rejected(Fault fault, String detail, String pointer) implements ChangeResult {}
     }
 }

@@ -9,7 +9,7 @@ import java.util.concurrent.CompletableFuture;
 @FunctionalInterface
 public interface RemoteCommits {
     /**
-     * One outcome each, in order: the log start afterwards. The future never fails. Commits are repeated on the way, so
+     * One outcome each, in order: the log start afterwards. The future never fails. Commits are retried internally, so
      * a refusal does not prove that a commit had no effect; only a later image does.
      */
     CompletableFuture<List<Outcome<Long>>> commit(List<RemoteCommit> commits);

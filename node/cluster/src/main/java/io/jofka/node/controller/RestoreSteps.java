@@ -8,5 +8,5 @@ import java.util.concurrent.CompletableFuture;
 @FunctionalInterface
 public interface RestoreSteps {
     /** Carries out {@link io.jofka.node.metadata.MetadataCommand.Restore}. The future never fails. */
-    CompletableFuture<TopicAdmin.Answer<Long>> restore(long revision, List<MetadataRecord> records, int timeoutMs);
+    CompletableFuture<TopicAdmin.AdminResult<Long>> restore(long revision, List<MetadataRecord> records, int timeoutMs);
 }

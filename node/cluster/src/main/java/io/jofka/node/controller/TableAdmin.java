@@ -1,7 +1,7 @@
 package io.jofka.node.controller;
 
 import com.google.protobuf.ByteString;
-import io.jofka.node.controller.TopicAdmin.Answer;
+import io.jofka.node.controller.TopicAdmin.AdminResult;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -15,6 +15,6 @@ public interface TableAdmin {
      * @param revision of the table on which the change is based
      * @param rows an empty value removes its row
      */
-    CompletableFuture<Answer<Long>> change(
+    CompletableFuture<AdminResult<Long>> change(
             String table, long revision, Map<String, Optional<ByteString>> rows, int timeoutMs);
 }

@@ -3,7 +3,7 @@ package io.jofka.node.controller;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.metadata.MetadataCommand.ConfigOp;
 import io.jofka.node.metadata.MetadataCommand.CreatedTopic;
-import io.jofka.node.metadata.MetadataCommand.Growth;
+import io.jofka.node.metadata.MetadataCommand.PartitionIncrease;
 import io.jofka.node.metadata.MetadataCommand.RemovedTopic;
 import io.jofka.node.metadata.MetadataCommand.TopicKey;
 import java.util.List;
@@ -17,13 +17,17 @@ import java.util.concurrent.CompletableFuture;
  * and local partitions are open or removed. Futures never fail: each item has its own outcome, in request order.
  */
 public interface TopicAdmin {
-    CompletableFuture<Answer<CreatedTopic>> createTopics(List<TopicSpec> topics, boolean validateOnly, int timeoutMs);
+    CompletableFuture<AdminResult<CreatedTopic>> createTopics(
+            List<TopicSpec> topics, boolean validateOnly, int timeoutMs);
 
-    CompletableFuture<Answer<RemovedTopic>> deleteTopics(List<TopicKey> topics, boolean validateOnly, int timeoutMs);
+    CompletableFuture<AdminResult<RemovedTopic>> deleteTopics(
+            List<TopicKey> topics, boolean validateOnly, int timeoutMs);
 
-    CompletableFuture<Answer<Grown>> createPartitions(List<Growth> growths, boolean validateOnly, int timeoutMs);
+    CompletableFuture<AdminResult<ExpandedTopic>> createPartitions(
+            List<PartitionIncrease> growths, boolean validateOnly, int timeoutMs);
 
-    CompletableFuture<Answer<Altered>> alterConfigs(List<ConfigChange> changes, boolean validateOnly, int timeoutMs);
+    CompletableFuture<AdminResult<AlteredResource>> alterConfigs(
+            List<ConfigChange> changes, boolean validateOnly, int timeoutMs);
 
     /**
      * @param partitions -1 for the default
@@ -50,9 +54,9 @@ public interface TopicAdmin {
     }
 
     /** {@code index} is a committed metadata index that includes all successful changes. */
-    record Answer<T>(long index, List<Outcome<T>> outcomes) {}
+    record AdminResult<T>(long index, List<Outcome<T>> outcomes) {}
 
-    record Grown(String name, int totalPartitions) {}
+    record ExpandedTopic(String name, int totalPartitions) {}
 
-    record Altered(String name) {}
+    record AlteredResource(String name) {}
 }

@@ -1,6 +1,6 @@
 package io.jofka.node.controller;
 
-import io.jofka.node.controller.TopicAdmin.Answer;
+import io.jofka.node.controller.TopicAdmin.AdminResult;
 import io.jofka.node.metadata.MetadataCommand.UserChange;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -11,5 +11,5 @@ public interface UserAdmin {
      * Sets and removes credentials. The future never fails: each change has its own outcome, in request order. When it
      * completes, the changes are applied on all live nodes.
      */
-    CompletableFuture<Answer<String>> alter(List<UserChange> changes, int timeoutMs);
+    CompletableFuture<AdminResult<String>> alter(List<UserChange> changes, int timeoutMs);
 }

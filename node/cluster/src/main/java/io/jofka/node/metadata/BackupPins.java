@@ -30,7 +30,7 @@ public final class BackupPins {
         return subjects;
     }
 
-    /** Whether a record beyond a cut must not replace one within it. */
+    /** Whether compaction must pause, because newer records would replace ones that a running backup needs. */
     public static boolean pausesCompaction(ClusterImage image, UUID topic, long nowMs) {
         Map<String, String> pins = live(image, nowMs);
         return (pins.containsKey(STORE) || pins.values().stream().anyMatch(ids -> ids.contains(topic.toString())))

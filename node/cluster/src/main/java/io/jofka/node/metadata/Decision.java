@@ -10,13 +10,13 @@ import java.util.List;
  * @param unfinished whether the command changes more than one batch of the metadata log may hold: it is decided again
  *     on the image that these records produce, and answered when it is finished
  */
-public record Decision<A>(List<MetadataRecord> records, A answer, boolean unfinished) {
-    public Decision(List<MetadataRecord> records, A answer) {
-        this(records, answer, false);
+public record Decision<A>(List<MetadataRecord> records, A response, boolean unfinished) {
+    public Decision(List<MetadataRecord> records, A response) {
+        this(records, response, false);
     }
 
     /** The command changes nothing. */
-    public static <V> Decision<Outcome<V>> refused(Fault fault, String detail) {
-        return new Decision<>(List.of(), Outcome.refused(fault, detail));
+    public static <V> Decision<Outcome<V>> rejected(Fault fault, String detail) {
+        return new Decision<>(List.of(), Outcome.rejected(fault, detail));
     }
 }

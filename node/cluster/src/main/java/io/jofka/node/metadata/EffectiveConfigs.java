@@ -110,7 +110,7 @@ public final class EffectiveConfigs {
     }
 
     /** Why this node does not delete topics; empty if it does. */
-    public Optional<String> deletionRefusal() {
+    public Optional<String> deletionRejection() {
         return Boolean.parseBoolean(startValue(StartKeys.DELETE_TOPICS))
                 ? Optional.empty()
                 : Optional.of(
@@ -128,7 +128,8 @@ public final class EffectiveConfigs {
     /** What is wrong with a new value, as a sentence that can follow the key's name; empty if it is valid. */
     public Optional<String> problem(ConfigKey key, String value) {
         return StartKeys.limitsOf(key)
-                .<ConfigCheck>map(limits -> new ConfigCheck.Whole(startNumber(limits.min()), startNumber(limits.max())))
+                .<ConfigCheck>map(
+                        limits -> new ConfigCheck.IntegerRange(startNumber(limits.min()), startNumber(limits.max())))
                 .orElse(key.check())
                 .problem(value);
     }
@@ -150,7 +151,7 @@ public final class EffectiveConfigs {
         return nodeValue(image, name).isPresent();
     }
 
-    /** The key with the default that fits the number of brokers. Those that are down count. */
+    /** Lowers the default replication factor to 1 if there are too few brokers, counting offline ones. */
     private static ConfigKey inCluster(ClusterImage image, ConfigKey key) {
         boolean isTooHigh = key.name().equals(NodeConfigKeys.DEFAULT_REPLICATION_FACTOR)
                 && image.nodes().stream().filter(NodeImage::takesReplicas).count()
@@ -166,7 +167,7 @@ public final class EffectiveConfigs {
         return TopicSettings.of(key -> fixed.getOrDefault(key.name(), topicValue(image, topicConfigs, key)));
     }
 
-    /** Whether settings and lists of replicas may be older than the logs. */
+    /** Whether recovery mode is on, in which the metadata may be older than the partition logs. */
     public boolean isRecovering(ClusterImage image) {
         return nodeValue(image, NodeConfigKeys.RECOVERY_MODE)
                 .filter(Boolean::parseBoolean)

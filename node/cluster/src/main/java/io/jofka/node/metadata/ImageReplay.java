@@ -77,7 +77,7 @@ public final class ImageReplay {
             case MetadataRecord.TopicConfig record -> {
                 TopicDraft topic = draft(record.topicId());
                 apply(topic.configs, record.entries());
-                topic.touched(index);
+                topic.markChanged(index);
             }
             case MetadataRecord.NodeConfig record -> configureNode(record.node(), record.entries());
             case ProducerIdBlock record -> assignProducerIds(record);
@@ -190,7 +190,7 @@ public final class ImageReplay {
                 topic.partitions.size());
         PartitionImage shared = shareLists(partition);
         topic.partitions.add(shared);
-        topic.touched(index);
+        topic.markChanged(index);
         addLoad(shared, 1);
         partitionCount++;
     }
@@ -215,7 +215,7 @@ public final class ImageReplay {
                 change.removing().orElse(old.removing())));
         topic.partitions.set(change.partition(), next);
         if (!next.replicas().equals(old.replicas())) {
-            topic.touched(index);
+            topic.markChanged(index);
         }
         addLoad(old, -1);
         addLoad(next, 1);

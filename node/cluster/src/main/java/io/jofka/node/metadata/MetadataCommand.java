@@ -52,10 +52,10 @@ public sealed interface MetadataCommand<A> {
     record RemovedTopic(String name, UUID id) {}
 
     /** Adds partitions to topics; one result each, in order: the new number of partitions. */
-    record GrowTopics(List<Growth> growths) implements MetadataCommand<List<Outcome<Integer>>> {}
+    record GrowTopics(List<PartitionIncrease> growths) implements MetadataCommand<List<Outcome<Integer>>> {}
 
     /** @param assignment node ids of the new partitions, in order; empty: the machine places them */
-    record Growth(String topic, int totalPartitions, List<List<Integer>> assignment) {}
+    record PartitionIncrease(String topic, int totalPartitions, List<List<Integer>> assignment) {}
 
     /** Changes configurations; one result each, in order: the name of the resource. */
     record AlterConfigs(List<ConfigChange> changes) implements MetadataCommand<List<Outcome<String>>> {}
@@ -79,9 +79,10 @@ public sealed interface MetadataCommand<A> {
      * epoch: records that the previous incarnation had not flushed may be lost, so offsets written twice must be
      * distinguishable (KIP-101).
      *
-     * @param follows the incarnation that the node knew as registered; rejected if another one is registered by now
+     * @param previousIncarnation the incarnation that the node knew as registered; rejected if another one is registered by now
      */
-    record RegisterNode(NodeImage node, Optional<UUID> follows) implements MetadataCommand<Outcome<OptionalInt>> {
+    record RegisterNode(NodeImage node, Optional<UUID> previousIncarnation)
+            implements MetadataCommand<Outcome<OptionalInt>> {
         /** For a node that knows this image. */
         public static RegisterNode of(ClusterImage image, NodeImage node) {
             return new RegisterNode(node, image.node(node.id()).map(NodeImage::incarnation));
@@ -133,8 +134,8 @@ public sealed interface MetadataCommand<A> {
         }
 
         /** The node chosen for the partition at this position of the list, or -1. */
-        public int chosen(int place) {
-            return place < chosen.size() ? chosen.get(place) : -1;
+        public int chosen(int position) {
+            return position < chosen.size() ? chosen.get(position) : -1;
         }
 
         /** Based on Kafka's election types (KIP-460). */
@@ -248,9 +249,9 @@ public sealed interface MetadataCommand<A> {
      */
     record RemoteCommit(TopicPartition partition, int leaderEpoch, RemoteLog log) {
         /** Only raises the log start, so it cannot conflict with an upload. */
-        public static RemoteCommit start(TopicPartition partition, int leaderEpoch, String folder, long offset) {
+        public static RemoteCommit start(TopicPartition partition, int leaderEpoch, String directory, long offset) {
             return new RemoteCommit(
-                    partition, leaderEpoch, new RemoteLog(folder, offset, offset, RemoteLog.ManifestRef.NONE));
+                    partition, leaderEpoch, new RemoteLog(directory, offset, offset, RemoteLog.ManifestRef.NONE));
         }
     }
 

@@ -33,7 +33,7 @@ public final class MetadataLevel {
     }
 
     /** Why the level cannot be raised yet: nodes that could no longer read the metadata. */
-    public static Optional<String> obstacle(ClusterImage image, int level) {
+    public static Optional<String> upgradeBlocker(ClusterImage image, int level) {
         String behind = image.nodes().stream()
                 .filter(node -> node.metadataLevel() < level)
                 .map(node -> String.valueOf(node.id()))
@@ -45,21 +45,22 @@ public final class MetadataLevel {
     }
 
     /** The record that a decision with records of this level must begin with, if any. */
-    public static List<MetadataRecord> raised(MetadataImage image, int level) {
+    public static List<MetadataRecord> upgradeRecords(MetadataImage image, int level) {
         return image.metadataLevel() >= level ? List.of() : List.of(new Feature(Feature.METADATA, level));
     }
 
     public static Decision<Outcome<Integer>> raise(MetadataImage image, RaiseMetadataLevel command) {
         if (command.level() > Feature.METADATA_LEVEL) {
-            return refused("The highest metadata level that the controller supports is " + Feature.METADATA_LEVEL);
+            return rejected("The highest metadata level that the controller supports is " + Feature.METADATA_LEVEL);
         }
-        return obstacle(image, command.level())
-                .map(MetadataLevel::refused)
+        return upgradeBlocker(image, command.level())
+                .map(MetadataLevel::rejected)
                 .orElseGet(() -> new Decision<>(
-                        raised(image, command.level()), new Ok<>(Math.max(command.level(), image.metadataLevel()))));
+                        upgradeRecords(image, command.level()),
+                        new Ok<>(Math.max(command.level(), image.metadataLevel()))));
     }
 
-    private static Decision<Outcome<Integer>> refused(String reason) {
-        return Decision.refused(Fault.FEATURE_OFF, reason);
+    private static Decision<Outcome<Integer>> rejected(String reason) {
+        return Decision.rejected(Fault.FEATURE_OFF, reason);
     }
 }

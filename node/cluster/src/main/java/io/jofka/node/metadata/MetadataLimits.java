@@ -1,6 +1,6 @@
 package io.jofka.node.metadata;
 
-import static io.jofka.node.common.Bounds.within;
+import static io.jofka.node.common.Bounds.requireInRange;
 
 /**
  * Limits of the metadata machine.
@@ -24,12 +24,12 @@ public record MetadataLimits(
     private static final int MIB = 1 << 20;
 
     public MetadataLimits {
-        within("maxPartitionsPerTopic", maxPartitionsPerTopic, 1, 100_000);
-        within("maxPartitions", maxPartitions, 1, 200_000);
-        within("maxReplicationFactor", maxReplicationFactor, 1, 127);
-        within("maxConfigValueLength", maxConfigValueLength, 1, 65_536);
-        within("maxCommandBytes", maxCommandBytes, 1, 7 * MIB);
-        within("maxChanges", maxChanges, 1, 20_000);
+        requireInRange("maxPartitionsPerTopic", maxPartitionsPerTopic, 1, 100_000);
+        requireInRange("maxPartitions", maxPartitions, 1, 200_000);
+        requireInRange("maxReplicationFactor", maxReplicationFactor, 1, 127);
+        requireInRange("maxConfigValueLength", maxConfigValueLength, 1, 65_536);
+        requireInRange("maxCommandBytes", maxCommandBytes, 1, 7 * MIB);
+        requireInRange("maxChanges", maxChanges, 1, 20_000);
     }
 
     public static MetadataLimits defaults() {

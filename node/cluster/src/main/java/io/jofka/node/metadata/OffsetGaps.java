@@ -48,7 +48,7 @@ public final class OffsetGaps {
         return skipped;
     }
 
-    /** The number of the other offsets in that range. */
+    /** The number of offsets from {@code from} to before {@code to} that are not in a gap. */
     public static long used(ClusterImage image, TopicPartition partition, long from, long to) {
         return Math.max(0, to - from) - skipped(image, partition, from, to);
     }
@@ -57,7 +57,7 @@ public final class OffsetGaps {
         return partition.topicId() + "/" + partition.partition() + "/";
     }
 
-    /** A gap from the end of a log. It also passes earlier gaps that the log has lost. */
+    /** Returns a new gap that starts at the log end offset and extends beyond all recorded gaps. */
     public static Gap next(ClusterImage image, TopicPartition partition, long logEnd, long size) {
         return new Gap(
                 partition,
@@ -65,7 +65,7 @@ public final class OffsetGaps {
                 of(image, partition).stream().mapToLong(Gap::end).reduce(logEnd, Math::max) + size);
     }
 
-    /** The offset that is so many used ones after this one, or before it if the count is negative. */
+    /** Moves an offset by {@code count}, backwards if it is negative, without counting offsets in gaps. */
     public static long shift(ClusterImage image, TopicPartition partition, long offset, long count) {
         long to = offset + count;
         List<Gap> gaps = of(image, partition);

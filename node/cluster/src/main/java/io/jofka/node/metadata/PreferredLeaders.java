@@ -9,7 +9,7 @@ public final class PreferredLeaders {
     private PreferredLeaders() {}
 
     /** Returns at most {@code max} partitions, in the order of topics. */
-    public static List<TopicPartition> missing(MetadataImage image, int max) {
+    public static List<TopicPartition> findImbalanced(MetadataImage image, int max) {
         List<TopicPartition> found = new ArrayList<>();
         for (TopicImage topic : image.topics()) {
             for (PartitionImage partition : topic.partitions()) {

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 
-/** When partitions gave up records while the coordinators of transactions could not be told. */
+/** Stores when partitions lost records while the transaction coordinators could not be notified. */
 public final class RecordLosses {
     /** By topic id and partition: the time of the last loss. */
     public static final String TABLE = "record.losses";

@@ -8,11 +8,11 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 
-/** What a cluster skips when it continues from older metadata: logs and clients may have epochs and ids that it has never seen. */
+/** Margins added to epochs, offsets and producer ids after a recovery, since logs and clients may have newer values. */
 public final class RecoveryMargins {
     public static final int EPOCHS = 10_000;
 
-    /** The lost metadata may have had the gaps of unclean elections. */
+    /** Multiplies the offset gap, since the lost metadata may have had gaps from unclean elections. */
     public static final int OFFSET_GAPS = 10;
 
     public static final long PRODUCER_IDS = 1_000_000_000;
@@ -20,7 +20,7 @@ public final class RecoveryMargins {
     private RecoveryMargins() {}
 
     /** The records of a snapshot of the image in recovery mode, with raised epochs and producer ids, and all nodes offline. The factor multiplies all margins. */
-    public static Stream<MetadataRecord> raised(MetadataImage image, EffectiveConfigs configs, int factor) {
+    public static Stream<MetadataRecord> applyMargins(MetadataImage image, EffectiveConfigs configs, int factor) {
         Map<String, Optional<String>> mode = new HashMap<>(Map.of(NodeConfigKeys.RECOVERY_MODE, Optional.of("true")));
         if (factor > 1) {
             long gap = Long.parseLong(configs.nodeValue(image, NodeConfigKeys.RECOVERY_GAP));
@@ -31,7 +31,7 @@ public final class RecoveryMargins {
                         .filter(record -> !(record instanceof MetadataRecord.ProducerIdBlock))
                         .map(record -> switch (record) {
                             case MetadataRecord.Partition(UUID topic, PartitionImage partition) ->
-                                new MetadataRecord.Partition(topic, raised(partition, factor * EPOCHS));
+                                new MetadataRecord.Partition(topic, applyMargins(partition, factor * EPOCHS));
                             case MetadataRecord.NodeRegistered(NodeImage node) ->
                                 new MetadataRecord.NodeRegistered(
                                         node.with(true, node.draining(), node.decommissioning()));
@@ -43,7 +43,7 @@ public final class RecoveryMargins {
     }
 
     /** Any replica may have fallen behind or moved since, so only an election that compares the logs can choose a leader. */
-    private static PartitionImage raised(PartitionImage old, int epochs) {
+    private static PartitionImage applyMargins(PartitionImage old, int epochs) {
         return new PartitionImage(
                 old.partition(),
                 old.replicas(),

@@ -8,9 +8,9 @@ import io.jofka.node.metadata.proto.RemoteLogRow;
  * The pointer to the remote part of a tiered partition. The manifest has all offsets from {@code logStart} to {@code
  * remoteEnd}, which is exclusive. Neither ever falls.
  *
- * @param folder where new objects go, ending with a slash; it changes if tiering is turned off and on
+ * @param directory where new objects go, ending with a slash; it changes if tiering is turned off and on
  */
-public record RemoteLog(String folder, long logStart, long remoteEnd, ManifestRef manifest) {
+public record RemoteLog(String directory, long logStart, long remoteEnd, ManifestRef manifest) {
     /**
      * @param version rises by one with each manifest
      * @param dataBytes size of the batches in all objects
@@ -40,7 +40,7 @@ public record RemoteLog(String folder, long logStart, long remoteEnd, ManifestRe
 
     /** This pointer without the records before an offset. */
     public RemoteLog startingAt(long offset) {
-        return new RemoteLog(folder, Math.max(logStart, offset), Math.max(remoteEnd, offset), manifest);
+        return new RemoteLog(directory, Math.max(logStart, offset), Math.max(remoteEnd, offset), manifest);
     }
 
     /** Everything but the folder. */
@@ -62,11 +62,11 @@ public record RemoteLog(String folder, long logStart, long remoteEnd, ManifestRe
                 .toByteString();
     }
 
-    public static RemoteLog decode(String folder, ByteString bytes) {
+    public static RemoteLog decode(String directory, ByteString bytes) {
         try {
             RemoteLogRow row = RemoteLogRow.parseFrom(bytes);
             return new RemoteLog(
-                    folder,
+                    directory,
                     row.getLogStart(),
                     row.getRemoteEnd(),
                     new ManifestRef(
@@ -82,7 +82,7 @@ public record RemoteLog(String folder, long logStart, long remoteEnd, ManifestRe
                                     row.getNewestMs(),
                                     row.getMaxProducerId())));
         } catch (InvalidProtocolBufferException e) {
-            throw new UnreadableMetadata("The pointer to " + folder + " is unreadable: " + e);
+            throw new UnreadableMetadata("The pointer to " + directory + " is unreadable: " + e);
         }
     }
 }

@@ -39,25 +39,25 @@ public final class TierTables {
         return text(image, GENERATION);
     }
 
-    /** Empty if the topic is not tiered. Its setting does not tell: it may be from before there was a store. */
+    /** Empty if the topic is not tiered. Its config is not enough: it may have been set before a store existed. */
     public static Optional<String> activation(ClusterImage image, UUID topic) {
         return image.table(STATE).rows().isEmpty() ? Optional.empty() : text(image, TOPIC + topic);
     }
 
     /** The folder of a tiered topic, ending with a slash. */
-    public static Optional<String> folder(ClusterImage image, UUID topic) {
+    public static Optional<String> directory(ClusterImage image, UUID topic) {
         return activation(image, topic)
                 .map(activation -> generation(image).orElseThrow() + "/" + topic + "." + activation + "/");
     }
 
     /** Empty if the topic is not tiered. */
     public static Optional<RemoteLog> log(ClusterImage image, TopicPartition partition) {
-        return folder(image, partition.topicId()).map(topicFolder -> {
-            String folder = topicFolder + partition.partition() + "/";
+        return directory(image, partition.topicId()).map(topicDirectory -> {
+            String directory = topicDirectory + partition.partition() + "/";
             ByteString row = image.table(POINTERS).rows().get(pointerKey(image, partition));
             return row == null
-                    ? new RemoteLog(folder, 0, 0, RemoteLog.ManifestRef.NONE)
-                    : RemoteLog.decode(folder, row);
+                    ? new RemoteLog(directory, 0, 0, RemoteLog.ManifestRef.NONE)
+                    : RemoteLog.decode(directory, row);
         });
     }
 
@@ -82,7 +82,7 @@ public final class TierTables {
      *
      * @param restore a revision of that table, so later restores have higher numbers
      */
-    public static Map<String, Optional<ByteString>> succession(UUID topic, String savedLineage, long restore) {
+    public static Map<String, Optional<ByteString>> lineageRow(UUID topic, String savedLineage, long restore) {
         return Map.of(FIRST_ID + topic, Optional.of(ByteString.copyFromUtf8(savedLineage + " " + restore)));
     }
 

@@ -35,7 +35,7 @@ final class TopicDraft {
         return draft;
     }
 
-    void touched(long index) {
+    void markChanged(long index) {
         if (!keepIndex) {
             changedIndex = index;
         }

@@ -54,30 +54,30 @@ public record TopicSettings(
                 policy.contains("delete"),
                 policy.contains("compact"),
                 of.text("compression.type"),
-                of.whole("compression.gzip.level"),
-                of.whole("compression.lz4.level"),
-                of.whole("compression.zstd.level"),
-                of.number("delete.retention.ms"),
+                of.intValue("compression.gzip.level"),
+                of.intValue("compression.lz4.level"),
+                of.intValue("compression.zstd.level"),
+                of.longValue("delete.retention.ms"),
                 of.text("durability").equals("forced"),
-                of.whole("index.interval.bytes"),
-                of.number("max.compaction.lag.ms"),
-                of.whole("max.message.bytes"),
-                of.number("message.timestamp.after.max.ms"),
-                of.number("message.timestamp.before.max.ms"),
+                of.intValue("index.interval.bytes"),
+                of.longValue("max.compaction.lag.ms"),
+                of.intValue("max.message.bytes"),
+                of.longValue("message.timestamp.after.max.ms"),
+                of.longValue("message.timestamp.before.max.ms"),
                 of.text("message.timestamp.type").equals("LogAppendTime"),
                 Double.parseDouble(of.text("min.cleanable.dirty.ratio")),
-                of.number("min.compaction.lag.ms"),
-                of.whole("min.insync.replicas"),
-                of.number("retention.bytes"),
-                of.number("retention.ms"),
-                of.whole("segment.bytes"),
-                of.number("segment.ms"),
+                of.longValue("min.compaction.lag.ms"),
+                of.intValue("min.insync.replicas"),
+                of.longValue("retention.bytes"),
+                of.longValue("retention.ms"),
+                of.intValue("segment.bytes"),
+                of.longValue("segment.ms"),
                 new Tiering(
                         of.local("retention.ms"),
                         of.local("retention.bytes"),
                         Boolean.parseBoolean(of.text("remote.log.copy.disable")),
-                        of.number("remote.copy.lag.ms"),
-                        of.number("remote.copy.lag.bytes")));
+                        of.longValue("remote.copy.lag.ms"),
+                        of.longValue("remote.copy.lag.bytes")));
     }
 
     private record Values(Function<ConfigKey, String> source) {
@@ -86,15 +86,15 @@ public record TopicSettings(
         }
 
         long local(String total) {
-            long local = number("local." + total);
-            return local == -2 ? number(total) : local;
+            long local = longValue("local." + total);
+            return local == -2 ? longValue(total) : local;
         }
 
-        int whole(String name) {
+        int intValue(String name) {
             return Integer.parseInt(text(name));
         }
 
-        long number(String name) {
+        long longValue(String name) {
             return Long.parseLong(text(name));
         }
     }

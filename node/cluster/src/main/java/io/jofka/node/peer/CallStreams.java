@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * stream. Thread-safe. Outcomes are delivered on a thread of the connection, which must not be blocked.
  */
 final class CallStreams {
-    /** Followers keep two busy, and the workers of a queue one each; those get their responses together. */
+    /** Idle streams to keep. Followers use two; queue workers use one each and release them all at once. */
     private static final int MAX_IDLE = 64;
 
     private final Channel channel;
@@ -110,7 +110,7 @@ final class CallStreams {
         }
 
         @Override
-        public void onMessage(PeerResponse answer) {
+        public void onMessage(PeerResponse response) {
             StreamObserver<PeerResponse> outcome = take();
             if (outcome != null) {
                 if (idleCount.incrementAndGet() <= MAX_IDLE) {
@@ -119,7 +119,7 @@ final class CallStreams {
                     idleCount.decrementAndGet();
                     call.halfClose();
                 }
-                outcome.onNext(answer);
+                outcome.onNext(response);
             }
         }
 

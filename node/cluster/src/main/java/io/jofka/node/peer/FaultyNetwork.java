@@ -66,7 +66,7 @@ public final class FaultyNetwork implements Network, AutoCloseable {
         try {
             timeout = timers.schedule(
                     () -> threads.execute(() ->
-                            response.completeExceptionally(new Unanswered("node " + node + " did not answer in time"))),
+                            response.completeExceptionally(new NoResponse("node " + node + " did not answer in time"))),
                     timeoutMs,
                     TimeUnit.MILLISECONDS);
         } catch (RejectedExecutionException e) {
@@ -111,10 +111,10 @@ public final class FaultyNetwork implements Network, AutoCloseable {
     }
 
     /** Called when a fault ends. Fails the calls whose messages were lost and would now pass. */
-    public void healed() {
+    public void onFaultEnded() {
         lost.values().stream()
                 .filter(one -> faults.delayOrLoss(one.from(), one.to()) != MessageFaults.LOST)
-                .forEach(one -> one.caller().completeExceptionally(new Unanswered("the connection broke")));
+                .forEach(one -> one.caller().completeExceptionally(new NoResponse("the connection broke")));
     }
 
     private static void complete(CompletableFuture<byte[]> to, byte @Nullable [] bytes, @Nullable Throwable failure) {
@@ -132,7 +132,7 @@ public final class FaultyNetwork implements Network, AutoCloseable {
 
     private CompletableFuture<byte[]> handle(Handler handler, int from, byte[] request) {
         CompletableFuture<byte[]> answer = new CompletableFuture<>();
-        NoAnswerException silence = new NoAnswerException();
+        NoResponseException silence = new NoResponseException();
         boolean delivered = deliver(from, self, silence.end(), () -> {
             try {
                 var _ = handler.handle(from, request).whenComplete((bytes, failure) -> {
@@ -151,7 +151,7 @@ public final class FaultyNetwork implements Network, AutoCloseable {
     }
 
     private static void end(CompletableFuture<byte[]> response) {
-        response.completeExceptionally(new Unanswered("this node is shutting down"));
+        response.completeExceptionally(new NoResponse("this node is shutting down"));
     }
 
     /** Ends all waiting calls; the owner of the underlying network closes it. */

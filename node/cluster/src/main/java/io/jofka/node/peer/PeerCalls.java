@@ -64,7 +64,7 @@ final class PeerCalls {
         this.timers = timers;
         this.controlLimits = new ServingLimits(config.maxServing(), config.maxServingBytes(), memory);
         this.bulkLimits = new ServingLimits(config.maxServing(), config.maxServingBytes(), memory);
-        this.waitingLimits = new ServingLimits(config.maxAsking(), config.maxServingBytes(), memory);
+        this.waitingLimits = new ServingLimits(config.maxPendingCalls(), config.maxServingBytes(), memory);
     }
 
     void register(Network.Call call, Network.Handler handler) {
@@ -98,9 +98,9 @@ final class PeerCalls {
         return ServerServiceDefinition.builder(SERVICE)
                 .addMethod(CALL, ServerCalls.asyncUnaryCall((request, caller) -> {
                     controlThreads.add(Thread.currentThread());
-                    DeferredResponse answer = new DeferredResponse();
-                    serve(false, request, answer);
-                    answer.sendTo(caller);
+                    DeferredResponse response = new DeferredResponse();
+                    serve(false, request, response);
+                    response.sendTo(caller);
                     if (!closed) {
                         controlThreads.remove(Thread.currentThread());
                     }
@@ -158,18 +158,18 @@ final class PeerCalls {
         try {
             if (!bulk) {
                 int timeoutMs = request.getTimeoutMs() == 0 ? ServedCall.MAX_TIMEOUT_MS : request.getTimeoutMs();
-                serving.limit(timers, Math.clamp(timeoutMs, 1, ServedCall.MAX_TIMEOUT_MS));
+                serving.startTimeout(timers, Math.clamp(timeoutMs, 1, ServedCall.MAX_TIMEOUT_MS));
             }
             CompletableFuture<byte[]> handled =
                     handler.handle(from, request.getBody().toByteArray());
             if (bulk && !handled.isDone()) {
                 // the calling node has its own timeout, and resets the stream
-                serving.limit(timers, ServedCall.MAX_TIMEOUT_MS);
+                serving.startTimeout(timers, ServedCall.MAX_TIMEOUT_MS);
             }
             var _ = handled.whenComplete((bytes, failure) -> {
                 if (failure == null) {
                     serving.succeed(bytes);
-                } else if (failure instanceof NoAnswerException silence) {
+                } else if (failure instanceof NoResponseException silence) {
                     serving.withholdResponse(silence);
                 } else {
                     serving.reject(String.valueOf(failure.getMessage()));

@@ -45,18 +45,18 @@ final class PeerChannel {
     private static final int KEEP_ALIVE_TIMEOUT_S = 5;
 
     /** A connection is replaced after this many unanswered calls in a row ... */
-    private static final int SILENT_CALLS = 3;
+    private static final int MAX_TIMED_OUT_CALLS = 3;
 
     /**
      * ... if this much time has passed since the first of them; the server's timeout sends a response within that time.
      */
-    private static final long SILENT_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long DEAD_AFTER_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final String name;
     private final boolean control;
     private final Executor threads;
     private final ScheduledExecutorService timers;
-    private final Supplier<ManagedChannel> maker;
+    private final Supplier<ManagedChannel> channelFactory;
     private final Clock clock;
     private final AtomicLong retriedNanos;
     private final AtomicInteger waiting = new AtomicInteger();
@@ -89,7 +89,7 @@ final class PeerChannel {
             if (unanswered++ == 0) {
                 silentNanos = now;
             }
-            return unanswered >= SILENT_CALLS && now - silentNanos >= SILENT_NANOS;
+            return unanswered >= MAX_TIMED_OUT_CALLS && now - silentNanos >= DEAD_AFTER_NANOS;
         }
     }
 
@@ -108,7 +108,7 @@ final class PeerChannel {
         this.timers = timers;
         this.clock = clock;
         this.retriedNanos = new AtomicLong(clock.nanos() - RETRY_NANOS);
-        this.maker = () -> channels.get()
+        this.channelFactory = () -> channels.get()
                 .channelType(NioSocketChannel.class)
                 .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MS)
                 .withOption(ChannelOption.TCP_NODELAY, true)
@@ -119,7 +119,7 @@ final class PeerChannel {
                 .keepAliveTimeout(KEEP_ALIVE_TIMEOUT_S, TimeUnit.SECONDS)
                 .keepAliveWithoutCalls(true)
                 .build();
-        this.connection = new Connection(maker.get());
+        this.connection = new Connection(channelFactory.get());
     }
 
     /** @param callerWaits whether a thread waits for the future, so that its completion triggers no long work */
@@ -144,7 +144,7 @@ final class PeerChannel {
         } else {
             Runnable cancel = used.streams.call(request, callerWaits ? outcome : new OffloadedOutcome(outcome));
             onTimeout = () -> {
-                if (future.completeExceptionally(new Network.Unanswered(name + " did not answer in time"))) {
+                if (future.completeExceptionally(new Network.NoResponse(name + " did not answer in time"))) {
                     cancel.run();
                 }
             };
@@ -167,9 +167,9 @@ final class PeerChannel {
         }
 
         @Override
-        public void onNext(PeerResponse answer) {
+        public void onNext(PeerResponse response) {
             answered = true;
-            threads.execute(() -> outcome.onNext(answer));
+            threads.execute(() -> outcome.onNext(response));
         }
 
         @Override
@@ -196,12 +196,14 @@ final class PeerChannel {
         }
 
         @Override
-        public void onNext(PeerResponse answer) {
+        public void onNext(PeerResponse response) {
             used.responded();
-            switch (answer.getOutcomeCase()) {
-                case BODY -> future.complete(ByteStrings.array(answer.getBody()));
-                case REJECTED -> future.completeExceptionally(new Network.Rejected(name + ": " + answer.getRejected()));
-                case UNKNOWN -> future.completeExceptionally(new Network.Unanswered(name + ": " + answer.getUnknown()));
+            switch (response.getOutcomeCase()) {
+                case BODY -> future.complete(ByteStrings.array(response.getBody()));
+                case REJECTED ->
+                    future.completeExceptionally(new Network.Rejected(name + ": " + response.getRejected()));
+                case UNKNOWN ->
+                    future.completeExceptionally(new Network.NoResponse(name + ": " + response.getUnknown()));
                 case OUTCOME_NOT_SET -> future.complete(new byte[0]);
             }
         }
@@ -214,13 +216,13 @@ final class PeerChannel {
         @Override
         public void onCompleted() {
             if (!future.isDone()) {
-                future.completeExceptionally(new Network.Unanswered(name + " sent no response"));
+                future.completeExceptionally(new Network.NoResponse(name + " sent no response"));
             }
         }
     }
 
     private void timedOut(Connection used, CompletableFuture<byte[]> future) {
-        if (future.completeExceptionally(new Network.Unanswered(name + " did not answer in time"))
+        if (future.completeExceptionally(new Network.NoResponse(name + " did not answer in time"))
                 && used.isDead(clock.nanos())) {
             renew(used);
         }
@@ -229,7 +231,7 @@ final class PeerChannel {
     /** Replaces a connection: the operating system detects a broken one only after minutes. */
     private synchronized void renew(Connection dead) {
         if (connection == dead && !closed) {
-            connection = new Connection(maker.get());
+            connection = new Connection(channelFactory.get());
             dead.channel.shutdownNow();
         }
     }
@@ -253,7 +255,7 @@ final class PeerChannel {
         };
         for (Throwable cause = status.getCause(); cause != null; cause = cause.getCause()) {
             if (cause instanceof ConnectException && !(cause instanceof ConnectTimeoutException)) {
-                return new Network.Refused(name + " refused the connection: " + cause.getMessage());
+                return new Network.PortClosed(name + " refused the connection: " + cause.getMessage());
             }
             if (cause instanceof ConnectException) {
                 return new Network.Unreachable(name + " cannot be reached: " + cause.getMessage());
@@ -267,7 +269,7 @@ final class PeerChannel {
                 new Network.Rejected(name + " rejected the call: " + status.getDescription());
             // also a response that is too large: the request was carried out
             default ->
-                new Network.Unanswered(name + " did not answer: " + status.getCode()
+                new Network.NoResponse(name + " did not answer: " + status.getCode()
                         + (status.getDescription() == null ? "" : ", " + status.getDescription()));
         };
     }

@@ -13,7 +13,7 @@ package io.jofka.node.peer;
  * @param maxServing maximum calls of one type served at the same time for one node, 1 to 100,000; more are rejected
  * @param maxServingBytes maximum request bytes served at the same time on one port, at least the largest message; more
  *     are rejected
- * @param maxAsking maximum calls of one type that wait for responses of one node, 1 to 100,000
+ * @param maxPendingCalls maximum calls of one type that wait for responses of one node, 1 to 100,000
  * @param maxConnections maximum open connections on one port, 1 to 65,536; more are closed immediately
  */
 public record PeerConfig(
@@ -26,12 +26,12 @@ public record PeerConfig(
         int maxBulkBytes,
         int maxServing,
         long maxServingBytes,
-        int maxAsking,
+        int maxPendingCalls,
         int maxConnections) {
     /**
      * Enough for all group members that one node serves over HTTP; a Helidon connection carries 8,192 calls at a time.
      */
-    private static final int MAX_ASKING = 8_000;
+    private static final int MAX_PENDING_CALLS = 8_000;
 
     private static final long MAX_SERVING_BYTES = 512L << 20;
 
@@ -43,8 +43,8 @@ public record PeerConfig(
                 || maxServing < 1
                 || maxServing > 100_000
                 || maxServingBytes < Math.max(maxControlBytes, maxBulkBytes)
-                || maxAsking < 1
-                || maxAsking > 100_000
+                || maxPendingCalls < 1
+                || maxPendingCalls > 100_000
                 || maxConnections < 1
                 || maxConnections > 65_536) {
             throw new IllegalArgumentException("a limit of the internal network is out of range");
@@ -54,6 +54,16 @@ public record PeerConfig(
     /** Requests on one port may use a quarter of the heap, but at least 64 MiB and at most 512 MiB. */
     public static PeerConfig defaults(int nodeId, String clusterId, String host, int port, int bulkPort) {
         return new PeerConfig(
-                nodeId, clusterId, host, port, bulkPort, 32 << 20, 64 << 20, 512, MAX_SERVING_BYTES, MAX_ASKING, 1_024);
+                nodeId,
+                clusterId,
+                host,
+                port,
+                bulkPort,
+                32 << 20,
+                64 << 20,
+                512,
+                MAX_SERVING_BYTES,
+                MAX_PENDING_CALLS,
+                1_024);
     }
 }

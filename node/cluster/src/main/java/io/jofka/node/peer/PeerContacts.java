@@ -13,7 +13,7 @@ final class PeerContacts {
     private final Map<Integer, String> latest = new ConcurrentHashMap<>();
 
     /** @param failure of the call; null if there was none */
-    void note(int node, @Nullable Throwable failure) {
+    void recordResult(int node, @Nullable Throwable failure) {
         String outcome = failure == null || failure instanceof Network.Rejected
                 ? ANSWERED
                 : String.valueOf(failure.getMessage());

@@ -66,7 +66,7 @@ public final class PeerNetwork implements Network, AutoCloseable {
     private final Map<Long, CompletableFuture<byte[]>> waiting = new ConcurrentHashMap<>();
     private final AtomicLong lastCall = new AtomicLong();
     private final PeerContacts contacts = new PeerContacts();
-    private final PeerDialects dialects = new PeerDialects();
+    private final PeerTlsDetection tlsDetection = new PeerTlsDetection();
     private final Map<CallTarget, Semaphore> callPermits = new ConcurrentHashMap<>();
     private @Nullable WebServer control;
     private @Nullable Server bulk;
@@ -137,7 +137,7 @@ public final class PeerNetwork implements Network, AutoCloseable {
 
     private WebServer openControl() throws BindException {
         try {
-            requireFree();
+            requireFreePort();
             WebServerConfig.Builder server = WebServer.builder();
             encryption.ifPresent(tls -> tls.encrypt(server));
             return server.host(config.host())
@@ -160,7 +160,7 @@ public final class PeerNetwork implements Network, AutoCloseable {
     }
 
     /** A web server that cannot listen logs a stack trace and keeps its socket. */
-    private void requireFree() throws IOException {
+    private void requireFreePort() throws IOException {
         try (ServerSocket probe = new ServerSocket()) {
             probe.bind(new InetSocketAddress(config.host(), config.port()));
         }
@@ -191,7 +191,7 @@ public final class PeerNetwork implements Network, AutoCloseable {
         PeerEncryption tls = encryption.get();
         return tls.isRequired()
                 ? NettyServerBuilder.forAddress(address).sslContext(tls.server())
-                : NettyServerBuilder.forAddress(address, EitherNegotiator.credentials(tls.server()));
+                : NettyServerBuilder.forAddress(address, OptionalTlsNegotiator.credentials(tls.server()));
     }
 
     /** Where this node listens; only after {@link #open}. */
@@ -218,15 +218,15 @@ public final class PeerNetwork implements Network, AutoCloseable {
                     new Rejected("a request of " + request.length + " bytes is too large"));
         }
         Semaphore permit =
-                callPermits.computeIfAbsent(new CallTarget(node, call), _ -> new Semaphore(config.maxAsking()));
+                callPermits.computeIfAbsent(new CallTarget(node, call), _ -> new Semaphore(config.maxPendingCalls()));
         if (!permit.tryAcquire()) {
             return CompletableFuture.failedFuture(
                     new Unreachable("too many calls of type " + call + " are waiting for node " + node));
         }
         int limitedTimeoutMs = Math.clamp(timeoutMs, 1, ServedCall.MAX_TIMEOUT_MS);
-        CompletableFuture<byte[]> answer;
+        CompletableFuture<byte[]> response;
         try {
-            answer = channel(node, call.lane(), address.get())
+            response = channel(node, call.lane(), address.get())
                     .call(
                             calls.request(node, call, request, limitedTimeoutMs),
                             limitedTimeoutMs,
@@ -236,17 +236,17 @@ public final class PeerNetwork implements Network, AutoCloseable {
             return CompletableFuture.failedFuture(new Unreachable("this node is shutting down"));
         }
         long id = lastCall.incrementAndGet();
-        waiting.put(id, answer);
-        var _ = answer.whenComplete((_, failure) -> {
-            contacts.note(node, failure);
-            dialects.note(node, failure == null || failure instanceof Rejected, clock.nanos());
+        waiting.put(id, response);
+        var _ = response.whenComplete((_, failure) -> {
+            contacts.recordResult(node, failure);
+            tlsDetection.recordResult(node, failure == null || failure instanceof Rejected, clock.nanos());
             waiting.remove(id);
             permit.release();
         });
         if (closed) {
-            end(answer);
+            end(response);
         }
-        return answer;
+        return response;
     }
 
     /** Why a node did not answer the latest call; empty if it did. */
@@ -276,7 +276,8 @@ public final class PeerNetwork implements Network, AutoCloseable {
     }
 
     private boolean isEncrypted(int node) {
-        return encryption.isPresent() && (encryption.get().isRequired() || dialects.isEncrypted(node, clock.nanos()));
+        return encryption.isPresent()
+                && (encryption.get().isRequired() || tlsDetection.isEncrypted(node, clock.nanos()));
     }
 
     private PeerChannel connection(int node, boolean large, Target target) {
@@ -296,8 +297,8 @@ public final class PeerNetwork implements Network, AutoCloseable {
         return target.encrypted() ? channel.sslContext(encryption.orElseThrow().client()) : channel.usePlaintext();
     }
 
-    private static void end(CompletableFuture<byte[]> answer) {
-        answer.completeExceptionally(new Unanswered("this node is shutting down"));
+    private static void end(CompletableFuture<byte[]> response) {
+        response.completeExceptionally(new NoResponse("this node is shutting down"));
     }
 
     /** Ends all calls and stops listening; returns within about two seconds. */

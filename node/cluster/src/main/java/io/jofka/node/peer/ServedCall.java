@@ -25,7 +25,7 @@ final class ServedCall {
     private final AtomicBoolean answered = new AtomicBoolean();
     private final AtomicBoolean released = new AtomicBoolean();
     private volatile @Nullable Timers started;
-    private volatile @Nullable NoAnswerException withheld;
+    private volatile @Nullable NoResponseException withheld;
 
     private record Timers(ScheduledFuture<?> response, ScheduledFuture<?> slot) {
         void cancel() {
@@ -45,9 +45,9 @@ final class ServedCall {
      * Starts the timeout. It answers with an unknown outcome, not a rejection, since the handler may have done its
      * work.
      */
-    void limit(ScheduledExecutorService timers, int timeoutMs) {
+    void startTimeout(ScheduledExecutorService timers, int timeoutMs) {
         ScheduledFuture<?> response = timers.schedule(
-                () -> answer(PeerResponse.newBuilder().setUnknown("the call timed out")),
+                () -> respond(PeerResponse.newBuilder().setUnknown("the call timed out")),
                 timeoutMs,
                 TimeUnit.MILLISECONDS);
         ScheduledFuture<?> slot = timers.schedule(this::release, MAX_TIMEOUT_MS, TimeUnit.MILLISECONDS);
@@ -62,20 +62,20 @@ final class ServedCall {
         release();
         if (bytes.length > maxBytes) {
             // the caller would reset the stream, although the work is done
-            answer(PeerResponse.newBuilder()
+            respond(PeerResponse.newBuilder()
                     .setUnknown("the response has " + bytes.length + " bytes, more than " + maxBytes));
         } else {
-            answer(PeerResponse.newBuilder().setBody(UnsafeByteOperations.unsafeWrap(bytes)));
+            respond(PeerResponse.newBuilder().setBody(UnsafeByteOperations.unsafeWrap(bytes)));
         }
     }
 
     void reject(String why) {
         release();
-        answer(PeerResponse.newBuilder().setRejected(why));
+        respond(PeerResponse.newBuilder().setRejected(why));
     }
 
     /** Releases the slot; the caller gets no response until the fault ends or the call times out. */
-    void withholdResponse(NoAnswerException silence) {
+    void withholdResponse(NoResponseException silence) {
         withheld = silence;
         if (released.compareAndSet(false, true)) {
             release.run();
@@ -85,7 +85,7 @@ final class ServedCall {
             }
         }
         var _ = silence.end()
-                .whenComplete((_, _) -> answer(PeerResponse.newBuilder().setUnknown("the connection broke")));
+                .whenComplete((_, _) -> respond(PeerResponse.newBuilder().setUnknown("the connection broke")));
     }
 
     private void release() {
@@ -98,10 +98,10 @@ final class ServedCall {
         }
     }
 
-    private void answer(PeerResponse.Builder answer) {
+    private void respond(PeerResponse.Builder answer) {
         if (answered.compareAndSet(false, true)) {
             send(observer, answer);
-            NoAnswerException silence = withheld;
+            NoResponseException silence = withheld;
             if (silence != null) {
                 silence.end().complete(null);
             }

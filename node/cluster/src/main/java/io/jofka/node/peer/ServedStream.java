@@ -14,7 +14,7 @@ import java.util.function.BiConsumer;
  */
 final class ServedStream extends ServerCall.Listener<PeerRequest> implements StreamObserver<PeerResponse> {
     /** A well-behaved caller has one request in progress; requests beyond this number stay in the connection. */
-    private static final int ROOM = 64;
+    private static final int REQUEST_WINDOW = 64;
 
     private final ServerCall<PeerRequest, PeerResponse> call;
     private final BiConsumer<PeerRequest, StreamObserver<PeerResponse>> serving;
@@ -27,12 +27,12 @@ final class ServedStream extends ServerCall.Listener<PeerRequest> implements Str
         // nothing waits until the connection is ready for more, so no thread needs to be told
         call.setOnReadyThreshold(Integer.MAX_VALUE);
         call.sendHeaders(new Metadata());
-        call.request(ROOM);
+        call.request(REQUEST_WINDOW);
     }
 
     @Override
     public void onMessage(PeerRequest request) {
-        if (++received == ROOM / 2) {
+        if (++received == REQUEST_WINDOW / 2) {
             call.request(received);
             received = 0;
         }
@@ -45,8 +45,8 @@ final class ServedStream extends ServerCall.Listener<PeerRequest> implements Str
     }
 
     @Override
-    public synchronized void onNext(PeerResponse answer) {
-        call.sendMessage(answer);
+    public synchronized void onNext(PeerResponse response) {
+        call.sendMessage(response);
     }
 
     @Override

@@ -122,8 +122,8 @@ final class AccessSim {
                 Resource resource = new Resource(draw.type(), draw.name());
                 assertThat(
                         resource.toString(),
-                        index.names(resource),
-                        is(index(expected).names(resource)));
+                        index.hasAclFor(resource),
+                        is(index(expected).hasAclFor(resource)));
             }
         });
     }

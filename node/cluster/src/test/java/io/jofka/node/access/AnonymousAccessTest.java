@@ -33,7 +33,7 @@ final class AnonymousAccessTest {
                 "patterns",
                 TopicScope.of(new TopicScope(caller, "h", true, coversAnonymous || !caller.equals(NOBODY)).with("t"))
                         .orElseThrow()
-                        .shows(AclIndex.empty(), "t"),
+                        .canDescribe(AclIndex.empty(), "t"),
                 is(coversAnonymous || !caller.equals(NOBODY)));
         return allowed;
     }

@@ -54,8 +54,8 @@ final class ScramServerTest {
     private static String login(ScramMechanism mechanism, String user, String password) throws Exception {
         ScramSaslClient client = client(mechanism, user, password);
         ScramServer server = new ScramServer(mechanism, USERS, NONCE);
-        byte[] challenge = server.first(client.evaluateChallenge(new byte[0]));
-        byte[] signature = server.last(client.evaluateChallenge(challenge));
+        byte[] challenge = server.handleClientFirst(client.evaluateChallenge(new byte[0]));
+        byte[] signature = server.handleClientFinal(client.evaluateChallenge(challenge));
         // the client verifies the signature of the server
         client.evaluateChallenge(signature);
         assertThat(client.isComplete(), is(true));
@@ -78,8 +78,8 @@ final class ScramServerTest {
     void aWrongPasswordAndAnUnknownUserFailInTheSameStep(String user, String password) throws Exception {
         ScramSaslClient client = client(ScramMechanism.SHA_256, user, password);
         ScramServer server = new ScramServer(ScramMechanism.SHA_256, USERS, NONCE);
-        byte[] last = client.evaluateChallenge(server.first(client.evaluateChallenge(new byte[0])));
-        AuthenticationFailure failure = assertThrows(AuthenticationFailure.class, () -> server.last(last));
+        byte[] last = client.evaluateChallenge(server.handleClientFirst(client.evaluateChallenge(new byte[0])));
+        AuthenticationFailure failure = assertThrows(AuthenticationFailure.class, () -> server.handleClientFinal(last));
         assertThat(failure.getMessage(), containsString("unknown for SCRAM-SHA-256 or has another password"));
         assertThrows(IllegalStateException.class, server::login);
     }
@@ -92,7 +92,8 @@ final class ScramServerTest {
     }
 
     private static String challenge(String first) throws AuthenticationFailure {
-        return new String(new ScramServer(ScramMechanism.SHA_256, USERS, NONCE).first(first.getBytes(UTF_8)), UTF_8);
+        return new String(
+                new ScramServer(ScramMechanism.SHA_256, USERS, NONCE).handleClientFirst(first.getBytes(UTF_8)), UTF_8);
     }
 
     @ParameterizedTest
@@ -119,10 +120,10 @@ final class ScramServerTest {
     private static String last(String from, String to) throws Exception {
         ScramSaslClient client = client(ScramMechanism.SHA_256, "ann", "secret");
         ScramServer server = new ScramServer(ScramMechanism.SHA_256, USERS, NONCE);
-        byte[] challenge = server.first(client.evaluateChallenge(new byte[0]));
+        byte[] challenge = server.handleClientFirst(client.evaluateChallenge(new byte[0]));
         String message = new String(client.evaluateChallenge(challenge), UTF_8);
         assertThat(message, containsString(from));
-        server.last(message.replace(from, to).getBytes(UTF_8));
+        server.handleClientFinal(message.replace(from, to).getBytes(UTF_8));
         return server.login().principal().name();
     }
 
@@ -147,7 +148,7 @@ final class ScramServerTest {
     @Test
     void aClientMayRepeatItsPartOfTheNonce() throws Exception {
         ScramServer server = new ScramServer(ScramMechanism.SHA_256, USERS, NONCE);
-        String challenge = new String(server.first("n,,n=ann,r=abc".getBytes(UTF_8)), UTF_8);
+        String challenge = new String(server.handleClientFirst("n,,n=ann,r=abc".getBytes(UTF_8)), UTF_8);
         String withoutProof = "c=biws,r=abcabc" + NONCE;
         ScramMechanism sha = ScramMechanism.SHA_256;
         byte[] clientKey = sha.hmac(
@@ -157,7 +158,8 @@ final class ScramServerTest {
         for (int i = 0; i < proof.length; i++) {
             proof[i] ^= clientKey[i];
         }
-        server.last((withoutProof + ",p=" + java.util.Base64.getEncoder().encodeToString(proof)).getBytes(UTF_8));
+        server.handleClientFinal(
+                (withoutProof + ",p=" + java.util.Base64.getEncoder().encodeToString(proof)).getBytes(UTF_8));
         assertThat(server.login().principal().name(), is("ann"));
     }
 
@@ -172,21 +174,22 @@ final class ScramServerTest {
                     .getBytes(random.nextInt(5) == 0 ? java.nio.charset.StandardCharsets.ISO_8859_1 : UTF_8);
             ScramServer server = new ScramServer(ScramMechanism.SHA_256, USERS, NONCE);
             assertThrows(AuthenticationFailure.class, () -> {
-                server.first(bytes);
-                server.last(Arrays.copyOf(bytes, bytes.length));
+                server.handleClientFirst(bytes);
+                server.handleClientFinal(Arrays.copyOf(bytes, bytes.length));
             });
         }
         byte[] commas = new byte[1 << 20];
         Arrays.fill(commas, (byte) ',');
         assertThrows(
-                AuthenticationFailure.class, () -> new ScramServer(ScramMechanism.SHA_256, USERS, NONCE).first(commas));
+                AuthenticationFailure.class,
+                () -> new ScramServer(ScramMechanism.SHA_256, USERS, NONCE).handleClientFirst(commas));
     }
 
     @Test
     void saslExceptionsOfTheClientMeanThatTheServerIsNotTheOneThatKnowsThePassword() throws Exception {
         ScramSaslClient client = client(ScramMechanism.SHA_256, "ann", "secret");
         ScramServer server = new ScramServer(ScramMechanism.SHA_256, USERS, NONCE);
-        client.evaluateChallenge(server.first(client.evaluateChallenge(new byte[0])));
+        client.evaluateChallenge(server.handleClientFirst(client.evaluateChallenge(new byte[0])));
         assertThrows(SaslException.class, () -> client.evaluateChallenge("v=AAAA".getBytes(UTF_8)));
     }
 }

@@ -16,46 +16,47 @@ import org.junit.jupiter.api.Test;
 final class CatchUpTargetTest {
     private final Map<Integer, UUID> voters =
             IntStream.range(0, 5).boxed().collect(Collectors.toMap(id -> id, id -> new UUID(0, id)));
-    private final Map<Integer, VoterHistory> answers =
-            IntStream.range(1, 5).boxed().collect(Collectors.toMap(id -> id, _ -> answer(Past.HISTORY, 7, voters)));
+    private final Map<Integer, VoterHistory> responses =
+            IntStream.range(1, 5).boxed().collect(Collectors.toMap(id -> id, _ -> response(Past.HISTORY, 7, voters)));
 
-    private static VoterHistory answer(Past past, int term, Map<Integer, UUID> known) {
+    private static VoterHistory response(Past past, int term, Map<Integer, UUID> known) {
         var details = new VoterHistory.Details(0, new UUID(1, 1), List.of(0, 1, 2, 3, 4), known);
-        return VoterHistory.of(new VoterHistory(past, term, 1, 40, Optional.of(details)).answerTo(new byte[] {1}));
+        return VoterHistory.of(
+                new VoterHistory(past, term, 1, 40, Optional.of(details)).encodeResponse(new byte[] {1}));
     }
 
     private Optional<Long> end() {
-        return CatchUpTarget.of(0, voters, answers).map(CatchUpTarget::end);
+        return CatchUpTarget.of(0, voters, responses).map(CatchUpTarget::end);
     }
 
     @Test
     void everyOtherVoterMustAnswer() {
         assertThat(end(), is(Optional.of(40L)));
-        answers.remove(4);
+        responses.remove(4);
         assertThat(end(), is(Optional.empty()));
     }
 
     @Test
     void onlyAMinorityMayHaveLostItsDisks() {
-        answers.put(4, answer(Past.LOST, 0, Map.of()));
+        responses.put(4, response(Past.LOST, 0, Map.of()));
         assertThat(end(), is(Optional.of(40L)));
-        answers.put(3, answer(Past.NONE, 0, Map.of()));
+        responses.put(3, response(Past.NONE, 0, Map.of()));
         assertThat(end(), is(Optional.empty()));
     }
 
     @Test
     void aLaterTermOrOtherVotersMakeItWait() {
-        answers.put(4, answer(Past.HISTORY, 8, voters));
+        responses.put(4, response(Past.HISTORY, 8, voters));
         assertThat(end(), is(Optional.empty()));
-        answers.put(4, answer(Past.HISTORY, 7, Map.of(4, new UUID(0, 4))));
+        responses.put(4, response(Past.HISTORY, 7, Map.of(4, new UUID(0, 4))));
         assertThat(end(), is(Optional.empty()));
     }
 
     @Test
     void earlierVersionsAskAndAnswerWithoutDetails() {
-        byte[] earlier = answer(Past.HISTORY, 7, voters).answerTo(new byte[0]);
+        byte[] earlier = response(Past.HISTORY, 7, voters).encodeResponse(new byte[0]);
         assertThat(earlier.length, is(17));
-        answers.put(1, VoterHistory.of(earlier));
+        responses.put(1, VoterHistory.of(earlier));
         assertThat(end(), is(Optional.of(40L)));
     }
 }

@@ -47,7 +47,7 @@ final class GuardedRaftLogTest {
         try {
             log.truncateTo(truncateTo);
             return false;
-        } catch (GuardedRaftLog.Shortened e) {
+        } catch (GuardedRaftLog.LogTruncatedException e) {
             return true;
         }
     }

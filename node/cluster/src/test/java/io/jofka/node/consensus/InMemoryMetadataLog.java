@@ -69,10 +69,10 @@ public final class InMemoryMetadataLog implements MetadataLog {
     }
 
     @Override
-    public synchronized Pulse pulse() {
+    public synchronized RaftState raftState() {
         QuorumView view = status();
         Role role = leading ? Role.LEADER : Role.FOLLOWER;
-        return new Pulse(view.term(), view.leader(), -1, role, view.logEndOffset(), view.committedOffset());
+        return new RaftState(view.term(), view.leader(), -1, role, view.logEndOffset(), view.committedOffset());
     }
 
     @Override

@@ -258,7 +258,7 @@ final class KafkaRaftClusterTest {
         awaitEverywhere();
         stop(2);
         Files.delete(directory.resolve("n2").resolve(VoteFile.NAME));
-        Files.delete(directory.resolve("n2").resolve(ForcedIndexFile.NAME));
+        Files.delete(directory.resolve("n2").resolve(FlushedIndexFile.NAME));
         start(2);
         put("after the damage");
         awaitEverywhere();
@@ -342,9 +342,9 @@ final class KafkaRaftClusterTest {
         start(0);
         stop(0);
         RaftConfig other = new RaftConfig(directory.resolve("n0"), 0, "another", VOTERS, 300, 600, 8 << 20);
-        var refusal = assertThrows(UnusableMetadataFolderException.class, () -> start(other));
-        assertThat(refusal.getMessage(), containsString("belongs to the cluster test-cluster"));
-        assertThat(refusal.getMessage(), containsString("set jofka.cluster.id=test-cluster on all nodes"));
+        var rejection = assertThrows(UnusableMetadataDirectoryException.class, () -> start(other));
+        assertThat(rejection.getMessage(), containsString("belongs to the cluster test-cluster"));
+        assertThat(rejection.getMessage(), containsString("set jofka.cluster.id=test-cluster on all nodes"));
     }
 
     @Test
@@ -363,9 +363,9 @@ final class KafkaRaftClusterTest {
             RaftWire.request(new org.apache.kafka.common.message.ListGroupsRequestData())
         };
         for (byte[] bytes : bad) {
-            var answer = stranger.call(0, io.jofka.node.common.Network.Call.RAFT, bytes, 5_000);
-            await("an answer", answer::isDone);
-            assertThat(answer.isCompletedExceptionally(), is(true));
+            var response = stranger.call(0, io.jofka.node.common.Network.Call.RAFT, bytes, 5_000);
+            await("an answer", response::isDone);
+            assertThat(response.isCompletedExceptionally(), is(true));
         }
         put("after");
         awaitEverywhere();

@@ -61,11 +61,11 @@ final class KafkaRaftMetadataLogTest {
         }
     }
 
-    private String refusal(int nodeId) {
+    private String rejection(int nodeId) {
         try (MetadataLog log = open(nodeId)) {
             log.start(new Recorder());
             return "started";
-        } catch (UnusableMetadataFolderException e) {
+        } catch (UnusableMetadataDirectoryException e) {
             return String.valueOf(e.getMessage());
         }
     }
@@ -128,21 +128,21 @@ final class KafkaRaftMetadataLogTest {
         byte[] whole = Files.readAllBytes(log);
         whole[whole.length / 2] ^= 1;
         Files.write(log, whole);
-        assertThat(refusal(1), containsString("at byte"));
+        assertThat(rejection(1), containsString("at byte"));
         assertThat(Files.readAllBytes(log), is(whole));
     }
 
     @Test
     void folderOfAnotherNodeIsRefused() throws Exception {
         write(1);
-        assertThat(refusal(2), containsString("belongs to node 1, and this is node 2"));
+        assertThat(rejection(2), containsString("belongs to node 1, and this is node 2"));
     }
 
     @Test
     void folderWithFilesButNoIdentityIsRefused() throws Exception {
         write(1);
         Files.delete(directory.resolve("metadata/identity"));
-        assertThat(refusal(1), containsString("no identity"));
+        assertThat(rejection(1), containsString("no identity"));
     }
 
     @Test
@@ -150,7 +150,7 @@ final class KafkaRaftMetadataLogTest {
         write(1);
         Path identity = directory.resolve("metadata/identity");
         Files.writeString(identity, Files.readString(identity).replace("nodeId=1", "nodeId=2"));
-        assertThat(refusal(2), containsString("damaged"));
+        assertThat(rejection(2), containsString("damaged"));
     }
 
     @Test
@@ -160,7 +160,7 @@ final class KafkaRaftMetadataLogTest {
         byte[] whole = Files.readAllBytes(log);
         whole[whole.length - 1] ^= 1;
         Files.write(log, whole);
-        assertThat(refusal(1), containsString("had been acknowledged"));
+        assertThat(rejection(1), containsString("had been acknowledged"));
     }
 
     @Test
@@ -168,14 +168,14 @@ final class KafkaRaftMetadataLogTest {
         write(1);
         Path vote = directory.resolve("metadata/vote");
         Files.writeString(vote, Files.readString(vote).replace("term=", "term=1"));
-        assertThat(refusal(1), containsString("is damaged"));
+        assertThat(rejection(1), containsString("is damaged"));
     }
 
     @Test
     void folderInUseIsRefused() throws Exception {
         write(1);
         try (MetadataLog first = open(1)) {
-            assertThat(refusal(1), containsString("in use by another process"));
+            assertThat(rejection(1), containsString("in use by another process"));
             assertThat(first.clusterId().length(), is(22));
         }
     }
@@ -184,7 +184,7 @@ final class KafkaRaftMetadataLogTest {
     void missingVoteFileIsRefused() throws Exception {
         write(1);
         Files.delete(directory.resolve("metadata/vote"));
-        assertThat(refusal(1), containsString("could vote twice"));
+        assertThat(rejection(1), containsString("could vote twice"));
     }
 
     @Test
@@ -211,6 +211,6 @@ final class KafkaRaftMetadataLogTest {
         byte[] whole = Files.readAllBytes(newestLog());
         whole[position] ^= 1;
         Files.write(newestLog(), whole);
-        assertThat(refusal(1), containsString("at byte"));
+        assertThat(rejection(1), containsString("at byte"));
     }
 }

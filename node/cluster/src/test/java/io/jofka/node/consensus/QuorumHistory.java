@@ -154,12 +154,12 @@ final class QuorumHistory {
     }
 
     /** All that was acknowledged is there, and nothing that was refused. */
-    void settle(List<String> refused) {
+    void settle(List<String> rejected) {
         acknowledged.forEach((index, value) -> require(
                 value.equals(values.get(index)),
                 () -> value + " was acknowledged at " + index + ", where " + values.get(index) + " is committed"));
         Set<String> all = new HashSet<>(values.values());
-        refused.forEach(value -> require(!all.contains(value), () -> value + " was refused and is committed"));
+        rejected.forEach(value -> require(!all.contains(value), () -> value + " was refused and is committed"));
     }
 
     /** A node is told that it leads; it must have been told all that earlier terms committed. */

@@ -29,7 +29,7 @@ final class QuorumRun {
     private final List<SimulatedVoter> nodes;
     private final boolean changesVoters;
     private final SplittableRandom random;
-    private final List<String> refused = new ArrayList<>();
+    private final List<String> rejected = new ArrayList<>();
     private final Set<Integer> removed = new TreeSet<>();
     private long wipedMs;
     private boolean healed;
@@ -88,7 +88,7 @@ final class QuorumRun {
             require(timeline.nowMs() < limit, () -> "the voters are not the listed nodes: " + quorum);
             runUntil(timeline.nowMs() + 500);
         }
-        history.settle(refused);
+        history.settle(rejected);
     }
 
     private void runUntil(long endMs) {
@@ -102,7 +102,7 @@ final class QuorumRun {
                 && nodes.stream().allMatch(node -> {
                     SimulatedEngine engine = node.engine();
                     return engine != null
-                            && node.disk.membership.isClear()
+                            && node.disk.membership.canStartWithoutRecovery()
                             && engine.replica.client().highWatermark().orElse(-1) == history.end()
                             && engine.replica.client().logEndOffset() == history.end()
                             && node.applied.index == history.lastValue();
@@ -137,7 +137,7 @@ final class QuorumRun {
                         acknowledged++;
                         history.acknowledged(index, value);
                     } else if (failure instanceof MetadataLog.NotLeader) {
-                        refused.add(value);
+                        rejected.add(value);
                     } else {
                         quorum.mark(Mark.OUTCOME_UNKNOWN);
                     }
@@ -246,7 +246,7 @@ final class QuorumRun {
         Map<Integer, UUID> voters = leader.voters();
         long intact = nodes.stream()
                 .filter(node -> node != leaving
-                        && node.disk.membership.isClear()
+                        && node.disk.membership.canStartWithoutRecovery()
                         && node.disk.directoryId.equals(voters.get(node.id)))
                 .count();
         return 2 * intact > voters.size() - 1;

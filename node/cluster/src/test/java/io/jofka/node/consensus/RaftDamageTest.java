@@ -34,11 +34,11 @@ class RaftDamageTest {
     void aSnapshotThatIsReplacedDuringItsCheckIsNotReportedAgain() {
         RaftDamage damage = new RaftDamage(log, id -> fake(RawSnapshotWriter.class, (_, _, _) -> id), Time.SYSTEM);
         assertThat(damage.readSnapshot(ID).isPresent(), is(false));
-        assertThat(damage.found().isPresent(), is(true));
+        assertThat(damage.currentDamage().isPresent(), is(true));
         duringRead = () -> damage.createSnapshot(ID).orElseThrow().freeze();
 
         assertThat(damage.readSnapshot(ID).isPresent(), is(false));
 
-        assertThat(damage.found(), is(Optional.empty()));
+        assertThat(damage.currentDamage(), is(Optional.empty()));
     }
 }

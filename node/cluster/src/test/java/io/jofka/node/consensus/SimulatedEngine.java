@@ -52,7 +52,7 @@ final class SimulatedEngine {
      * Maximum pause before the next poll of an engine that wants to be polled immediately. Must be less than the engine's
      * retry backoff of 20 ms: in that time an observer looks for a new leader, if the known one does not respond.
      */
-    private static final long MOST_HURRY_MS = 10;
+    private static final long MAX_HURRY_MS = 10;
 
     private static final Constructor<?> CLIENT = clientConstructor();
 
@@ -168,7 +168,7 @@ final class SimulatedEngine {
         }
         // an observer without a leader asks to be polled at once, again and again
         hurry = inbox.waitMs > 0 ? 0 : hurry + 1;
-        return Math.max(Math.min(hurry, MOST_HURRY_MS), inbox.waitMs);
+        return Math.max(Math.min(hurry, MAX_HURRY_MS), inbox.waitMs);
     }
 
     /** The voters that the engine goes by. */

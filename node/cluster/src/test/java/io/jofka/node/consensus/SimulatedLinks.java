@@ -86,27 +86,27 @@ final class SimulatedLinks {
 
         @Override
         public CompletableFuture<byte[]> call(int node, Call call, byte[] request, int timeoutMs) {
-            CompletableFuture<byte[]> answer = new CompletableFuture<>();
+            CompletableFuture<byte[]> response = new CompletableFuture<>();
             Port target = ports.get(node);
             if (!host.isUp() || target == null) {
-                return answer;
+                return response;
             }
-            lane(self, node).after(timeoutMs, () -> answer.completeExceptionally(new Unanswered("too late")));
-            carry(self, node, () -> target.deliver(self, call, request, answer));
+            lane(self, node).after(timeoutMs, () -> response.completeExceptionally(new NoResponse("too late")));
+            carry(self, node, () -> target.deliver(self, call, request, response));
             if (lane(self, node).random.nextInt(100) == 0) {
-                carry(self, node, () -> target.deliver(self, call, request, answer));
+                carry(self, node, () -> target.deliver(self, call, request, response));
             }
-            return answer;
+            return response;
         }
 
-        private void deliver(int from, Call call, byte[] request, CompletableFuture<byte[]> answer) {
+        private void deliver(int from, Call call, byte[] request, CompletableFuture<byte[]> response) {
             if (!host.isUp()) {
-                carry(self, from, () -> answer.completeExceptionally(new Refused("node " + self + " is down")));
+                carry(self, from, () -> response.completeExceptionally(new PortClosed("node " + self + " is down")));
                 return;
             }
             long pausedMs = host.pausedMs();
             if (pausedMs > 0) {
-                lane(from, self).after(pausedMs, () -> deliver(from, call, request, answer));
+                lane(from, self).after(pausedMs, () -> deliver(from, call, request, response));
                 return;
             }
             Handler handler = java.util.Objects.requireNonNull(handlers.get(call));
@@ -115,7 +115,7 @@ final class SimulatedLinks {
                     carry(
                             self,
                             from,
-                            () -> answer.completeAsync(
+                            () -> response.completeAsync(
                                     () -> {
                                         if (failure != null) {
                                             throw new Rejected(String.valueOf(failure));

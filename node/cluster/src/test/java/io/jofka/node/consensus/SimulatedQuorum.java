@@ -81,21 +81,21 @@ final class SimulatedQuorum {
         }
     }
 
-    /** As {@link MetadataFolder#open} formats it. */
+    /** As {@link MetadataDirectory#open} formats it. */
     VoterDisk newDisk(RaftConfig config, Fuse fuse) {
         return new VoterDisk(
                 fuse,
                 config.isOnlyVoter()
                         ? new UUID(random.nextLong(), random.nextLong())
                         : VoterDirectory.directoryId(config.clusterId(), config.nodeId()),
-                config.isOnlyVoter() ? MetadataFolder.Membership.SETTLED : MetadataFolder.Membership.NEW,
+                config.isOnlyVoter() ? MetadataDirectory.Membership.SETTLED : MetadataDirectory.Membership.NEW,
                 this::mark,
                 files.map(path -> path.resolve("disk" + disks++)));
     }
 
     /** Whether every voter that any log names has its disk. */
     boolean hasAllDisks() {
-        return nodes.stream().allMatch(node -> node.disk.membership.isClear() || !node.config.isVoter())
+        return nodes.stream().allMatch(node -> node.disk.membership.canStartWithoutRecovery() || !node.config.isVoter())
                 && nodes.stream()
                         .map(node -> EngineVoters.directories(node.disk.log.lastVoters()))
                         .allMatch(voters -> nodes.stream()
@@ -109,7 +109,7 @@ final class SimulatedQuorum {
 
     /** An engine has ended by itself. With fixed voters only that of one without its past may, told that it leads. */
     void failed(SimulatedVoter node, RuntimeException failure) {
-        if (!changesVoters && !(node.config.isVoter() && node.disk.membership == MetadataFolder.Membership.GUEST)) {
+        if (!changesVoters && !(node.config.isVoter() && node.disk.membership == MetadataDirectory.Membership.GUEST)) {
             throw new AssertionError("the engine of node " + node.id + " has failed", failure);
         }
         String what = String.valueOf(failure.getMessage());

@@ -69,10 +69,10 @@ final class SimulatedVoter implements SimulatedLinks.Host, VoterRecovery.Host {
         this.applied = new Applied(id, quorum.history);
         this.net = quorum.links.of(id, this);
         net.serve(Network.Call.RAFT, (from, bytes) -> receive(bytes));
-        net.serve(Network.Call.STANDING, (from, bytes) -> {
+        net.serve(Network.Call.VOTER_HISTORY, (from, bytes) -> {
             try {
                 VoterHistory standing = VoterHistory.of(disk.membership, identity(), this.config, replica());
-                return CompletableFuture.completedFuture(standing.answerTo(bytes));
+                return CompletableFuture.completedFuture(standing.encodeResponse(bytes));
             } catch (IllegalStateException e) {
                 return CompletableFuture.failedFuture(e);
             }
@@ -84,10 +84,10 @@ final class SimulatedVoter implements SimulatedLinks.Host, VoterRecovery.Host {
         if (running == null) {
             return CompletableFuture.failedFuture(new IllegalStateException("the metadata log is not running"));
         }
-        CompletableFuture<byte[]> answer = running.replica.receive(bytes);
+        CompletableFuture<byte[]> response = running.replica.receive(bytes);
         return bytes[1] != VOTE
-                ? answer
-                : answer.thenApply(reply -> {
+                ? response
+                : response.thenApply(reply -> {
                     boolean preVote = ((VoteRequestData)
                                     RaftWire.readRequest(bytes).message())
                             .topics()
@@ -147,7 +147,7 @@ final class SimulatedVoter implements SimulatedLinks.Host, VoterRecovery.Host {
         fuse.replace();
         disk.check();
         process++;
-        if (disk.membership.isClear()) {
+        if (disk.membership.canStartWithoutRecovery()) {
             live(this::startEngine);
         }
         if (up) {
@@ -217,7 +217,7 @@ final class SimulatedVoter implements SimulatedLinks.Host, VoterRecovery.Host {
     }
 
     @Override
-    public MetadataFolder.Membership membership() {
+    public MetadataDirectory.Membership membership() {
         return disk.membership;
     }
 
@@ -227,15 +227,15 @@ final class SimulatedVoter implements SimulatedLinks.Host, VoterRecovery.Host {
     }
 
     @Override
-    public void found(int term) {
+    public void bootstrap(int term) {
         RaftReplica.skipVotes(disk.vote, term);
-        disk.membership = MetadataFolder.Membership.SETTLED;
+        disk.membership = MetadataDirectory.Membership.SETTLED;
         startEngine();
     }
 
     @Override
     public void follow(long lineage) {
-        disk.membership = MetadataFolder.Membership.GUEST;
+        disk.membership = MetadataDirectory.Membership.GUEST;
         if (quorum.planted != SimulatedQuorum.Planted.SAME_DIRECTORY_ID) {
             disk.directoryId = new UUID(timeline.random.nextLong(), timeline.random.nextLong());
         }
@@ -245,7 +245,7 @@ final class SimulatedVoter implements SimulatedLinks.Host, VoterRecovery.Host {
     @Override
     public void resume(UUID directoryId) {
         stopEngine(Objects.requireNonNull(engine));
-        disk.membership = MetadataFolder.Membership.SETTLED;
+        disk.membership = MetadataDirectory.Membership.SETTLED;
         disk.directoryId = directoryId;
         quorum.mark(Mark.WIPED_VOTER_VOTES_AGAIN);
         startEngine();
@@ -261,7 +261,7 @@ final class SimulatedVoter implements SimulatedLinks.Host, VoterRecovery.Host {
         RaftLog opened = disk.open(config, clock.get());
         if (!disk.isFormatted) {
             disk.isFormatted = true;
-            if (config.isVoter() && disk.membership == MetadataFolder.Membership.SETTLED) {
+            if (config.isVoter() && disk.membership == MetadataDirectory.Membership.SETTLED) {
                 VoterDirectory.write(
                         VoterDirectory.voters(config.voters(), config.clusterId(), id, disk.directoryId),
                         opened.createNewSnapshotUnchecked(Snapshots.BOOTSTRAP_SNAPSHOT_ID)
@@ -271,7 +271,7 @@ final class SimulatedVoter implements SimulatedLinks.Host, VoterRecovery.Host {
         watermark = 0;
         applied.loaded(-1, 0, Collections.emptyIterator());
         RaftLog log = quorum.planted != SimulatedQuorum.Planted.NO_GUARD
-                ? GuardedRaftLog.over(
+                ? GuardedRaftLog.wrap(
                         opened,
                         disk.forced,
                         new RaftDamage(
@@ -307,7 +307,7 @@ final class SimulatedVoter implements SimulatedLinks.Host, VoterRecovery.Host {
     private void stopEngine(SimulatedEngine running) {
         running.close();
         engine = null;
-        waiting.lost(Integer.MAX_VALUE, "the Raft engine was restarted");
+        waiting.failBeforeTerm(Integer.MAX_VALUE, "the Raft engine was restarted");
     }
 
     private void plan(long ms) {
@@ -333,7 +333,7 @@ final class SimulatedVoter implements SimulatedLinks.Host, VoterRecovery.Host {
         long next;
         try {
             next = running.poll();
-        } catch (GuardedRaftLog.Shortened e) {
+        } catch (GuardedRaftLog.LogTruncatedException e) {
             quorum.mark(Mark.GUARD_RESTARTED);
             stopEngine(running);
             later(1 + timeline.random.nextInt(50), this::startEngine);
@@ -341,7 +341,7 @@ final class SimulatedVoter implements SimulatedLinks.Host, VoterRecovery.Host {
         } catch (RuntimeException e) {
             if (!fuse.isBurnt()) {
                 quorum.failed(this, e);
-                if (disk.membership == MetadataFolder.Membership.GUEST) {
+                if (disk.membership == MetadataDirectory.Membership.GUEST) {
                     stopEngine(running);
                     later(config.electionMs(), this::startEngine);
                 } else {

@@ -34,17 +34,17 @@ final class TwinLog implements RaftLog {
         same("last term", RaftLog::lastFetchedEpoch);
     }
 
-    private <T> T same(String what, Function<RaftLog, T> answer) {
-        T expected = answer.apply(model);
-        T actual = answer.apply(files);
+    private <T> T same(String what, Function<RaftLog, T> response) {
+        T expected = response.apply(model);
+        T actual = response.apply(files);
         require(actual.equals(expected), () -> what + ": in memory " + expected + ", in files " + actual);
         return actual;
     }
 
     /** Positions in files are known to one of them only. */
-    private LogOffsetMetadata sameOffset(String what, Function<RaftLog, LogOffsetMetadata> answer) {
-        same(what, log -> answer.apply(log).offset());
-        return answer.apply(files);
+    private LogOffsetMetadata sameOffset(String what, Function<RaftLog, LogOffsetMetadata> response) {
+        same(what, log -> response.apply(log).offset());
+        return response.apply(files);
     }
 
     @Override

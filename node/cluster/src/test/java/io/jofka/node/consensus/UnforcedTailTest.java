@@ -24,7 +24,7 @@ final class UnforcedTailTest {
             var quorum = new SimulatedQuorum(seed, true, SimulatedQuorum.Planted.NOTHING, Optional.empty(), node -> {});
             quorum.found(List.of(0, 1, 2), List.of(0, 1, 2), 1_000, 2_000);
             SimulatedVoter node = quorum.nodes.getFirst();
-            node.disk.membership = MetadataFolder.Membership.SETTLED;
+            node.disk.membership = MetadataDirectory.Membership.SETTLED;
             node.start();
             SimulatedRaftLog log = node.disk.log;
             long end = log.endOffset().offset() + 1;

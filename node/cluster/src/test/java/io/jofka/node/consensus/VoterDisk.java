@@ -26,7 +26,7 @@ final class VoterDisk {
     final SimulatedRaftLog log;
     final Vote vote = new Vote();
     final Forced forced = new Forced();
-    MetadataFolder.Membership membership;
+    MetadataDirectory.Membership membership;
     /** Whether an engine has run on it. */
     boolean isFormatted;
 
@@ -38,7 +38,7 @@ final class VoterDisk {
     VoterDisk(
             Fuse fuse,
             UUID directoryId,
-            MetadataFolder.Membership membership,
+            MetadataDirectory.Membership membership,
             Consumer<Mark> marks,
             Optional<Path> folder) {
         this.folder = folder;
@@ -123,8 +123,8 @@ final class VoterDisk {
         }
     }
 
-    /** As {@link ForcedIndexFile}: after a power cut it has any of the values that were written since it was forced. */
-    final class Forced implements GuardedRaftLog.Mark {
+    /** As {@link FlushedIndexFile}: after a power cut it has any of the values that were written since it was forced. */
+    final class Forced implements GuardedRaftLog.FlushedIndexStore {
         private final List<Long> written = new ArrayList<>(List.of(0L));
 
         long value() {
@@ -143,7 +143,7 @@ final class VoterDisk {
         }
 
         @Override
-        public void force(long endIndex) {
+        public void writeAndFlush(long endIndex) {
             write(endIndex);
             written.clear();
             written.add(endIndex);

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 final class LargeClusterTest {
     private static final int TOPICS = 20;
-    private static final long MOST_BYTES = 4 << 20;
+    private static final long MAX_BYTES = 4 << 20;
 
     private final MachineFixture kit = new MachineFixture().nodes(3);
 
@@ -74,6 +74,6 @@ final class LargeClusterTest {
                 .filter(partition -> !partition.eligible().isEmpty())
                 .count();
         assertThat("partitions with replicas that may lack something", eligible, is(0L));
-        assertThat(kit.largestDecision, is(lessThan(MOST_BYTES)));
+        assertThat(kit.largestDecision, is(lessThan(MAX_BYTES)));
     }
 }

@@ -32,7 +32,7 @@ final class NamedConfigsTest {
         Outcome<String> verdict = cluster.run(
                         new AlterConfigs(List.of(new ConfigChange(false, resource, List.of(op), Optional.empty()))))
                 .getFirst();
-        return verdict instanceof Outcome.Refused<String> no ? Optional.of(no.fault()) : Optional.empty();
+        return verdict instanceof Outcome.Rejected<String> no ? Optional.of(no.fault()) : Optional.empty();
     }
 
     private static ConfigOp set(String key, String value) {

@@ -29,7 +29,7 @@ import io.jofka.node.metadata.MetadataCommand.DeleteAcls;
 import io.jofka.node.metadata.MetadataCommand.DeleteTopics;
 import io.jofka.node.metadata.MetadataCommand.FenceNode;
 import io.jofka.node.metadata.MetadataCommand.GrowTopics;
-import io.jofka.node.metadata.MetadataCommand.Growth;
+import io.jofka.node.metadata.MetadataCommand.PartitionIncrease;
 import io.jofka.node.metadata.MetadataCommand.QuotaChange;
 import io.jofka.node.metadata.MetadataCommand.RegisterNode;
 import io.jofka.node.metadata.MetadataCommand.TakeProducerIds;
@@ -111,7 +111,7 @@ class ReplayTest {
                         cluster.topic(name, 1 + random.nextInt(4), 1 + random.nextInt(3)),
                         cluster.topic(name + "2", Map.of("flush.ms", "" + random.nextInt(9)))));
             case 3 -> new DeleteTopics(List.of(new TopicKey(Optional.of(name), Optional.empty(), Optional.empty())));
-            case 4 -> new GrowTopics(List.of(new Growth(name, 1 + random.nextInt(8), List.of())));
+            case 4 -> new GrowTopics(List.of(new PartitionIncrease(name, 1 + random.nextInt(8), List.of())));
             case 5, 6 -> {
                 boolean topic = random.nextBoolean();
                 String key = topic ? "retention.ms" : "log.retention.ms";

@@ -107,7 +107,7 @@ final class EncryptedPeersTest {
                 assertThat(eventually(() -> call(changing, to, call, 100_000)), is("1:100000"));
             }
         }
-        assertRefused(node(5, tls(FOREIGN, "c")), 1, Network.Call.COMMAND);
+        assertRejected(node(5, tls(FOREIGN, "c")), 1, Network.Call.COMMAND);
     }
 
     /** The first calls may fail until the node has found out how the other one connects. */
@@ -133,15 +133,15 @@ final class EncryptedPeersTest {
         for (Network.Call call : List.of(Network.Call.COMMAND, Network.Call.FETCH)) {
             assertThat(call(own, 1, call, 1), is("5:1"));
             for (PeerNetwork other : others) {
-                assertRefused(other, 1, call);
+                assertRejected(other, 1, call);
             }
         }
         for (int other = 2; other <= 4; other++) {
-            assertRefused(one, other, Network.Call.COMMAND);
+            assertRejected(one, other, Network.Call.COMMAND);
         }
     }
 
-    private static void assertRefused(PeerNetwork from, int to, Network.Call call) {
+    private static void assertRejected(PeerNetwork from, int to, Network.Call call) {
         ExecutionException failure = assertThrows(ExecutionException.class, () -> call(from, to, call, 1));
         assertThat(call + " to " + to, failure.getCause(), instanceOf(Network.NetFailure.class));
     }

@@ -95,7 +95,7 @@ final class FaultyNetworkTest {
             net.call(to, call, new byte[length], SHORT_MS).get(60, TimeUnit.SECONDS);
             throw new AssertionError("there was an answer to " + call);
         } catch (ExecutionException e) {
-            assertThat(Objects.requireNonNull(e.getCause()), instanceOf(Network.Unanswered.class));
+            assertThat(Objects.requireNonNull(e.getCause()), instanceOf(Network.NoResponse.class));
         }
         long tookMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - began);
         assertThat("silent, not refused", tookMs, greaterThanOrEqualTo(SHORT_MS - 20L));
@@ -143,14 +143,14 @@ final class FaultyNetworkTest {
         for (Network.Call call : BOTH_PORTS) {
             List<CompletableFuture<byte[]>> lost =
                     List.of(PLAIN.call(2, call, new byte[1], 120_000), DISTURBED.call(1, call, new byte[1], 120_000));
-            DISTURBED.healed();
+            DISTURBED.onFaultEnded();
             assertThat("the fault is still at work", lost.get(1).isDone(), is(false));
             // the request of the other node is on its way still
             ask(PLAIN, 2, FaultyNetwork.LAB, 60_000);
             long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
             FATES.clear();
             while (!lost.stream().allMatch(CompletableFuture::isDone) && System.nanoTime() < deadline) {
-                DISTURBED.healed();
+                DISTURBED.onFaultEnded();
                 LockSupport.parkNanos(1_000_000);
             }
             assertThat(lost.getLast().isCompletedExceptionally(), is(true));

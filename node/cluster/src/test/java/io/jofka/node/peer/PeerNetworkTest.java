@@ -84,14 +84,14 @@ final class PeerNetworkTest {
                 MemoryBudget.ofHeap());
         opened.add(net);
         for (Network.Call call : List.of(Network.Call.COMMAND, Network.Call.FETCH, WAITING)) {
-            net.serve(call, (from, bytes) -> answer(from, bytes));
+            net.serve(call, (from, bytes) -> response(from, bytes));
         }
         net.open();
         book.put(id, net.address());
         return net;
     }
 
-    private CompletableFuture<byte[]> answer(int from, byte[] bytes) {
+    private CompletableFuture<byte[]> response(int from, byte[] bytes) {
         String text = new String(bytes, StandardCharsets.UTF_8);
         return switch (text.length() > 20 ? "" : text) {
             case "throw" -> throw new IllegalArgumentException("thrown");
@@ -152,7 +152,7 @@ final class PeerNetworkTest {
                             .getMessage()),
                     containsString("belongs to cluster c, not to other"));
             long began = System.nanoTime();
-            assertThat(failure(one.call(2, call, bytes("never"), 300)), instanceOf(Network.Unanswered.class));
+            assertThat(failure(one.call(2, call, bytes("never"), 300)), instanceOf(Network.NoResponse.class));
             long tookMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - began);
             assertThat(tookMs, greaterThan(250L));
         }
@@ -198,7 +198,7 @@ final class PeerNetworkTest {
         }
         node(2, "c", address.port(), address.bulkPort(), 10);
         for (Network.Call call : kinds) {
-            assertThat(awaitAnswer(one, call), is("1:1"));
+            assertThat(awaitResponse(one, call), is("1:1"));
         }
     }
 
@@ -227,7 +227,7 @@ final class PeerNetworkTest {
         }
     }
 
-    private String awaitAnswer(PeerNetwork net, Network.Call call) throws Exception {
+    private String awaitResponse(PeerNetwork net, Network.Call call) throws Exception {
         long began = System.nanoTime();
         while (System.nanoTime() - began < TimeUnit.SECONDS.toNanos(60)) {
             try {
@@ -251,7 +251,7 @@ final class PeerNetworkTest {
             over.add(one.call(2, Network.Call.COMMAND, bytes("never"), 100 + i));
         }
         for (CompletableFuture<byte[]> call : over) {
-            assertThat(failure(call), instanceOf(Network.Unanswered.class));
+            assertThat(failure(call), instanceOf(Network.NoResponse.class));
         }
         assertThat("answers while the slow one waits", ask(one, 2, Network.Call.COMMAND, bytes("x")), is("1:1"));
         assertThat("the slow one still waits", slow.isDone(), is(false));
@@ -260,7 +260,7 @@ final class PeerNetworkTest {
     }
 
     @Test
-    void answersOfOtherThreadsLeaveNothingBehind(@TempDir Path folder) throws Exception {
+    void answersOfOtherThreadsLeaveNothingBehind(@TempDir Path directory) throws Exception {
         PeerNetwork one = node(1, "c", 0, 0, 512);
         node(2, "c", 0, 0, 512);
         List<CompletableFuture<byte[]>> calls = new ArrayList<>();
@@ -275,7 +275,7 @@ final class PeerNetworkTest {
         long began = System.nanoTime();
         long left = Long.MAX_VALUE;
         for (int look = 0; left > 0 && System.nanoTime() - began < TimeUnit.SECONDS.toNanos(60); look++) {
-            left = streamThreads(folder.resolve("threads-" + look));
+            left = streamThreads(directory.resolve("threads-" + look));
         }
         assertThat("threads of calls that were answered", left, is(0L));
     }
@@ -351,7 +351,7 @@ final class PeerNetworkTest {
         PeerNetwork one = node(1, "c", 0, 0, 10);
         node(2, "c", 0, 0, 10);
         for (Network.Call call : List.of(Network.Call.COMMAND, Network.Call.FETCH)) {
-            assertThat(failure(one.call(2, call, bytes("huge"), TIMEOUT_MS)), instanceOf(Network.Unanswered.class));
+            assertThat(failure(one.call(2, call, bytes("huge"), TIMEOUT_MS)), instanceOf(Network.NoResponse.class));
             assertThat(failure(one.call(2, call, new byte[80 << 20], TIMEOUT_MS)), instanceOf(Network.Rejected.class));
             assertThat(ask(one, 2, call, bytes("x")), is("1:1"));
         }
@@ -390,7 +390,7 @@ final class PeerNetworkTest {
             }
             sockets.removeFirst().close();
             PeerNetwork one = node(1, "c", 0, 0, 10);
-            assertThat("there is room again", awaitAnswer(one, Network.Call.FETCH), is("1:1"));
+            assertThat("there is room again", awaitResponse(one, Network.Call.FETCH), is("1:1"));
         } finally {
             for (Socket socket : sockets) {
                 socket.close();

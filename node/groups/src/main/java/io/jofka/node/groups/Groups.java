@@ -50,7 +50,7 @@ public final class Groups implements NodeFeature {
             List.of(GroupsResource.class, GroupOffsetsResource.class),
             Groups::new);
 
-    /** Of groups in FindCoordinator. */
+    /** The key type of groups in FindCoordinator requests. */
     private static final int KEY_TYPE = 0;
 
     private final CoordinatorConfig config;

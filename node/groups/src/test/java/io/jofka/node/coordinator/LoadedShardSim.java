@@ -14,12 +14,12 @@ import io.jofka.node.groups.coordinator.GroupKind;
 import io.jofka.node.groups.coordinator.MemoryLog;
 import io.jofka.node.groups.coordinator.MovingLead;
 import io.jofka.node.groups.machine.GroupMachine;
-import io.jofka.node.groups.message.GroupAnswer;
 import io.jofka.node.groups.message.GroupRecord;
 import io.jofka.node.groups.message.GroupRequest;
 import io.jofka.node.groups.message.GroupRequest.CommitOffsets;
 import io.jofka.node.groups.message.GroupRequest.FetchOffsets;
 import io.jofka.node.groups.message.GroupRequest.NewOffset;
+import io.jofka.node.groups.message.GroupResponse;
 import io.jofka.node.groups.message.GroupSettings;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.util.HashMap;
@@ -93,7 +93,7 @@ final class LoadedShardSim {
         PendingRequest<GroupRequest<?>> pending = new PendingRequest<>(request, new CompletableFuture<>());
         shard.decide(pending);
         shard.flush();
-        return Objects.requireNonNull(pending.answer().getNow(null));
+        return Objects.requireNonNull(pending.response().getNow(null));
     }
 
     private void advance(long ms) {
@@ -128,7 +128,7 @@ final class LoadedShardSim {
     private void check(long seed) {
         committed.entrySet().removeIf(entry -> {
             FetchOffsets fetch = new FetchOffsets(entry.getKey(), Optional.empty(), -1, Optional.empty());
-            boolean found = ask(fetch) instanceof Outcome.Ok<?>(GroupAnswer.Offsets offsets)
+            boolean found = ask(fetch) instanceof Outcome.Ok<?>(GroupResponse.Offsets offsets)
                     && !offsets.offsets().isEmpty();
             if (!found) {
                 expired++;

@@ -15,13 +15,13 @@ import io.jofka.node.groups.coordinator.CoordinatorConfig;
 import io.jofka.node.groups.coordinator.GroupKind;
 import io.jofka.node.groups.coordinator.MemoryLog;
 import io.jofka.node.groups.coordinator.MovingLead;
-import io.jofka.node.groups.message.GroupAnswer;
 import io.jofka.node.groups.message.GroupRecord;
 import io.jofka.node.groups.message.GroupRequest;
 import io.jofka.node.groups.message.GroupRequest.CommitInTransaction;
 import io.jofka.node.groups.message.GroupRequest.CommitOffsets;
 import io.jofka.node.groups.message.GroupRequest.FetchOffsets;
 import io.jofka.node.groups.message.GroupRequest.NewOffset;
+import io.jofka.node.groups.message.GroupResponse;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,7 +58,7 @@ final class ShardCoordinatorTest {
     private CompletableFuture<Outcome<?>> ask(GroupRequest<?> request) {
         PendingRequest<GroupRequest<?>> pending = new PendingRequest<>(request, new CompletableFuture<>());
         loop.submit(pending);
-        return pending.answer();
+        return pending.response();
     }
 
     private static CommitOffsets commit(int partition, long offset) {
@@ -72,7 +72,7 @@ final class ShardCoordinatorTest {
     }
 
     private static List<Long> offsets(Outcome<?> outcome) {
-        return ((GroupAnswer.Offsets) ((Outcome.Ok<?>) outcome).value())
+        return ((GroupResponse.Offsets) ((Outcome.Ok<?>) outcome).value())
                 .offsets().stream().map(one -> one.offset().offset()).sorted().toList();
     }
 
@@ -129,7 +129,7 @@ final class ShardCoordinatorTest {
         led.complete(Optional.of(log));
         CompletableFuture<Outcome<?>> commit = ask(commit(0, 5));
         nextAppend().fail();
-        assertThat(((Outcome.Refused<?>) commit.get()).fault(), is(Fault.OUTCOME_UNKNOWN));
+        assertThat(((Outcome.Rejected<?>) commit.get()).fault(), is(Fault.OUTCOME_UNKNOWN));
         assertThat("it was in the log", offsets(await(fetch())), contains(5L));
     }
 
@@ -141,7 +141,7 @@ final class ShardCoordinatorTest {
         var _ = ask(commit(1, 6));
         nextAppend().commit();
         first.fail();
-        assertThat(((Outcome.Refused<?>) earlier.get()).fault(), is(Fault.OUTCOME_UNKNOWN));
+        assertThat(((Outcome.Rejected<?>) earlier.get()).fault(), is(Fault.OUTCOME_UNKNOWN));
     }
 
     /** It may not know that the transaction has ended, and would keep the offset pending for ever. */
@@ -150,7 +150,7 @@ final class ShardCoordinatorTest {
         log.commitsAtOnce = true;
         led.complete(Optional.of(log));
         Outcome<?> late = await(new CommitInTransaction(commit(0, 5), 7, 1, OptionalInt.of(log.epoch() - 1)));
-        assertThat(((Outcome.Refused<?>) late).fault(), is(Fault.NOT_COORDINATOR));
+        assertThat(((Outcome.Rejected<?>) late).fault(), is(Fault.NOT_COORDINATOR));
         assertThat(
                 await(new CommitInTransaction(commit(0, 5), 7, 1, OptionalInt.of(log.epoch()))),
                 instanceOf(Outcome.Ok.class));
@@ -161,7 +161,7 @@ final class ShardCoordinatorTest {
         CompletableFuture<Outcome<?>> waiting = ask(fetch());
         loop.close();
         led.complete(Optional.empty());
-        assertThat(((Outcome.Refused<?>) waiting.get()).fault(), is(Fault.NOT_COORDINATOR));
-        assertThat(((Outcome.Refused<?>) await(fetch())).fault(), is(Fault.NOT_COORDINATOR));
+        assertThat(((Outcome.Rejected<?>) waiting.get()).fault(), is(Fault.NOT_COORDINATOR));
+        assertThat(((Outcome.Rejected<?>) await(fetch())).fault(), is(Fault.NOT_COORDINATOR));
     }
 }

@@ -15,7 +15,6 @@ import io.jofka.node.groups.coordinator.GroupKind;
 import io.jofka.node.groups.coordinator.MemoryLog;
 import io.jofka.node.groups.coordinator.MovingLead;
 import io.jofka.node.groups.coordinator.NoChanges;
-import io.jofka.node.groups.message.GroupAnswer.Offsets;
 import io.jofka.node.groups.message.GroupRecord;
 import io.jofka.node.groups.message.GroupRequest;
 import io.jofka.node.groups.message.GroupRequest.Client;
@@ -24,6 +23,7 @@ import io.jofka.node.groups.message.GroupRequest.ConsumerHeartbeat;
 import io.jofka.node.groups.message.GroupRequest.DescribeGroup;
 import io.jofka.node.groups.message.GroupRequest.FetchOffsets;
 import io.jofka.node.groups.message.GroupRequest.NewOffset;
+import io.jofka.node.groups.message.GroupResponse.Offsets;
 import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.shard.PartitionSet;
 import io.jofka.node.sim.LocalNet;
@@ -64,7 +64,7 @@ final class ShardRouterTest {
     }
 
     private ShardRouter<GroupRequest<?>> router(int node, ShardedTopic<GroupRequest<?>, GroupRecord> shards) {
-        return shards.router(new ShardClient<>(node, net.of(node), KIND, shards.here()::ask));
+        return shards.router(new ShardClient<>(node, net.of(node), KIND, shards.localCoordinators()::ask));
     }
 
     @BeforeEach
@@ -95,14 +95,14 @@ final class ShardRouterTest {
         nextAppend().commit();
         assertThat(commit.get(), instanceOf(Outcome.Ok.class));
         Outcome<?> unknown = caller.ask(new DescribeGroup("nobody"), TIMEOUT_MS).get();
-        assertThat(((Outcome.Refused<?>) unknown).fault(), is(Fault.GROUP_ID_NOT_FOUND));
+        assertThat(((Outcome.Rejected<?>) unknown).fault(), is(Fault.GROUP_ID_NOT_FOUND));
     }
 
     @Test
     void whoeverOnlyAsksMakesNoTopic() throws Exception {
         metadata.withoutOffsets();
         Outcome<?> unknown = caller.ask(new DescribeGroup("nobody"), TIMEOUT_MS).get();
-        assertThat(((Outcome.Refused<?>) unknown).fault(), is(Fault.GROUP_ID_NOT_FOUND));
+        assertThat(((Outcome.Rejected<?>) unknown).fault(), is(Fault.GROUP_ID_NOT_FOUND));
         FetchOffsets offsets = new FetchOffsets("nobody", Optional.empty(), -1, Optional.empty());
         assertThat(caller.ask(offsets, TIMEOUT_MS).get(), is(new Outcome.Ok<>(new Offsets(List.of()))));
     }
@@ -121,7 +121,7 @@ final class ShardRouterTest {
         CompletableFuture<Outcome<?>> commit = commit(false);
         nextAppend();
         metadata.move(1);
-        assertThat(((Outcome.Refused<?>) commit.get()).fault(), is(Fault.OUTCOME_UNKNOWN));
+        assertThat(((Outcome.Rejected<?>) commit.get()).fault(), is(Fault.OUTCOME_UNKNOWN));
     }
 
     @Test
@@ -167,7 +167,7 @@ final class ShardRouterTest {
         nextAppend();
         second.stored.addAll(first.stored);
         metadata.move(1);
-        assertThat(((Outcome.Refused<?>) heartbeat.get()).fault(), is(Fault.OUTCOME_UNKNOWN));
+        assertThat(((Outcome.Rejected<?>) heartbeat.get()).fault(), is(Fault.OUTCOME_UNKNOWN));
         assertThat(caller.ask(heartbeat("a", 1, Optional.of(all)), TIMEOUT_MS).get(), instanceOf(Outcome.Ok.class));
     }
 
@@ -177,7 +177,7 @@ final class ShardRouterTest {
         var _ = commit(false).get();
         metadata.contact = MetadataImages.ControllerContact.LOST;
         FetchOffsets offsets = new FetchOffsets("g", Optional.empty(), -1, Optional.empty());
-        assertThat(((Outcome.Refused<?>) caller.ask(offsets, 300).get()).fault(), is(Fault.COORDINATOR_NOT_AVAILABLE));
+        assertThat(((Outcome.Rejected<?>) caller.ask(offsets, 300).get()).fault(), is(Fault.COORDINATOR_NOT_AVAILABLE));
     }
 
     @Test
@@ -185,7 +185,7 @@ final class ShardRouterTest {
         net.of(3).serve(GroupKind.CALL, (from, bytes) -> CompletableFuture.completedFuture(new byte[] {99}));
         metadata.move(3);
         assertThat(
-                ((Outcome.Refused<?>) caller.ask(new DescribeGroup("g"), 300).get()).fault(),
+                ((Outcome.Rejected<?>) caller.ask(new DescribeGroup("g"), 300).get()).fault(),
                 is(Fault.OUTCOME_UNKNOWN));
     }
 }

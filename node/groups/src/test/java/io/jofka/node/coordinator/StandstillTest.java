@@ -12,7 +12,6 @@ import io.jofka.node.groups.coordinator.CoordinatorConfig;
 import io.jofka.node.groups.coordinator.GroupKind;
 import io.jofka.node.groups.coordinator.MemoryLog;
 import io.jofka.node.groups.coordinator.MovingLead;
-import io.jofka.node.groups.message.GroupAnswer;
 import io.jofka.node.groups.message.GroupRecord;
 import io.jofka.node.groups.message.GroupRequest;
 import io.jofka.node.groups.message.GroupRequest.Client;
@@ -20,6 +19,7 @@ import io.jofka.node.groups.message.GroupRequest.CommitOffsets;
 import io.jofka.node.groups.message.GroupRequest.ConsumerHeartbeat;
 import io.jofka.node.groups.message.GroupRequest.FetchOffsets;
 import io.jofka.node.groups.message.GroupRequest.NewOffset;
+import io.jofka.node.groups.message.GroupResponse;
 import io.jofka.node.groups.message.GroupSettings;
 import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.shard.PartitionSet;
@@ -97,7 +97,7 @@ final class StandstillTest {
     private CompletableFuture<Outcome<?>> ask(GroupRequest<?> request) {
         PendingRequest<GroupRequest<?>> pending = new PendingRequest<>(request, new CompletableFuture<>());
         loop.submit(pending);
-        return pending.answer();
+        return pending.response();
     }
 
     private static ConsumerHeartbeat heartbeat(int epoch) {
@@ -127,7 +127,7 @@ final class StandstillTest {
     }
 
     private static long offset(Outcome<?> outcome) {
-        return ((GroupAnswer.Offsets) ((Outcome.Ok<?>) outcome).value())
+        return ((GroupResponse.Offsets) ((Outcome.Ok<?>) outcome).value())
                 .offsets()
                 .getFirst()
                 .offset()
@@ -158,7 +158,7 @@ final class StandstillTest {
         failures.set(1);
         loop.wake();
         Outcome<?> outcome = ask(fetch()).get();
-        if (outcome instanceof Outcome.Refused<?>(Fault fault, String _, String _)) {
+        if (outcome instanceof Outcome.Rejected<?>(Fault fault, String _, String _)) {
             assertThat(fault, is(Fault.OUTCOME_UNKNOWN));
             outcome = ask(fetch()).get();
         }
@@ -176,7 +176,7 @@ final class StandstillTest {
         MemoryLog.Append append = log.appends.poll(10, TimeUnit.SECONDS);
         log.stored.removeLast();
         java.util.Objects.requireNonNull(append).fail();
-        assertThat(((Outcome.Refused<?>) unfinished.get()).fault(), is(Fault.OUTCOME_UNKNOWN));
+        assertThat(((Outcome.Rejected<?>) unfinished.get()).fault(), is(Fault.OUTCOME_UNKNOWN));
         CompletableFuture<Outcome<?>> later = ask(commit(7));
         assertThat(offset(ask(fetch()).get()), is(5L));
         assertThat(later.isDone(), is(false));

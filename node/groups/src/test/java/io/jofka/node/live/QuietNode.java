@@ -11,11 +11,11 @@ import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.controller.QuorumAdmin;
 import io.jofka.node.coordinator.ShardLocation;
 import io.jofka.node.groups.coordinator.ConsumerGroups;
-import io.jofka.node.groups.message.GroupAnswer;
-import io.jofka.node.groups.message.GroupAnswer.CommittedOffset;
-import io.jofka.node.groups.message.GroupAnswer.Listed;
 import io.jofka.node.groups.message.GroupRequest;
 import io.jofka.node.groups.message.GroupRequest.NewOffset;
+import io.jofka.node.groups.message.GroupResponse;
+import io.jofka.node.groups.message.GroupResponse.CommittedOffset;
+import io.jofka.node.groups.message.GroupResponse.Listed;
 import io.jofka.node.groups.message.GroupState;
 import io.jofka.node.groups.message.GroupType;
 import io.jofka.node.metadata.BareImage;
@@ -83,8 +83,8 @@ public final class QuietNode implements MetadataImages, QuorumAdmin, ReplicaDesc
     }
 
     @Override
-    public Pulse pulse() {
-        return new Pulse(3, 1, -1, "follower", 10, 9);
+    public RaftSummary raftSummary() {
+        return new RaftSummary(3, 1, -1, "follower", 10, 9);
     }
 
     @Override
@@ -98,12 +98,12 @@ public final class QuietNode implements MetadataImages, QuorumAdmin, ReplicaDesc
     }
 
     @Override
-    public CompletableFuture<Handled> setVoter(int node, boolean votes, boolean dryRun) {
+    public CompletableFuture<ChangeResult> setVoter(int node, boolean votes, boolean dryRun) {
         return transfer(node, 0);
     }
 
     @Override
-    public CompletableFuture<Handled> transfer(int node, int timeoutMs) {
+    public CompletableFuture<ChangeResult> transfer(int node, int timeoutMs) {
         throw new UnsupportedOperationException("not asked here");
     }
 
@@ -133,10 +133,11 @@ public final class QuietNode implements MetadataImages, QuorumAdmin, ReplicaDesc
     }
 
     @Override
-    public List<Optional<Led>> led(List<TopicPartition> partitions) {
+    public List<Optional<LeaderDescription>> describeLeaders(List<TopicPartition> partitions) {
         return partitions.stream()
                 .map(partition -> Optional.ofNullable(ends.get(partition))
-                        .map(end -> new Led(new PartitionOffsets(0, end, end, end, 0), 1_024, "", List.of())))
+                        .map(end ->
+                                new LeaderDescription(new PartitionOffsets(0, end, end, end, 0), 1_024, "", List.of())))
                 .toList();
     }
 
@@ -147,9 +148,9 @@ public final class QuietNode implements MetadataImages, QuorumAdmin, ReplicaDesc
 
     @Override
     @SuppressWarnings("unchecked") // only offsets are asked for, and they are what that request is answered
-    public <A extends GroupAnswer> CompletableFuture<Outcome<A>> ask(GroupRequest<A> request, int timeoutMs) {
+    public <A extends GroupResponse> CompletableFuture<Outcome<A>> ask(GroupRequest<A> request, int timeoutMs) {
         if (request instanceof GroupRequest.DescribeGroup) {
-            return CompletableFuture.completedFuture(new Outcome.Ok<>((A) new GroupAnswer.Description(
+            return CompletableFuture.completedFuture(new Outcome.Ok<>((A) new GroupResponse.Description(
                     request.group(), GroupType.CONSUMER, GroupState.STABLE, 1, 1, "consumer", "", List.of())));
         }
         assertThat(request, instanceOf(GroupRequest.FetchOffsets.class));
@@ -157,18 +158,18 @@ public final class QuietNode implements MetadataImages, QuorumAdmin, ReplicaDesc
                 .map(one -> new NewOffset(one.getKey(), one.getValue(), OptionalInt.empty(), ""))
                 .map(offset -> new CommittedOffset(offset, 0))
                 .toList();
-        return CompletableFuture.completedFuture(new Outcome.Ok<>((A) new GroupAnswer.Offsets(offsets)));
+        return CompletableFuture.completedFuture(new Outcome.Ok<>((A) new GroupResponse.Offsets(offsets)));
     }
 
     @Override
-    public CompletableFuture<Outcome<GroupAnswer.Listing>> list(GroupRequest.ListGroups request, int timeoutMs) {
-        return CompletableFuture.completedFuture(new Outcome.Ok<>(new GroupAnswer.Listing(committed.keySet().stream()
+    public CompletableFuture<Outcome<GroupResponse.Listing>> list(GroupRequest.ListGroups request, int timeoutMs) {
+        return CompletableFuture.completedFuture(new Outcome.Ok<>(new GroupResponse.Listing(committed.keySet().stream()
                 .map(group -> new Listed(group, GroupType.CONSUMER, GroupState.STABLE, "consumer"))
                 .toList())));
     }
 
     @Override
-    public CompletableFuture<Outcome<GroupAnswer.Listing>> listHere(GroupRequest.ListGroups request, int timeoutMs) {
+    public CompletableFuture<Outcome<GroupResponse.Listing>> listHere(GroupRequest.ListGroups request, int timeoutMs) {
         return list(request, timeoutMs);
     }
 

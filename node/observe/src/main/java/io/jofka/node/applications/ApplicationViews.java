@@ -25,7 +25,7 @@ public final class ApplicationViews {
     private ApplicationViews() {}
 
     /** One step in the reports of all members that have it. */
-    private record Reported(List<StreamsPoint> points, List<Double> in, List<Double> out) {
+    private record StepReports(List<StreamsPoint> points, List<Double> in, List<Double> out) {
         private static @Nullable Double sum(List<Double> rates) {
             return rates.isEmpty()
                     ? null
@@ -58,33 +58,34 @@ public final class ApplicationViews {
     }
 
     /** Members of different releases may have different topologies: the steps are those of the newest report. */
-    private static SeenMember newest(List<SeenMember> members) {
+    private static MemberSnapshot newest(List<MemberSnapshot> members) {
         return members.stream()
-                .min(Comparator.comparingLong(SeenMember::ageMs))
+                .min(Comparator.comparingLong(MemberSnapshot::ageMs))
                 .orElseThrow(() -> new IllegalArgumentException("an application has members"));
     }
 
-    private static List<StreamsStep> steps(List<SeenMember> members) {
+    private static List<StreamsStep> steps(List<MemberSnapshot> members) {
         List<StreamsPoint> shown = newest(members).report().steps();
         List<StreamsStep> steps = new ArrayList<>();
         for (int i = 0; i < shown.size(); i++) {
             int step = i;
-            List<SeenMember> with = members.stream()
+            List<MemberSnapshot> with = members.stream()
                     .filter(member -> member.report().steps().size() > step
                             && isSame(shown.get(step), member.report().steps().get(step)))
                     .toList();
-            steps.add(new Reported(
+            steps.add(new StepReports(
                             with.stream()
                                     .map(member -> member.report().steps().get(step))
                                     .toList(),
-                            rates(with, step, SeenMember::inPerSecond),
-                            rates(with, step, SeenMember::outPerSecond))
+                            rates(with, step, MemberSnapshot::inPerSecond),
+                            rates(with, step, MemberSnapshot::outPerSecond))
                     .view());
         }
         return steps;
     }
 
-    private static List<Double> rates(List<SeenMember> members, int step, Function<SeenMember, List<Double>> rates) {
+    private static List<Double> rates(
+            List<MemberSnapshot> members, int step, Function<MemberSnapshot, List<Double>> rates) {
         return members.stream()
                 .map(rates)
                 .filter(all -> all.size() > step)
@@ -93,11 +94,11 @@ public final class ApplicationViews {
     }
 
     /** @param members at least one, all of the same application */
-    public static StreamsSummary summary(List<SeenMember> members) {
+    public static StreamsSummary summary(List<MemberSnapshot> members) {
         return summary(members, steps(members));
     }
 
-    private static StreamsSummary summary(List<SeenMember> members, List<StreamsStep> steps) {
+    private static StreamsSummary summary(List<MemberSnapshot> members, List<StreamsStep> steps) {
         Set<Integer> written = newest(members).report().arrows().stream()
                 .map(StreamsArrow::to)
                 .collect(Collectors.toUnmodifiableSet());
@@ -110,14 +111,14 @@ public final class ApplicationViews {
                 members.getFirst().application(),
                 members.size(),
                 newest(members).report().tasks(),
-                Math.min(newest(members).report().tasks(), running(members)),
-                Reported.sum(read),
+                Math.min(newest(members).report().tasks(), countRunningTasks(members)),
+                StepReports.sum(read),
                 steps.stream().mapToLong(StreamsStep::errors).sum(),
                 total(steps, StreamsStep::lag));
     }
 
-    /** Tasks that have no figures, because there was no room for them, count as running. */
-    private static int running(List<SeenMember> members) {
+    /** Tasks whose statistics did not fit into the report count as running. */
+    private static int countRunningTasks(List<MemberSnapshot> members) {
         int own =
                 members.stream().mapToInt(member -> member.report().ownTasks()).sum();
         return own
@@ -136,7 +137,7 @@ public final class ApplicationViews {
     }
 
     /** @param members at least one, all of the same application */
-    public static StreamsApplication application(List<SeenMember> members) {
+    public static StreamsApplication application(List<MemberSnapshot> members) {
         List<StreamsStep> steps = steps(members);
         StreamsReport newest = newest(members).report();
         String leftOut = members.stream()
@@ -156,17 +157,17 @@ public final class ApplicationViews {
                 leftOut.isEmpty() ? null : leftOut);
     }
 
-    /** A task that has moved is still in the last report of the member before. */
-    private static List<StreamsTask> tasks(List<SeenMember> members) {
+    /** A task that has moved is still in the last report of its previous owner. */
+    private static List<StreamsTask> tasks(List<MemberSnapshot> members) {
         Map<Integer, StreamsTask> tasks = new TreeMap<>();
         members.stream()
-                .sorted(Comparator.comparingLong(SeenMember::ageMs).reversed())
+                .sorted(Comparator.comparingLong(MemberSnapshot::ageMs).reversed())
                 .forEach(member ->
                         member.report().taskFigures().forEach(task -> tasks.put(task.task(), at(member, task))));
         return List.copyOf(tasks.values());
     }
 
-    private static StreamsTask at(SeenMember member, StreamsTask task) {
+    private static StreamsTask at(MemberSnapshot member, StreamsTask task) {
         return new StreamsTask(
                 task.task(),
                 member.member(),

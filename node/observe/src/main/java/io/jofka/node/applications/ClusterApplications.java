@@ -23,11 +23,11 @@ public final class ClusterApplications {
     private static final Network.Call CALL = new Network.Call("STREAMS", Network.Lane.CONTROL);
 
     private static final int LIST_MS = 2_500;
-    /** More than a member gets for its answer. */
-    private static final int ASK_MS = 4_000;
+    /** Longer than the timeout for a member's response. */
+    private static final int QUERY_TIMEOUT_MS = 4_000;
 
-    private final JsonBroadcast<Findings> others;
-    private final MemberExchanges here;
+    private final JsonBroadcast<NodeResult> others;
+    private final MemberExchanges localMembers;
 
     /**
      * What one node wants to know from another.
@@ -35,75 +35,75 @@ public final class ClusterApplications {
      * @param application all of them if empty
      * @param question for its members; absent if only their reports are needed
      */
-    public record Inquiry(String application, @Nullable StreamsQuestion question) {}
+    public record NodeQuery(String application, @Nullable StreamsQuestion question) {}
 
-    /** What a node knows. */
-    public record Findings(List<SeenMember> members, List<StreamsAnswer> answers) {}
+    /** The members connected to one node, and their query results. */
+    public record NodeResult(List<MemberSnapshot> members, List<StreamsAnswer> answers) {}
 
     /**
      * @param nodes ids of all registered nodes
-     * @param metrics gets the figures of this node's members
+     * @param metrics gets the gauges of this node's members
      */
     public ClusterApplications(
             int self, Clock clock, Network net, Supplier<List<Integer>> nodes, PrometheusRegistry metrics) {
 
-        this.here = new MemberExchanges(self, clock);
-        metrics.register(new StreamsGauges(() -> here.members("")));
-        this.others = new JsonBroadcast<>(self, net, CALL, nodes, Findings.class);
-        others.serve(request -> here(JsonBroadcast.read(request, Inquiry.class)));
+        this.localMembers = new MemberExchanges(self, clock);
+        metrics.register(new StreamsGauges(() -> localMembers.members("")));
+        this.others = new JsonBroadcast<>(self, net, CALL, nodes, NodeResult.class);
+        others.serve(request -> queryLocal(JsonBroadcast.read(request, NodeQuery.class)));
     }
 
     /** Takes the report of a member, and waits for questions. */
     public StreamsQuestions exchange(String application, String member, StreamsReport report, int waitMs)
             throws InterruptedException {
-        return here.exchange(application, member, report, waitMs);
+        return localMembers.exchange(application, member, report, waitMs);
     }
 
     /** The members of all applications, sorted by name. */
-    public List<SeenMember> members() {
-        return newest(ask(new Inquiry("", null), LIST_MS).members());
+    public List<MemberSnapshot> members() {
+        return newest(ask(new NodeQuery("", null), LIST_MS).members());
     }
 
     /** The members of an application; empty if none runs. */
-    public List<SeenMember> members(String application) {
-        return newest(ask(new Inquiry(application, null), LIST_MS).members());
+    public List<MemberSnapshot> members(String application) {
+        return newest(ask(new NodeQuery(application, null), LIST_MS).members());
     }
 
     /** Asks all members of an application. Members that do not answer are missing in the answers. */
-    public Findings ask(String application, StreamsQuestion question) {
-        Findings all = ask(new Inquiry(application, question), ASK_MS);
-        return new Findings(newest(all.members()), all.answers());
+    public NodeResult ask(String application, StreamsQuestion question) {
+        NodeResult all = ask(new NodeQuery(application, question), QUERY_TIMEOUT_MS);
+        return new NodeResult(newest(all.members()), all.answers());
     }
 
-    private Findings ask(Inquiry inquiry, int timeoutMs) {
-        List<Findings> all = others.ask(JsonBroadcast.bytes(inquiry), timeoutMs, () -> here(inquiry));
-        return new Findings(
+    private NodeResult ask(NodeQuery inquiry, int timeoutMs) {
+        List<NodeResult> all = others.ask(JsonBroadcast.bytes(inquiry), timeoutMs, () -> queryLocal(inquiry));
+        return new NodeResult(
                 all.stream().flatMap(one -> one.members().stream()).toList(),
                 all.stream().flatMap(one -> one.answers().stream()).toList());
     }
 
-    private Findings here(Inquiry inquiry) {
+    private NodeResult queryLocal(NodeQuery inquiry) {
         StreamsQuestion question = inquiry.question();
         List<CompletableFuture<StreamsAnswer>> asked =
-                question == null ? List.of() : here.ask(inquiry.application(), question);
-        List<StreamsAnswer> answers = asked.stream()
-                .map(answer -> answer.exceptionally(_ -> null).join())
+                question == null ? List.of() : localMembers.ask(inquiry.application(), question);
+        List<StreamsAnswer> responses = asked.stream()
+                .map(response -> response.exceptionally(_ -> null).join())
                 .filter(Objects::nonNull)
                 .toList();
-        return new Findings(here.members(inquiry.application()), answers);
+        return new NodeResult(localMembers.members(inquiry.application()), responses);
     }
 
     /** A member that has changed its node is still known to the one before. */
-    private static List<SeenMember> newest(List<SeenMember> all) {
-        Map<String, SeenMember> newest = new TreeMap<>();
-        for (SeenMember member : all) {
+    private static List<MemberSnapshot> newest(List<MemberSnapshot> all) {
+        Map<String, MemberSnapshot> newest = new TreeMap<>();
+        for (MemberSnapshot member : all) {
             newest.merge(
                     member.application() + "/" + member.member(),
                     member,
                     (one, other) -> one.ageMs() <= other.ageMs() ? one : other);
         }
         return newest.values().stream()
-                .sorted(Comparator.comparing(SeenMember::application).thenComparing(SeenMember::member))
+                .sorted(Comparator.comparing(MemberSnapshot::application).thenComparing(MemberSnapshot::member))
                 .toList();
     }
 }

@@ -17,19 +17,19 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** The exchanges of this node with members: brings their reports and answers, and takes questions. Thread-safe. */
+/** Serves the long polls in which members send reports and query results, and receive new queries. Thread-safe. */
 final class MemberExchanges {
-    private static final long ANSWER_MS = 3_000;
+    private static final long RESPONSE_MS = 3_000;
     private static final int MAX_QUESTIONS = 100;
 
     private final Clock clock;
     private final MemberRegistry registry;
-    private final Map<MemberRegistry.Name, Line> lines = new ConcurrentHashMap<>();
+    private final Map<MemberRegistry.Name, Mailbox> mailboxes = new ConcurrentHashMap<>();
     private final AtomicLong lastQuestion = new AtomicLong();
 
     /** Questions for a member, and those that it has yet to answer. */
-    private record Line(BlockingQueue<StreamsQuestion> questions, Map<Long, CompletableFuture<StreamsAnswer>> open) {
-        Line() {
+    private record Mailbox(BlockingQueue<StreamsQuestion> questions, Map<Long, CompletableFuture<StreamsAnswer>> open) {
+        Mailbox() {
             this(new ArrayBlockingQueue<>(MAX_QUESTIONS), new ConcurrentHashMap<>());
         }
     }
@@ -39,8 +39,8 @@ final class MemberExchanges {
         this.registry = new MemberRegistry(node);
     }
 
-    private Line line(String application, String member) {
-        return lines.computeIfAbsent(new MemberRegistry.Name(application, member), _ -> new Line());
+    private Mailbox mailboxOf(String application, String member) {
+        return mailboxes.computeIfAbsent(new MemberRegistry.Name(application, member), _ -> new Mailbox());
     }
 
     private long nowMs() {
@@ -51,7 +51,7 @@ final class MemberExchanges {
     StreamsQuestions exchange(String application, String member, StreamsReport report, int waitMs)
             throws InterruptedException {
         // the registry keeps no rows
-        StreamsReport figures = new StreamsReport(
+        StreamsReport stats = new StreamsReport(
                 report.tasks(),
                 report.ownTasks(),
                 report.steps(),
@@ -60,34 +60,34 @@ final class MemberExchanges {
                 report.leftOut(),
                 List.of());
         synchronized (registry) {
-            if (!registry.report(application, member, figures, nowMs())) {
+            if (!registry.report(application, member, stats, nowMs())) {
                 throw new ProblemException(
                         Fault.OVERLOADED,
                         "This node shows " + MemberRegistry.MAX_MEMBERS
                                 + " members of stream-processing applications, and no more.");
             }
-            if (lines.size() > registry.size()) {
-                lines.keySet().retainAll(registry.names());
+            if (mailboxes.size() > registry.size()) {
+                mailboxes.keySet().retainAll(registry.names());
             }
         }
-        Line line = line(application, member);
-        for (StreamsAnswer answer : report.answers()) {
-            CompletableFuture<StreamsAnswer> open = line.open().remove(answer.id());
+        Mailbox mailbox = mailboxOf(application, member);
+        for (StreamsAnswer response : report.answers()) {
+            CompletableFuture<StreamsAnswer> open = mailbox.open().remove(response.id());
             if (open != null) {
-                open.complete(answer);
+                open.complete(response);
             }
         }
         List<StreamsQuestion> questions = new ArrayList<>();
-        StreamsQuestion first = line.questions().poll(waitMs, TimeUnit.MILLISECONDS);
+        StreamsQuestion first = mailbox.questions().poll(waitMs, TimeUnit.MILLISECONDS);
         if (first != null) {
             questions.add(first);
-            line.questions().drainTo(questions);
+            mailbox.questions().drainTo(questions);
         }
         return new StreamsQuestions(questions);
     }
 
     /** The members of an application, or of all if the name is empty. */
-    List<SeenMember> members(String application) {
+    List<MemberSnapshot> members(String application) {
         synchronized (registry) {
             return registry.members(application, nowMs());
         }
@@ -96,21 +96,21 @@ final class MemberExchanges {
     /** Asks all members of an application. The answers of those that are silent fail. */
     List<CompletableFuture<StreamsAnswer>> ask(String application, StreamsQuestion question) {
         return members(application).stream()
-                .map(member -> ask(line(application, member.member()), question))
+                .map(member -> ask(mailboxOf(application, member.member()), question))
                 .toList();
     }
 
-    private CompletableFuture<StreamsAnswer> ask(Line line, StreamsQuestion question) {
+    private CompletableFuture<StreamsAnswer> ask(Mailbox mailbox, StreamsQuestion question) {
         long id = lastQuestion.incrementAndGet();
-        CompletableFuture<StreamsAnswer> answer = new CompletableFuture<>();
-        line.open().put(id, answer);
-        boolean isAsked = line.questions()
+        CompletableFuture<StreamsAnswer> response = new CompletableFuture<>();
+        mailbox.open().put(id, response);
+        boolean isAsked = mailbox.questions()
                 .offer(new StreamsQuestion(
                         id, question.table(), question.key(), question.format(), question.after(), question.limit()));
         if (!isAsked) {
-            answer.cancel(false);
+            response.cancel(false);
         }
-        return answer.orTimeout(ANSWER_MS, TimeUnit.MILLISECONDS)
-                .whenComplete((_, _) -> line.open().remove(id));
+        return response.orTimeout(RESPONSE_MS, TimeUnit.MILLISECONDS)
+                .whenComplete((_, _) -> mailbox.open().remove(id));
     }
 }

@@ -13,8 +13,8 @@ import java.util.stream.IntStream;
 final class MemberRegistry {
     static final int MAX_MEMBERS = 1_000;
     /** A member reports each second. */
-    static final long FORGET_MS = 5_000;
-    /** Rates are those of the last few seconds: at least of one such time, at most of two. */
+    static final long EXPIRY_MS = 5_000;
+    /** Rates are averaged over a window of one to two times this length. */
     private static final long RATE_MS = 3_000;
 
     private static final long MIN_RATE_MS = 500;
@@ -32,7 +32,7 @@ final class MemberRegistry {
 
     private record Sample(StreamsReport report, long atMs) {
         /** Whether events of both can be compared: the topology is the same, and no count is smaller. */
-        boolean leadsTo(StreamsReport later) {
+        boolean isComparableTo(StreamsReport later) {
             return report.steps().size() == later.steps().size()
                     && IntStream.range(0, later.steps().size())
                             .allMatch(step -> report.steps()
@@ -49,7 +49,7 @@ final class MemberRegistry {
     /** The last report, and earlier ones to compare its counts with. */
     private record Entry(Sample first, Sample middle, Sample last) {
         Entry then(Sample next) {
-            if (!first.leadsTo(next.report())) {
+            if (!first.isComparableTo(next.report())) {
                 return new Entry(next, next, next);
             }
             return next.atMs() - middle.atMs() >= RATE_MS
@@ -77,7 +77,7 @@ final class MemberRegistry {
 
     /** Returns false if there are too many members. */
     boolean report(String application, String member, StreamsReport report, long nowMs) {
-        forget(nowMs);
+        removeExpired(nowMs);
         Name name = new Name(application, member);
         Sample sample = new Sample(report, nowMs);
         Entry known = members.get(name);
@@ -88,8 +88,8 @@ final class MemberRegistry {
         return true;
     }
 
-    private void forget(long nowMs) {
-        members.values().removeIf(entry -> nowMs - entry.last().atMs() > FORGET_MS);
+    private void removeExpired(long nowMs) {
+        members.values().removeIf(entry -> nowMs - entry.last().atMs() > EXPIRY_MS);
     }
 
     int size() {
@@ -101,12 +101,12 @@ final class MemberRegistry {
     }
 
     /** The members of an application, or all if its name is empty, sorted by application and name. */
-    List<SeenMember> members(String application, long nowMs) {
-        forget(nowMs);
+    List<MemberSnapshot> members(String application, long nowMs) {
+        removeExpired(nowMs);
         return members.entrySet().stream()
                 .filter(entry ->
                         application.isEmpty() || entry.getKey().application().equals(application))
-                .map(entry -> new SeenMember(
+                .map(entry -> new MemberSnapshot(
                         entry.getKey().application(),
                         entry.getKey().member(),
                         node,

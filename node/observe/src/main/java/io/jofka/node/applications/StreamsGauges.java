@@ -13,8 +13,8 @@ import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 
-/** Figures of the applications whose members are connected to this node. They come and go, so nothing is registered for each. */
-record StreamsGauges(Supplier<List<SeenMember>> members) implements MultiCollector {
+/** Metrics of the applications whose members are connected to this node. They come and go, so nothing is registered for each. */
+record StreamsGauges(Supplier<List<MemberSnapshot>> members) implements MultiCollector {
     private static final String MEMBERS = "jofka_streams_members";
     private static final String LAG = "jofka_streams_lag";
     private static final String ERRORS = "jofka_streams_errors";
@@ -26,8 +26,8 @@ record StreamsGauges(Supplier<List<SeenMember>> members) implements MultiCollect
 
     @Override
     public MetricSnapshots collect() {
-        Map<String, List<SeenMember>> all = members.get().stream()
-                .collect(Collectors.groupingBy(SeenMember::application, TreeMap::new, Collectors.toList()));
+        Map<String, List<MemberSnapshot>> all = members.get().stream()
+                .collect(Collectors.groupingBy(MemberSnapshot::application, TreeMap::new, Collectors.toList()));
         return MetricSnapshots.of(
                 gauge(MEMBERS, "Members of an application that are connected to this node", all, member -> 1),
                 gauge(
@@ -47,7 +47,7 @@ record StreamsGauges(Supplier<List<SeenMember>> members) implements MultiCollect
     }
 
     private static GaugeSnapshot gauge(
-            String name, String help, Map<String, List<SeenMember>> all, ToLongFunction<SeenMember> figure) {
+            String name, String help, Map<String, List<MemberSnapshot>> all, ToLongFunction<MemberSnapshot> figure) {
         GaugeSnapshot.Builder gauge = GaugeSnapshot.builder().name(name).help(help);
         all.forEach((application, members) -> gauge.dataPoint(GaugeDataPointSnapshot.builder()
                 .labels(Labels.of("application", application))

@@ -12,7 +12,7 @@ import io.jofka.api.model.StreamsRow;
 import io.jofka.api.model.StreamsRowPage;
 import io.jofka.node.access.AclOperation;
 import io.jofka.node.access.ResourceType;
-import io.jofka.node.applications.ClusterApplications.Findings;
+import io.jofka.node.applications.ClusterApplications.NodeResult;
 import io.jofka.node.rest.CallerAccess;
 import io.jofka.node.rest.Paging;
 import io.jofka.node.rest.Parameters;
@@ -64,9 +64,9 @@ public final class StreamsResource {
         Paging paging = Paging.of(limit, pageToken);
         CallerAccess access = CallerAccess.current();
         access.requireLoginForList(AclOperation.DESCRIBE, ResourceType.GROUP);
-        Map<String, List<SeenMember>> members = applications.members().stream()
-                .filter(member -> access.shows(AclOperation.DESCRIBE, ResourceType.GROUP, member.application()))
-                .collect(Collectors.groupingBy(SeenMember::application, TreeMap::new, Collectors.toList()));
+        Map<String, List<MemberSnapshot>> members = applications.members().stream()
+                .filter(member -> access.isVisible(AclOperation.DESCRIBE, ResourceType.GROUP, member.application()))
+                .collect(Collectors.groupingBy(MemberSnapshot::application, TreeMap::new, Collectors.toList()));
         Paging.Slice<String> slice = paging.byText(members.keySet(), name -> name);
         return new StreamsPage(
                 slice.map(name -> ApplicationViews.summary(members.getOrDefault(name, List.of()))),
@@ -77,17 +77,17 @@ public final class StreamsResource {
     @GET
     @Path("/{group}")
     public StreamsApplication get(@PathParam("group") String application) {
-        List<SeenMember> members = applications.members(application);
+        List<MemberSnapshot> members = applications.members(application);
         requireRunning(application, members);
         return ApplicationViews.application(members);
     }
 
-    /** Who may see an application may see the rows of its states. */
-    private static void requireRunning(String application, List<SeenMember> members) {
+    /** Also requires the right to read the state topic, since callers can query its rows. */
+    private static void requireRunning(String application, List<MemberSnapshot> members) {
         if (members.isEmpty()) {
             throw new ProblemException(
                     Fault.NOT_FOUND,
-                    "No member of a stream-processing application '" + Parameters.shown(application) + "' runs.");
+                    "No member of a stream-processing application '" + Parameters.abbreviate(application) + "' runs.");
         }
         CallerAccess.current().require(AclOperation.READ, ResourceType.TOPIC, stateTopic(application));
     }
@@ -111,23 +111,23 @@ public final class StreamsResource {
                 table,
                 key,
                 format,
-                pageToken == null ? -1 : Parameters.whole("pageToken", pageToken, 0, Long.MAX_VALUE),
+                pageToken == null ? -1 : Parameters.integer("pageToken", pageToken, 0, Long.MAX_VALUE),
                 limit);
         if (question.format().equals("base64") && question.key() != null) {
             requireBase64(question.key());
         }
         long began = System.nanoTime();
-        StreamsAnswer answer = ask(application, question);
-        while (answer.rows().isEmpty() && answer.end() != null && System.nanoTime() - began < PAGE_NANOS) {
-            answer = ask(
+        StreamsAnswer response = ask(application, question);
+        while (response.rows().isEmpty() && response.end() != null && System.nanoTime() - began < PAGE_NANOS) {
+            response = ask(
                     application,
-                    new StreamsQuestion(0, table, question.key(), question.format(), answer.end(), question.limit()));
+                    new StreamsQuestion(0, table, question.key(), question.format(), response.end(), question.limit()));
         }
         return new StreamsRowPage(
-                answer.rows().stream()
+                response.rows().stream()
                         .map(row -> new StreamsRow(row.task(), row.key(), row.value(), null))
                         .toList(),
-                answer.end() == null ? null : Long.toString(answer.end()));
+                response.end() == null ? null : Long.toString(response.end()));
     }
 
     private static void requireBase64(String key) {
@@ -138,22 +138,22 @@ public final class StreamsResource {
         }
     }
 
-    /** Rows of all tasks; a problem if some are missing that could have them. */
+    /** Queries all tasks. Throws a problem if a task that may have matching rows does not respond. */
     private StreamsAnswer ask(String application, StreamsQuestion question) {
-        Findings found = applications.ask(application, question);
+        NodeResult found = applications.ask(application, question);
         requireRunning(application, found.members());
-        StreamsAnswer answer = StreamsAnswer.together(0, found.answers(), question.limit());
-        if (answer.tasks().isEmpty() && answer.problem() != null) {
-            throw new ProblemException(Fault.NOT_FOUND, answer.problem());
+        StreamsAnswer response = StreamsAnswer.together(0, found.answers(), question.limit());
+        if (response.tasks().isEmpty() && response.problem() != null) {
+            throw new ProblemException(Fault.NOT_FOUND, response.problem());
         }
         int tasks = found.members().stream()
                 .mapToInt(member -> member.report().tasks())
                 .max()
                 .orElse(1);
-        boolean isFound = question.key() != null && !answer.rows().isEmpty();
+        boolean isFound = question.key() != null && !response.rows().isEmpty();
         List<Integer> silent = new ArrayList<>();
         for (int task = 0; task < tasks; task++) {
-            if (!answer.tasks().contains(task)) {
+            if (!response.tasks().contains(task)) {
                 silent.add(task);
             }
         }
@@ -164,7 +164,7 @@ public final class StreamsResource {
                             + application + " cannot answer now: " + (silent.size() == 1 ? "it is" : "they are")
                             + " restored or moved.");
         }
-        return answer;
+        return response;
     }
 
     @POST
@@ -179,7 +179,7 @@ public final class StreamsResource {
         checkName("group", application, MAX_NAME);
         checkName("member", member, MAX_NAME);
         check(report);
-        // a member writes this topic: nobody else may speak for the application
+        // only callers that may write the state topic may report as members
         CallerAccess.current().require(AclOperation.WRITE, ResourceType.TOPIC, stateTopic(application));
         return applications.exchange(application, member, report, waitMs);
     }
@@ -198,10 +198,10 @@ public final class StreamsResource {
                 || report.taskFigures().size() > MAX_ITEMS
                 || report.answers().size() > MAX_ITEMS
                 || report.steps().stream().anyMatch(StreamsResource::isTooLong);
-        boolean isDrawn = report.arrows().stream()
+        boolean hasValidArrows = report.arrows().stream()
                 .allMatch(
                         arrow -> Math.min(arrow.from(), arrow.to()) >= 0 && Math.max(arrow.from(), arrow.to()) < steps);
-        if (isTooLong || !isDrawn) {
+        if (isTooLong || !hasValidArrows) {
             throw new ProblemException(
                     Fault.INVALID_BODY,
                     isTooLong

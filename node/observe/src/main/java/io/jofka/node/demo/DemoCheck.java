@@ -12,19 +12,19 @@ import org.jspecify.annotations.Nullable;
 final class DemoCheck {
     private static final int MAX_WAITING = 100_000;
 
-    private final Map<Place, Long> acknowledged = bounded();
-    private final Map<Place, Long> read = bounded();
+    private final Map<PartitionOffset, Long> acknowledged = bounded();
+    private final Map<PartitionOffset, Long> read = bounded();
     private long checked;
     private long lost;
 
-    private record Place(int partition, long offset) {}
+    private record PartitionOffset(int partition, long offset) {}
 
-    private static Map<Place, Long> bounded() {
+    private static Map<PartitionOffset, Long> bounded() {
         return new LinkedHashMap<>() {
             private static final long serialVersionUID = 1L;
 
             @Override
-            protected boolean removeEldestEntry(Map.Entry<Place, Long> eldest) {
+            protected boolean removeEldestEntry(Map.Entry<PartitionOffset, Long> eldest) {
                 return size() > MAX_WAITING;
             }
         };
@@ -32,29 +32,29 @@ final class DemoCheck {
 
     /** Reports that the record with this number was acknowledged at this offset. */
     synchronized void acknowledged(int partition, long offset, long number) {
-        Place place = new Place(partition, offset);
-        Long there = read.remove(place);
-        if (there == null) {
-            acknowledged.put(place, number);
+        PartitionOffset position = new PartitionOffset(partition, offset);
+        Long actual = read.remove(position);
+        if (actual == null) {
+            acknowledged.put(position, number);
         } else {
-            compare(number, there);
+            compare(number, actual);
         }
     }
 
     /** Reports that the record with this number, or a foreign one with -1, was read at this offset. */
     synchronized void read(int partition, long offset, long number) {
-        Place place = new Place(partition, offset);
-        @Nullable Long wanted = acknowledged.remove(place);
+        PartitionOffset position = new PartitionOffset(partition, offset);
+        @Nullable Long wanted = acknowledged.remove(position);
         if (wanted == null) {
-            read.put(place, number);
+            read.put(position, number);
         } else {
             compare(wanted, number);
         }
     }
 
-    private void compare(long wanted, long there) {
+    private void compare(long wanted, long actual) {
         checked++;
-        if (wanted != there) {
+        if (wanted != actual) {
             lost++;
         }
     }

@@ -46,13 +46,13 @@ final class DemoClient implements AutoCloseable {
     }
 
     /** A client that calls as whoever has sent this header. Closing either closes both. */
-    DemoClient as(String newAuthorization) {
+    DemoClient withAuthorization(String newAuthorization) {
         return new DemoClient(node, http, newAuthorization);
     }
 
     /** An answer with its JSON object, which is empty if there is none. */
-    record Answer(int status, JsonObject body) {
-        boolean isGood() {
+    record Response(int status, JsonObject body) {
+        boolean isSuccess() {
             return status < 300;
         }
 
@@ -67,7 +67,7 @@ final class DemoClient implements AutoCloseable {
     }
 
     /** @param body JSON; empty for none */
-    Answer call(String method, String path, String body, int timeoutMs) throws IOException, InterruptedException {
+    Response call(String method, String path, String body, int timeoutMs) throws IOException, InterruptedException {
         HttpRequest.Builder request = HttpRequest.newBuilder(node.resolve(path))
                 .timeout(Duration.ofMillis(timeoutMs))
                 .method(method, body.isEmpty() ? BodyPublishers.noBody() : BodyPublishers.ofString(body));
@@ -77,10 +77,10 @@ final class DemoClient implements AutoCloseable {
         if (!authorization.isEmpty()) {
             request.header("Authorization", authorization);
         }
-        HttpResponse<InputStream> answer = http.send(request.build(), HttpResponse.BodyHandlers.ofInputStream());
-        try (InputStream in = answer.body()) {
+        HttpResponse<InputStream> response = http.send(request.build(), HttpResponse.BodyHandlers.ofInputStream());
+        try (InputStream in = response.body()) {
             byte[] bytes = in.readAllBytes();
-            return new Answer(answer.statusCode(), bytes.length == 0 ? JsonValue.EMPTY_JSON_OBJECT : parse(bytes));
+            return new Response(response.statusCode(), bytes.length == 0 ? JsonValue.EMPTY_JSON_OBJECT : parse(bytes));
         }
     }
 

@@ -43,18 +43,18 @@ final class DemoConsumer {
                 .add("maxRecords", MAX_RECORDS)
                 .build()
                 .toString();
-        DemoClient.Answer answer = member
+        DemoClient.Response response = member
                 ? run.client.call("POST", path + "/poll", next, TIMEOUT_MS)
                 : run.client.call("PUT", path, join, TIMEOUT_MS);
-        if (!answer.isGood()) {
+        if (!response.isSuccess()) {
             // joining again fixes any problem with the membership
-            cursor = answer.status() < 500 ? "" : cursor;
-            run.recordFailure(answer.problem());
+            cursor = response.status() < 500 ? "" : cursor;
+            run.recordFailure(response.problem());
             return;
         }
-        cursor = answer.body().getString("cursor");
+        cursor = response.body().getString("cursor");
         if (member) {
-            answer.body().getJsonArray("records").forEach(value -> run.read(value.asJsonObject()));
+            response.body().getJsonArray("records").forEach(value -> run.read(value.asJsonObject()));
         }
     }
 

@@ -68,7 +68,7 @@ public final class DemoLoads implements AutoCloseable {
         record Typed() implements Outcome {}
 
         /** The topic cannot be created; {@code code} is that of the problem. */
-        record Refused(String code, String detail) implements Outcome {}
+        record Rejected(String code, String detail) implements Outcome {}
     }
 
     /** @param members ids of all registered nodes */
@@ -78,7 +78,7 @@ public final class DemoLoads implements AutoCloseable {
         this.events = events;
         this.net = net;
         this.members = members;
-        net.serve(CALL, (_, request) -> CompletableFuture.completedFuture(answer(request)));
+        net.serve(CALL, (_, request) -> CompletableFuture.completedFuture(response(request)));
     }
 
     /**
@@ -94,21 +94,21 @@ public final class DemoLoads implements AutoCloseable {
         if (own == null) {
             return new Outcome.Full();
         }
-        DemoClient calls = authorization.isEmpty() ? own : own.as(authorization);
+        DemoClient calls = authorization.isEmpty() ? own : own.withAuthorization(authorization);
         try {
-            DemoClient.Answer topic = topic(calls, plan);
-            if (!topic.isGood() && !topic.code().equals("TOPIC_ALREADY_EXISTS")) {
-                return new Outcome.Refused(topic.code(), topic.problem());
+            DemoClient.Response topic = topic(calls, plan);
+            if (!topic.isSuccess() && !topic.code().equals("TOPIC_ALREADY_EXISTS")) {
+                return new Outcome.Rejected(topic.code(), topic.problem());
             }
-            if (!topic.isGood() && isTyped(calls, plan)) {
+            if (!topic.isSuccess() && isTyped(calls, plan)) {
                 return new Outcome.Typed();
             }
-            return new Outcome.Started(begin(plan, calls, topic.isGood(), DemoWorker.hasQueue(calls, plan)));
+            return new Outcome.Started(begin(plan, calls, topic.isSuccess(), DemoWorker.hasQueue(calls, plan)));
         } catch (IOException e) {
-            return new Outcome.Refused("", "The node cannot call its own REST API: " + e.getMessage());
+            return new Outcome.Rejected("", "The node cannot call its own REST API: " + e.getMessage());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return new Outcome.Refused("", "The node is shutting down.");
+            return new Outcome.Rejected("", "The node is shutting down.");
         }
     }
 
@@ -122,7 +122,7 @@ public final class DemoLoads implements AutoCloseable {
         return client;
     }
 
-    private static DemoClient.Answer topic(DemoClient calls, DemoPlan plan) throws IOException, InterruptedException {
+    private static DemoClient.Response topic(DemoClient calls, DemoPlan plan) throws IOException, InterruptedException {
         String spec = Json.createObjectBuilder()
                 .add("name", plan.topic())
                 .add("partitions", plan.partitions())
@@ -132,8 +132,8 @@ public final class DemoLoads implements AutoCloseable {
     }
 
     private static boolean isTyped(DemoClient calls, DemoPlan plan) throws IOException, InterruptedException {
-        DemoClient.Answer schemas = calls.call("GET", "/api/v1/topics/" + plan.topic() + "/schemas", "", CALL_MS);
-        return schemas.isGood()
+        DemoClient.Response schemas = calls.call("GET", "/api/v1/topics/" + plan.topic() + "/schemas", "", CALL_MS);
+        return schemas.isSuccess()
                 && Stream.of("key", "value")
                         .anyMatch(part -> !schemas.body()
                                 .getJsonObject(part)
@@ -156,7 +156,7 @@ public final class DemoLoads implements AutoCloseable {
         return run.view();
     }
 
-    private synchronized List<DemoLoad> here() {
+    private synchronized List<DemoLoad> localLoads() {
         return runs.stream().map(DemoRun::view).toList();
     }
 
@@ -166,15 +166,15 @@ public final class DemoLoads implements AutoCloseable {
                 .filter(node -> node != self)
                 .map(node -> ask(node, LIST))
                 .toList();
-        List<DemoLoad> all = new ArrayList<>(here());
-        asked.forEach(answer -> all.addAll(parse(answer.join())));
+        List<DemoLoad> all = new ArrayList<>(localLoads());
+        asked.forEach(response -> all.addAll(parse(response.join())));
         all.sort(Comparator.comparing(DemoLoad::startedAt).thenComparing(DemoLoad::id));
         return all;
     }
 
     /** Stops a load on any node; empty if it does not exist. */
     public Optional<DemoLoad> stop(String id) {
-        Optional<DemoLoad> here = stopHere(id);
+        Optional<DemoLoad> here = stopLocal(id);
         if (here.isPresent()) {
             return here;
         }
@@ -184,7 +184,7 @@ public final class DemoLoads implements AutoCloseable {
                 .flatMap(node -> parse(ask(node, STOP + id).join()).stream().findFirst());
     }
 
-    private synchronized Optional<DemoLoad> stopHere(String id) {
+    private synchronized Optional<DemoLoad> stopLocal(String id) {
         Optional<DemoRun> found = runs.stream().filter(run -> run.id.equals(id)).findFirst();
         found.filter(DemoRun::isRunning).ifPresent(run -> {
             run.stop();
@@ -198,20 +198,20 @@ public final class DemoLoads implements AutoCloseable {
                 .exceptionally(_ -> new byte[0]);
     }
 
-    private byte[] answer(byte[] request) {
+    private byte[] response(byte[] request) {
         String question = new String(request, StandardCharsets.UTF_8);
         List<DemoLoad> loads = question.startsWith(STOP)
-                ? stopHere(question.substring(STOP.length())).stream().toList()
-                : here();
+                ? stopLocal(question.substring(STOP.length())).stream().toList()
+                : localLoads();
         return Codec.JSONB.toJson(loads.toArray(new DemoLoad[0])).getBytes(StandardCharsets.UTF_8);
     }
 
     /** Empty for a node that does not answer or has another version. */
-    private List<DemoLoad> parse(byte[] answer) {
+    private List<DemoLoad> parse(byte[] response) {
         try {
-            return answer.length == 0
+            return response.length == 0
                     ? List.of()
-                    : List.of(Codec.JSONB.fromJson(new String(answer, StandardCharsets.UTF_8), DemoLoad[].class));
+                    : List.of(Codec.JSONB.fromJson(new String(response, StandardCharsets.UTF_8), DemoLoad[].class));
         } catch (JsonbException e) {
             return List.of();
         }

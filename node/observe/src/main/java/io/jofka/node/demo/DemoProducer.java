@@ -49,19 +49,19 @@ final class DemoProducer {
         sent += count;
         long first = run.numbers.getAndAdd(count);
         String path = "/api/v1/topics/" + run.plan.topic() + "/records";
-        DemoClient.Answer answer;
+        DemoClient.Response response;
         try {
-            answer = run.client.call("POST", path, body(first, count), TIMEOUT_MS);
+            response = run.client.call("POST", path, body(first, count), TIMEOUT_MS);
         } catch (IOException e) {
             run.failed.add(count);
             throw e;
         }
-        if (!answer.isGood()) {
+        if (!response.isSuccess()) {
             run.failed.add(count);
-            run.recordFailure(answer.problem());
+            run.recordFailure(response.problem());
             return;
         }
-        results(answer.body(), first);
+        results(response.body(), first);
     }
 
     private void results(JsonObject body, long first) {

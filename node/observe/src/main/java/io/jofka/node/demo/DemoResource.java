@@ -52,7 +52,7 @@ public final class DemoResource {
     @Consumes(MediaType.APPLICATION_JSON)
     public Response start(InputStream body) {
         DemoSpec given = bodies.readOptional(DemoSpec.class, body).orElse(EMPTY);
-        return switch (loads.start(plan(given), CallerAccess.current().delegation())) {
+        return switch (loads.start(plan(given), CallerAccess.current().delegationHeader())) {
             case DemoLoads.Outcome.Started(DemoLoad load) ->
                 Response.status(Response.Status.CREATED)
                         .header(HttpHeaders.LOCATION, "/api/v1/demo/" + load.id())
@@ -67,7 +67,7 @@ public final class DemoResource {
                                 "This node already runs " + DemoLoads.MAX_RUNNING
                                         + " demo loads; stop one of them first.")
                         .retryAfter(RETRY_SECONDS));
-            case DemoLoads.Outcome.Refused(String code, String detail) ->
+            case DemoLoads.Outcome.Rejected(String code, String detail) ->
                 throw new ProblemException(
                         Fault.named(code).orElse(Fault.OVERLOADED),
                         "The topic of the demo load cannot be created. " + detail);
@@ -80,21 +80,21 @@ public final class DemoResource {
         String topic = given.topic() == null ? NAME : given.topic();
         String group = given.group() == null ? NAME : given.group();
         if (!topic.matches("[a-zA-Z0-9._-]{1,249}")) {
-            throw BodyFields.invalid("/topic", "'" + Parameters.shown(topic) + "' is not a valid topic name.");
+            throw BodyFields.invalid("/topic", "'" + Parameters.abbreviate(topic) + "' is not a valid topic name.");
         }
         if (group.isEmpty() || group.length() > GroupCalls.MAX_NAME) {
             throw BodyFields.invalid("/group", "The group id must have 1 to " + GroupCalls.MAX_NAME + " characters.");
         }
         return new DemoPlan(
                 topic,
-                BodyFields.whole("partitions", given.partitions(), 1, 100, 6),
-                BodyFields.whole("recordsPerSecond", given.recordsPerSecond(), 1, 20_000, 100),
-                BodyFields.whole("valueBytes", given.valueBytes(), 50, 100_000, 200),
-                BodyFields.whole("keys", given.keys(), 0, 1_000_000, 100),
-                BodyFields.whole("producers", given.producers(), 1, 10, 2),
-                BodyFields.whole("consumers", given.consumers(), 0, 10, 2),
+                BodyFields.integer("partitions", given.partitions(), 1, 100, 6),
+                BodyFields.integer("recordsPerSecond", given.recordsPerSecond(), 1, 20_000, 100),
+                BodyFields.integer("valueBytes", given.valueBytes(), 50, 100_000, 200),
+                BodyFields.integer("keys", given.keys(), 0, 1_000_000, 100),
+                BodyFields.integer("producers", given.producers(), 1, 10, 2),
+                BodyFields.integer("consumers", given.consumers(), 0, 10, 2),
                 group,
-                BodyFields.whole("ttlSeconds", given.ttlSeconds(), 1, 3_600, 600));
+                BodyFields.integer("ttlSeconds", given.ttlSeconds(), 1, 3_600, 600));
     }
 
     @GET
@@ -113,6 +113,6 @@ public final class DemoResource {
     }
 
     private static ProblemException unknown(String id) {
-        return new ProblemException(Fault.NOT_FOUND, "Demo load '" + Parameters.shown(id) + "' does not exist.");
+        return new ProblemException(Fault.NOT_FOUND, "Demo load '" + Parameters.abbreviate(id) + "' does not exist.");
     }
 }

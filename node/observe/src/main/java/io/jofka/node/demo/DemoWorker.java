@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Works the queue of a demo load. Some of its jobs fail once, and a few for good. */
+/** Consumes the queue of a demo load. Releases some records once, and rejects a few permanently. */
 record DemoWorker(DemoRun run) {
     private static final int TIMEOUT_MS = 20_000;
     private static final int RELEASES_EVERY = 20;
@@ -14,8 +14,8 @@ record DemoWorker(DemoRun run) {
 
     /** Whether the group is a queue of the load's topic alone: the load must not accept the jobs of others. */
     static boolean hasQueue(DemoClient client, DemoPlan plan) throws IOException, InterruptedException {
-        DemoClient.Answer queue = client.call("GET", path(plan), "", TIMEOUT_MS);
-        return queue.isGood()
+        DemoClient.Response queue = client.call("GET", path(plan), "", TIMEOUT_MS);
+        return queue.isSuccess()
                 && queue.body()
                         .getJsonArray("topics")
                         .getValuesAs(JsonString::getString)
@@ -47,10 +47,10 @@ record DemoWorker(DemoRun run) {
     }
 
     private JsonObject post(String operation, String body) throws IOException, InterruptedException {
-        DemoClient.Answer answer = run.client.call("POST", path(run.plan) + operation, body, TIMEOUT_MS);
-        if (!answer.isGood()) {
-            throw new IOException(answer.problem());
+        DemoClient.Response response = run.client.call("POST", path(run.plan) + operation, body, TIMEOUT_MS);
+        if (!response.isSuccess()) {
+            throw new IOException(response.problem());
         }
-        return answer.body();
+        return response.body();
     }
 }

@@ -46,7 +46,7 @@ final class ActiveFaults implements MessageFaults {
 
     /** Ends the matching faults and returns them. */
     List<InjectedFault> end(Scope scope) {
-        return remove(active -> scope.fits(active.fault()));
+        return remove(active -> scope.matches(active.fault()));
     }
 
     /** Removes expired faults and returns them. */

@@ -30,7 +30,7 @@ final class BitFlips {
     private final Supplier<ClusterImage> images;
     private final ReplicaFiles files;
     private final LabPeers peers;
-    private final int answerMs;
+    private final int responseMs;
     private final EventSink events;
     private final AtomicBoolean flipping = new AtomicBoolean();
 
@@ -39,13 +39,13 @@ final class BitFlips {
             Supplier<ClusterImage> images,
             ReplicaFiles files,
             LabPeers peers,
-            int answerMs,
+            int responseMs,
             EventSink events) {
         this.self = self;
         this.images = images;
         this.files = files;
         this.peers = peers;
-        this.answerMs = answerMs;
+        this.responseMs = responseMs;
         this.events = events;
     }
 
@@ -67,14 +67,14 @@ final class BitFlips {
                 .filter(topic -> !topic.internal())
                 .sorted(Comparator.comparingLong(TopicImage::createdIndex).reversed())
                 .toList();
-        String refusal = "node " + self + " has no in-sync replica with committed records; produce some first";
+        String rejection = "node " + self + " has no in-sync replica with committed records; produce some first";
         for (TopicImage topic : topics) {
             for (PartitionImage partition : topic.partitions()) {
                 TopicPartition id = new TopicPartition(topic.id(), partition.partition());
                 if (!partition.isr().contains(self)) {
                     continue;
                 }
-                Optional<Batch> batch = files.committed(id);
+                Optional<Batch> batch = files.findCommittedBatch(id);
                 if (files.isDamaged(id)) {
                     return damaged(id);
                 }
@@ -83,11 +83,11 @@ final class BitFlips {
                     return noCopy.isEmpty() ? flip(id, batch.get()) : noCopy;
                 }
                 if (batch.isPresent()) {
-                    refusal = name(id) + " has no other in-sync replica, so its records could not be repaired";
+                    rejection = name(id) + " has no other in-sync replica, so its records could not be repaired";
                 }
             }
         }
-        return refusal;
+        return rejection;
     }
 
     private String confirmCopy(TopicPartition id, PartitionImage partition, Batch batch) {
@@ -100,7 +100,7 @@ final class BitFlips {
                         .setCrc(batch.crc()))
                 .build();
         Map<Integer, Reply> replies = peers.sendToAll(
-                request, node -> node != self && partition.replicas().contains(node), answerMs);
+                request, node -> node != self && partition.replicas().contains(node), responseMs);
         boolean confirmed = false;
         for (Map.Entry<Integer, Reply> reply : replies.entrySet()) {
             if (reply.getValue() instanceof Reply.Answered(LabResponse report)) {
@@ -118,23 +118,23 @@ final class BitFlips {
                 "lab.flipped",
                 "Failure lab: a bit is flipped in " + name(id) + " on node " + self + ".",
                 Map.of("verb", "flip-bit", "node", self, "partition", id.toString(), "damagedAt", batch.baseOffset()));
-        return files.flip(id, batch, announce) ? "" : "the log of " + name(id) + " has changed; try again";
+        return files.flipBit(id, batch, announce) ? "" : "the log of " + name(id) + " has changed; try again";
     }
 
     /** Answers a node that wants to damage its copy of a batch. */
     LabResponse check(CheckCopy request) {
         TopicPartition id =
                 new TopicPartition(new UUID(request.getTopicHigh(), request.getTopicLow()), request.getPartition());
-        LabResponse.Builder answer = LabResponse.newBuilder();
+        LabResponse.Builder response = LabResponse.newBuilder();
         // first, so that the read sees every flip that has ended
         if (flipping.get()) {
-            return answer.setRefused(busy()).build();
+            return response.setRefused(busy()).build();
         }
         try {
-            answer.setHasCopy(files.has(id, new Batch(request.getBaseOffset(), request.getCrc())));
-            return answer.setRefused(files.isDamaged(id) ? damaged(id) : "").build();
+            response.setHasCopy(files.hasIntactBatch(id, new Batch(request.getBaseOffset(), request.getCrc())));
+            return response.setRefused(files.isDamaged(id) ? damaged(id) : "").build();
         } catch (StorageFailure e) {
-            return answer.setRefused(failed(e)).build();
+            return response.setRefused(failed(e)).build();
         }
     }
 

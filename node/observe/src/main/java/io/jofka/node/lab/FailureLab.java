@@ -28,7 +28,7 @@ public final class FailureLab implements AutoCloseable {
         this.events = node.events();
         this.faults = new ActiveFaults(node.clock(), node.random(), LabConfig.MAX_FAULTS);
         this.net = new FaultyNetwork(self, net, faults);
-        this.local = new LocalLab(self, faults, process, events, here, this.net::healed);
+        this.local = new LocalLab(self, faults, process, events, here, this.net::onFaultEnded);
         this.net.serve(FaultyNetwork.LAB, local::handle);
     }
 
@@ -45,7 +45,7 @@ public final class FailureLab implements AutoCloseable {
     /** Creates the service for callers, once; {@code members} returns the ids of all registered nodes. */
     public LabService lab(Supplier<List<Integer>> members, Supplier<ClusterImage> images, ReplicaFiles files) {
         LabPeers peers = new LabPeers(self, local, members, net);
-        local.flipBitsWith(new BitFlips(self, images, files, peers, LabConfig.ANSWER_MS, events));
+        local.flipBitsWith(new BitFlips(self, images, files, peers, LabConfig.RESPONSE_MS, events));
         return new LabService(self, peers, new Supervisor(config.supervisor(), LabConfig.SUPERVISOR_MS), events);
     }
 

@@ -57,7 +57,7 @@ public record InjectedFault(Kind kind, int node, int to, int delayMs, int lossPe
     }
 
     /** Describes the fault as a noun phrase. */
-    String sentence() {
+    String describe() {
         return switch (kind) {
             case ISOLATE -> "isolation of node " + node;
             case LINK -> effect() + " from node " + node + " to node " + to;
@@ -95,7 +95,7 @@ public record InjectedFault(Kind kind, int node, int to, int delayMs, int lossPe
             return new Scope(Optional.of(Kind.LINK), from, to);
         }
 
-        boolean fits(InjectedFault one) {
+        boolean matches(InjectedFault one) {
             if (kind.isPresent() ? kind.get() != one.kind : one.kind == Kind.PAUSE) {
                 return false;
             }

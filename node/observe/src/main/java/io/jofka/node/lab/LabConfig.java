@@ -14,7 +14,7 @@ public record LabConfig(String supervisor) {
     /** Concurrent faults per node. */
     static final int MAX_FAULTS = 100;
     /** Timeout for an answer of another node. */
-    static final int ANSWER_MS = 2_000;
+    static final int RESPONSE_MS = 2_000;
     /** Timeout for the supervisor, which may have to wait until a node has started. */
     static final int SUPERVISOR_MS = 100_000;
 

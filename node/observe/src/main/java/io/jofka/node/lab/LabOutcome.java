@@ -8,5 +8,5 @@ public sealed interface LabOutcome {
     record Done(LabState state) implements LabOutcome {}
 
     /** It was not possible. */
-    record Refused(Fault fault, String detail) implements LabOutcome {}
+    record Rejected(Fault fault, String detail) implements LabOutcome {}
 }

@@ -13,21 +13,21 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Sends orders to nodes, including this one, by calls that faults of the lab do not affect. Thread-safe; blocks.
+ * Sends lab requests to nodes, including this one, by calls that faults of the lab do not affect. Thread-safe; blocks.
  *
  * @param members ids of all registered nodes
  */
 record LabPeers(int self, LocalLab local, Supplier<List<Integer>> members, Network net) {
-    /** The reply of a node to an order. */
+    /** The reply of a node to a request. */
     sealed interface Reply {
-        /** The node answered, but may have rejected the order. */
+        /** The node answered, but may have rejected the request. */
         record Answered(LabResponse report) implements Reply {}
 
         /**
          * The node did not answer.
          *
          * @param why the end of a sentence that begins with the node
-         * @param gone whether there is no process, and so none of its faults
+         * @param gone whether the process is not running, and therefore has no active faults
          */
         record Silent(String why, boolean gone) implements Reply {}
 
@@ -39,7 +39,7 @@ record LabPeers(int self, LocalLab local, Supplier<List<Integer>> members, Netwo
         return node == self || members.get().contains(node);
     }
 
-    /** Sends the order only to a node that answers: a suspended process would carry it out when it resumes. */
+    /** Sends the request only to a node that answers: a suspended process would carry it out when it resumes. */
     Reply send(int node, LabRequest request, int timeoutMs) {
         Reply status = begin(node, LabWire.REPORT, timeoutMs).join();
         return status instanceof Reply.Answered
@@ -79,7 +79,7 @@ record LabPeers(int self, LocalLab local, Supplier<List<Integer>> members, Netwo
     private static Reply silent(Throwable failure) {
         return switch (failure) {
             case Network.Rejected _ -> new Reply.Off();
-            case Network.Refused _ -> new Reply.Silent("is not running; use 'restart' to start it", true);
+            case Network.PortClosed _ -> new Reply.Silent("is not running; use 'restart' to start it", true);
             case Network.Unreachable _ -> new Reply.Silent("cannot be reached", false);
             default -> new Reply.Silent("is not responding; if it is paused, use 'resume'", false);
         };

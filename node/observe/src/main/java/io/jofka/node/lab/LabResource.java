@@ -70,7 +70,7 @@ public final class LabResource {
         LabService lab = open();
         LabVerb operation = LabVerb.of(verb);
         LabSpec spec = new LabSpec("'" + operation.text() + "'", bodies.readOptional(FaultSpec.class, body));
-        spec.only(operation.members());
+        spec.requireOnly(operation.members());
         int node = node(lab, "node", id);
         int ttlSeconds = spec.ttlSeconds();
         int delayMs = spec.delayMs(1, MAX_DISK_DELAY_MS, DISK_DELAY_MS);
@@ -99,7 +99,7 @@ public final class LabResource {
         int receiver = other(sender, node(lab, "to", to));
         int ttlSeconds = spec.ttlSeconds();
         int delayMs = spec.delayMs(0, MAX_DELAY_MS, 0);
-        int lossPercent = spec.lossPercent(spec.saysDelay() ? 0 : ALL_PERCENT);
+        int lossPercent = spec.lossPercent(spec.hasDelay() ? 0 : ALL_PERCENT);
         if (delayMs == 0 && lossPercent == 0) {
             throw BodyFields.invalid("/delayMs", "The fault would have no effect: set 'delayMs' or 'lossPercent'.");
         }
@@ -120,7 +120,7 @@ public final class LabResource {
     }
 
     private static int node(LabService lab, String name, String id) {
-        int node = (int) Parameters.whole(name, id, 0, Integer.MAX_VALUE);
+        int node = (int) Parameters.integer(name, id, 0, Integer.MAX_VALUE);
         if (!lab.isKnown(node)) {
             throw new ProblemException(Fault.UNKNOWN_NODE, "Node " + node + " is not registered.");
         }
@@ -156,14 +156,14 @@ public final class LabResource {
     }
 
     private static String caller() {
-        return Parameters.shown(CurrentRequest.get().remotePeer().host()) + ":"
+        return Parameters.abbreviate(CurrentRequest.get().remotePeer().host()) + ":"
                 + CurrentRequest.get().remotePeer().port();
     }
 
     private static Lab done(LabService lab, LabOutcome outcome) {
         return switch (outcome) {
             case LabOutcome.Done(var state) -> LabViews.of(lab, state);
-            case LabOutcome.Refused(Fault fault, String detail) -> throw new ProblemException(fault, detail);
+            case LabOutcome.Rejected(Fault fault, String detail) -> throw new ProblemException(fault, detail);
         };
     }
 }

@@ -114,13 +114,14 @@ public final class LabService {
         if (bothWays) {
             faults.add(InjectedFault.link(to, from, delayMs, lossPercent));
         }
-        Optional<LabOutcome.Refused> refused =
-                refusal(from, nodes.send(from, LabWire.begin(faults, 1_000L * ttlSeconds), LabConfig.ANSWER_MS));
-        if (refused.isPresent()) {
-            return refused.get();
+        Optional<LabOutcome.Rejected> rejected =
+                rejection(from, nodes.send(from, LabWire.begin(faults, 1_000L * ttlSeconds), LabConfig.RESPONSE_MS));
+        if (rejected.isPresent()) {
+            return rejected.get();
         }
         // the receiver may still have faults of an earlier request for both directions
-        faults.forEach(fault -> nodes.send(to, LabWire.end(Scope.link(fault.node(), fault.to())), LabConfig.ANSWER_MS));
+        faults.forEach(
+                fault -> nodes.send(to, LabWire.end(Scope.link(fault.node(), fault.to())), LabConfig.RESPONSE_MS));
         return new LabOutcome.Done(state());
     }
 
@@ -129,27 +130,27 @@ public final class LabService {
     }
 
     private LabOutcome send(int node, LabRequest request, Set<Integer> excluded) {
-        return refusal(node, nodes.send(node, request, LabConfig.ANSWER_MS))
-                .<LabOutcome>map(refused -> refused)
+        return rejection(node, nodes.send(node, request, LabConfig.RESPONSE_MS))
+                .<LabOutcome>map(rejected -> rejected)
                 .orElseGet(() -> new LabOutcome.Done(state(excluded)));
     }
 
-    private static Optional<LabOutcome.Refused> refusal(int node, Reply reply) {
+    private static Optional<LabOutcome.Rejected> rejection(int node, Reply reply) {
         return switch (reply) {
             case Reply.Answered(LabResponse report) ->
                 report.getRefused().isEmpty()
                         ? Optional.empty()
-                        : refused(Fault.POLICY_VIOLATION, "Request rejected: " + report.getRefused() + ".");
-            case Reply.Silent(String why, boolean _) -> refused(Fault.NODE_SILENT, "Node " + node + " " + why + ".");
+                        : rejected(Fault.POLICY_VIOLATION, "Request rejected: " + report.getRefused() + ".");
+            case Reply.Silent(String why, boolean _) -> rejected(Fault.NODE_SILENT, "Node " + node + " " + why + ".");
             case Reply.Off _ ->
-                refused(
+                rejected(
                         Fault.FEATURE_OFF,
                         "The failure lab is disabled on node " + node + "; set jofka.lab.enabled=true to enable it.");
         };
     }
 
-    private static Optional<LabOutcome.Refused> refused(Fault fault, String detail) {
-        return Optional.of(new LabOutcome.Refused(fault, detail));
+    private static Optional<LabOutcome.Rejected> rejected(Fault fault, String detail) {
+        return Optional.of(new LabOutcome.Rejected(fault, detail));
     }
 
     public LabOutcome kill(int node) {
@@ -158,18 +159,18 @@ public final class LabService {
 
     /** Damages a committed batch on the node, provided that another replica has an intact copy. */
     public LabOutcome flipBit(int node) {
-        return refusal(node, nodes.send(node, LabWire.FLIP_BIT, FLIP_TIMEOUT_MS))
-                .<LabOutcome>map(refused -> refused)
+        return rejection(node, nodes.send(node, LabWire.FLIP_BIT, FLIP_TIMEOUT_MS))
+                .<LabOutcome>map(rejected -> rejected)
                 .orElseGet(() -> new LabOutcome.Done(state()));
     }
 
     /** All other nodes keep a record of the pause, since a suspended node cannot report it. */
     public LabOutcome pause(int node, int ttlSeconds) {
         long ttlMs = 1_000L * ttlSeconds;
-        Optional<LabOutcome.Refused> refused =
-                refusal(node, nodes.send(node, LabWire.pause(ttlMs), LabConfig.ANSWER_MS));
-        if (refused.isPresent()) {
-            return refused.get();
+        Optional<LabOutcome.Rejected> rejected =
+                rejection(node, nodes.send(node, LabWire.pause(ttlMs), LabConfig.RESPONSE_MS));
+        if (rejected.isPresent()) {
+            return rejected.get();
         }
         nodes.sendToAll(
                 LabWire.begin(List.of(InjectedFault.paused(node)), ttlMs),
@@ -189,15 +190,15 @@ public final class LabService {
 
     private LabOutcome resumeOnce(int node) {
         // a node that can be asked is not suspended
-        Optional<LabOutcome.Refused> refused = node == self ? Optional.empty() : supervise("resume", node);
-        return refused.isPresent() ? refused.get() : endPause(node);
+        Optional<LabOutcome.Rejected> rejected = node == self ? Optional.empty() : supervise("resume", node);
+        return rejected.isPresent() ? rejected.get() : endPause(node);
     }
 
     /** Stops the node if it is running, and starts it. */
     public LabOutcome restart(int node) {
-        Optional<LabOutcome.Refused> refused = supervise("restart", node);
-        if (refused.isPresent()) {
-            return refused.get();
+        Optional<LabOutcome.Rejected> rejected = supervise("restart", node);
+        if (rejected.isPresent()) {
+            return rejected.get();
         }
         return node == self ? new LabOutcome.Done(state(Set.of(node))) : endPause(node);
     }
@@ -208,16 +209,16 @@ public final class LabService {
     }
 
     /** Runs the supervisor, and waits for it unless it ends this node. */
-    private Optional<LabOutcome.Refused> supervise(String verb, int node) {
+    private Optional<LabOutcome.Rejected> supervise(String verb, int node) {
         if (!supervisor.isConfigured()) {
-            return refused(Fault.FEATURE_OFF, UNSUPERVISED);
+            return rejected(Fault.FEATURE_OFF, UNSUPERVISED);
         }
         if (!supervised.tryAcquire()) {
-            return refused(Fault.OVERLOADED, "The supervisor already has " + SUPERVISED_AT_ONCE + " requests.");
+            return rejected(Fault.OVERLOADED, "The supervisor already has " + SUPERVISED_AT_ONCE + " requests.");
         }
         try {
             Optional<String> failure = node == self ? supervisor.runDetached(verb, node) : supervisor.run(verb, node);
-            return failure.flatMap(why -> refused(Fault.SUPERVISOR_FAILED, "The supervisor failed: " + why));
+            return failure.flatMap(why -> rejected(Fault.SUPERVISOR_FAILED, "The supervisor failed: " + why));
         } finally {
             supervised.release();
         }
@@ -243,28 +244,28 @@ public final class LabService {
         Optional<LabOutcome> failure = Optional.empty();
         for (int pausedNode : paused) {
             LabOutcome resumed = resume(pausedNode);
-            if (resumed instanceof LabOutcome.Refused) {
+            if (resumed instanceof LabOutcome.Rejected) {
                 failure = Optional.of(resumed);
             }
         }
-        Map<Integer, Reply> replies = nodes.sendToAll(LabWire.end(scope), _ -> true, LabConfig.ANSWER_MS);
+        Map<Integer, Reply> replies = nodes.sendToAll(LabWire.end(scope), _ -> true, LabConfig.RESPONSE_MS);
         return failure.or(() -> node.flatMap(
-                        one -> refusal(one, replies.getOrDefault(one, new Reply.Silent("is not registered", true)))))
+                        one -> rejection(one, replies.getOrDefault(one, new Reply.Silent("is not registered", true)))))
                 .orElseGet(() -> new LabOutcome.Done(state()));
     }
 
     /** Ends the faults of messages in this direction; either node may have them. */
     public LabOutcome healLink(int from, int to) {
         Map<Integer, Reply> replies =
-                nodes.sendTo(LabWire.end(Scope.link(from, to)), Set.of(from, to), LabConfig.ANSWER_MS);
+                nodes.sendTo(LabWire.end(Scope.link(from, to)), Set.of(from, to), LabConfig.RESPONSE_MS);
         boolean ended = replies.values().stream()
                 .anyMatch(reply -> reply instanceof Reply.Answered(LabResponse report) && report.getEnded() > 0);
         return replies.entrySet().stream()
                 .filter(reply -> !(reply.getValue() instanceof Reply.Silent(String _, boolean gone) && gone))
-                .flatMap(reply -> refusal(reply.getKey(), reply.getValue()).stream())
+                .flatMap(reply -> rejection(reply.getKey(), reply.getValue()).stream())
                 .filter(_ -> !ended)
                 .findFirst()
-                .<LabOutcome>map(refused -> refused)
+                .<LabOutcome>map(rejected -> rejected)
                 .orElseGet(() -> new LabOutcome.Done(state()));
     }
 }

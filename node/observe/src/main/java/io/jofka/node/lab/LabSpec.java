@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 record LabSpec(String what, Optional<FaultSpec> given) {
     /** Rejects members that would have no effect. */
-    void only(Set<String> members) {
+    void requireOnly(Set<String> members) {
         Map<String, @Nullable Object> all = new LinkedHashMap<>();
         given.ifPresent(spec -> {
             all.put("ttlSeconds", spec.ttlSeconds());
@@ -30,7 +30,7 @@ record LabSpec(String what, Optional<FaultSpec> given) {
     }
 
     int ttlSeconds() {
-        return BodyFields.whole(
+        return BodyFields.integer(
                 "ttlSeconds",
                 given.map(FaultSpec::ttlSeconds).orElse(null),
                 1,
@@ -38,16 +38,17 @@ record LabSpec(String what, Optional<FaultSpec> given) {
                 LabConfig.DEFAULT_TTL_SECONDS);
     }
 
-    boolean saysDelay() {
+    boolean hasDelay() {
         return given.map(FaultSpec::delayMs).isPresent();
     }
 
     int delayMs(int min, int max, int absent) {
-        return BodyFields.whole("delayMs", given.map(FaultSpec::delayMs).orElse(null), min, max, absent);
+        return BodyFields.integer("delayMs", given.map(FaultSpec::delayMs).orElse(null), min, max, absent);
     }
 
     int lossPercent(int absent) {
-        return BodyFields.whole("lossPercent", given.map(FaultSpec::lossPercent).orElse(null), 0, 100, absent);
+        return BodyFields.integer(
+                "lossPercent", given.map(FaultSpec::lossPercent).orElse(null), 0, 100, absent);
     }
 
     boolean bothWays() {

@@ -44,6 +44,6 @@ enum LabVerb {
                         "verb",
                         "'verb' must be one of "
                                 + Stream.of(values()).map(LabVerb::text).collect(Collectors.joining(", "))
-                                + ", not '" + Parameters.shown(text) + "'."));
+                                + ", not '" + Parameters.abbreviate(text) + "'."));
     }
 }

@@ -53,7 +53,7 @@ final class LocalLab {
         flips = logs;
     }
 
-    /** Handles an order of another node; fails if it cannot be read. */
+    /** Handles a request of another node; fails if it cannot be read. */
     CompletableFuture<byte[]> handle(int from, byte[] request) {
         try {
             return CompletableFuture.completedFuture(
@@ -76,7 +76,7 @@ final class LocalLab {
         };
     }
 
-    private boolean isTooLong(long ttlMs) {
+    private boolean isInvalidTtl(long ttlMs) {
         return ttlMs < 1 || ttlMs > 1_000L * LabConfig.MAX_TTL_SECONDS;
     }
 
@@ -85,7 +85,7 @@ final class LocalLab {
         for (ActiveFault what : begin.getWhatList()) {
             LabWire.of(what).ifPresent(requested::add);
         }
-        if (requested.size() < begin.getWhatCount() || isTooLong(begin.getTtlMs())) {
+        if (requested.size() < begin.getWhatCount() || isInvalidTtl(begin.getTtlMs())) {
             return report(0, "node " + self + " runs a version that does not support this fault");
         }
         return begin(requested, begin.getTtlMs());
@@ -124,7 +124,7 @@ final class LocalLab {
         if (!process.canPause()) {
             return report(0, "node " + self + " cannot be paused, because it is embedded in another program");
         }
-        if (isTooLong(ttlMs)) {
+        if (isInvalidTtl(ttlMs)) {
             return report(0, "node " + self + " cannot be paused for " + ttlMs + " ms");
         }
         LabResponse report = begin(List.of(InjectedFault.paused(self)), ttlMs);
@@ -144,7 +144,7 @@ final class LocalLab {
     }
 
     private void publish(InjectedFault fault, String type, String end) {
-        String sentence = fault.sentence();
+        String message = fault.describe();
         Map<String, Object> details = new TreeMap<>(Map.of("verb", fault.kind().verb(), "node", fault.node()));
         if (fault.to() != InjectedFault.NO_NODE) {
             details.put("to", fault.to());
@@ -154,11 +154,11 @@ final class LocalLab {
             details.put("afterMs", ProcessFaults.GRACE_MS);
         }
         // every node has a record of a pause, and publishes it to its own readers
-        (pause ? localEvents : events).publish(type, "Failure lab: " + sentence + end + ".", details);
+        (pause ? localEvents : events).publish(type, "Failure lab: " + message + end + ".", details);
     }
 
-    private LabResponse report(int ended, String refused) {
-        LabResponse.Builder report = LabResponse.newBuilder().setEnded(ended).setRefused(refused);
+    private LabResponse report(int ended, String rejected) {
+        LabResponse.Builder report = LabResponse.newBuilder().setEnded(ended).setRefused(rejected);
         for (Active active : faults.active()) {
             report.addActive(LabWire.of(active.fault(), faults.leftMs(active)));
         }

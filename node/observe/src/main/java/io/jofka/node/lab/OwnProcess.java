@@ -60,7 +60,7 @@ final class OwnProcess implements ProcessFaults {
         endWaker();
     }
 
-    /** It might not have suspended this process yet, and it would end the next pause too early. */
+    /** Kills the shell, which could otherwise still suspend this process or end the next pause too early. */
     private void endWaker() {
         if (waker != null) {
             waker.destroyForcibly().onExit().join();

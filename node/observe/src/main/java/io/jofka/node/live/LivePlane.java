@@ -91,12 +91,12 @@ public final class LivePlane implements AutoCloseable {
     }
 
     /** The same service, which also counts what clients produce. */
-    public ProduceService counted(ProduceService produce) {
+    public ProduceService withTrafficMetering(ProduceService produce) {
         return new CountedProduce(produce, traffic, clock);
     }
 
     /** Statistics of all nodes that respond; empty until monitoring starts. */
-    public ClusterMetrics figures() {
+    public ClusterMetrics clusterMetrics() {
         return stats;
     }
 
@@ -108,7 +108,7 @@ public final class LivePlane implements AutoCloseable {
 
     /** Answers other nodes from now on; to be called before the network opens. */
     public void serve(Network net) {
-        net.serve(ClusterMonitor.CALL, (_, request) -> reports.answer(request));
+        net.serve(ClusterMonitor.CALL, (_, request) -> reports.response(request));
     }
 
     /** Starts to monitor the cluster. */
@@ -120,7 +120,7 @@ public final class LivePlane implements AutoCloseable {
             IntSupplier clients,
             Network net) {
         ClusterMonitor started = new ClusterMonitor(
-                new ClusterView(self, images, () -> quorum.pulse().leader()),
+                new ClusterView(self, images, () -> quorum.raftSummary().leader()),
                 net,
                 clock,
                 new LocalMeters(

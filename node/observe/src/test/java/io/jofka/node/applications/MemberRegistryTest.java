@@ -35,7 +35,7 @@ final class MemberRegistryTest {
     }
 
     private List<String> names(long nowMs) {
-        return registry.members("", nowMs).stream().map(SeenMember::member).toList();
+        return registry.members("", nowMs).stream().map(MemberSnapshot::member).toList();
     }
 
     @Test
@@ -43,8 +43,8 @@ final class MemberRegistryTest {
         registry.report("app", "a", report("map", 0), 0);
         registry.report("app", "b", report("map", 0), 3_000);
 
-        assertThat(names(MemberRegistry.FORGET_MS), contains("a", "b"));
-        assertThat(names(MemberRegistry.FORGET_MS + 1), contains("b"));
+        assertThat(names(MemberRegistry.EXPIRY_MS), contains("a", "b"));
+        assertThat(names(MemberRegistry.EXPIRY_MS + 1), contains("b"));
         assertThat(names(60_000), empty());
         assertThat(registry.size(), is(0));
     }
@@ -81,8 +81,8 @@ final class MemberRegistryTest {
         }
         assertThat(registry.report("app", "one more", report("map", 0), 0), is(false));
         assertThat(registry.report("app", "m7", report("map", 0), 4_000), is(true));
-        assertThat(registry.report("app", "one more", report("map", 0), MemberRegistry.FORGET_MS + 1), is(true));
-        assertThat(names(MemberRegistry.FORGET_MS + 1), hasSize(2));
+        assertThat(registry.report("app", "one more", report("map", 0), MemberRegistry.EXPIRY_MS + 1), is(true));
+        assertThat(names(MemberRegistry.EXPIRY_MS + 1), hasSize(2));
     }
 
     @Test

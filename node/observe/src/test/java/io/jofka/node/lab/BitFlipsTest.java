@@ -36,10 +36,10 @@ final class BitFlipsTest {
         List.of(nodes).forEach(node -> labs.logs(node).append(3, "a", "b", "c", "d", "e", "f", "g"));
     }
 
-    private void assertRefused(int node, String why) {
-        LabOutcome.Refused refused = (LabOutcome.Refused) labs.lab(3).flipBit(node);
-        assertThat(refused.fault(), is(Fault.POLICY_VIOLATION));
-        assertThat(refused.detail(), containsString(why));
+    private void assertRejected(int node, String why) {
+        LabOutcome.Rejected rejected = (LabOutcome.Rejected) labs.lab(3).flipBit(node);
+        assertThat(rejected.fault(), is(Fault.POLICY_VIOLATION));
+        assertThat(rejected.detail(), containsString(why));
     }
 
     @Test
@@ -48,8 +48,8 @@ final class BitFlipsTest {
         fill(1, 2, 3);
         assertThat(labs.lab(3).flipBit(1), instanceOf(LabOutcome.Done.class));
         assertThat(labs.logs(1).damage(), contains("offset 1"));
-        assertRefused(1, "of orders is damaged on node 1");
-        assertRefused(2, "of orders is damaged on node 1");
+        assertRejected(1, "of orders is damaged on node 1");
+        assertRejected(2, "of orders is damaged on node 1");
         assertThat(labs.logs(2).damage(), is(empty()));
 
         assertThat(labs.logs(1).repairFrom(labs.logs(2)).size(), is(7));
@@ -60,14 +60,14 @@ final class BitFlipsTest {
     void recordsThatAreNotCommittedAreLeftAlone() {
         inSync(1, 2, 3);
         ALL.forEach(node -> labs.logs(node).append(0, "a"));
-        assertRefused(1, "no in-sync replica with committed records");
+        assertRejected(1, "no in-sync replica with committed records");
     }
 
     @Test
     void theOnlyInSyncReplicaIsLeftAlone() {
         inSync(1);
         fill(1, 2, 3);
-        assertRefused(1, "has no other in-sync replica");
+        assertRejected(1, "has no other in-sync replica");
     }
 
     @Test
@@ -75,7 +75,7 @@ final class BitFlipsTest {
         inSync(1, 2);
         fill(1, 3);
         labs.logs(2).append(3, "a", "other", "c");
-        assertRefused(1, "confirmed that it has an intact copy");
+        assertRejected(1, "confirmed that it has an intact copy");
         assertThat(labs.logs(1).damage(), is(empty()));
     }
 
@@ -86,7 +86,7 @@ final class BitFlipsTest {
         // node 1 announces its flip while its copy is still intact
         labs.onEvent = () -> {
             labs.onEvent = () -> {};
-            assertRefused(2, "node 1 is flipping a bit");
+            assertRejected(2, "node 1 is flipping a bit");
         };
         assertThat(labs.lab(1).flipBit(1), instanceOf(LabOutcome.Done.class));
         assertThat(labs.logs(2).damage(), is(empty()));

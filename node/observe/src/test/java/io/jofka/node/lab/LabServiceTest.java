@@ -44,9 +44,9 @@ final class LabServiceTest {
         throw new AssertionError(outcome.toString());
     }
 
-    private static LabOutcome.Refused refused(LabOutcome outcome) {
-        if (outcome instanceof LabOutcome.Refused refused) {
-            return refused;
+    private static LabOutcome.Rejected rejected(LabOutcome outcome) {
+        if (outcome instanceof LabOutcome.Rejected rejected) {
+            return rejected;
         }
         throw new AssertionError(outcome.toString());
     }
@@ -123,7 +123,7 @@ final class LabServiceTest {
         LabState state = labs.lab(3).state();
         assertThat(state.silent(), contains(2));
         assertThat(state.faults().stream().map(LabState.Running::fault).toList(), contains(InjectedFault.paused(2)));
-        assertThat("it takes a supervisor", refused(labs.lab(3).heal(2)).fault(), is(Fault.FEATURE_OFF));
+        assertThat("it takes a supervisor", rejected(labs.lab(3).heal(2)).fault(), is(Fault.FEATURE_OFF));
         assertThat(labs.lab(3).state().faults().size(), is(1));
     }
 
@@ -140,11 +140,11 @@ final class LabServiceTest {
     @Test
     void theWordsOfTheSupervisorAreTold() {
         supervisedBy(FAILS);
-        LabOutcome.Refused refused = refused(labs.lab(1).restart(2));
-        assertThat(refused.fault(), is(Fault.SUPERVISOR_FAILED));
-        assertThat(refused.detail(), containsString("restart"));
+        LabOutcome.Rejected rejected = rejected(labs.lab(1).restart(2));
+        assertThat(rejected.fault(), is(Fault.SUPERVISOR_FAILED));
+        assertThat(rejected.detail(), containsString("restart"));
         supervisedBy("/no/such/program");
-        assertThat(refused(labs.lab(1).restart(2)).detail(), containsString("/no/such/program cannot be run"));
+        assertThat(rejected(labs.lab(1).restart(2)).detail(), containsString("/no/such/program cannot be run"));
     }
 
     @Test
@@ -152,16 +152,16 @@ final class LabServiceTest {
         labs.lab(1).kill(2);
         assertThat(labs.signals, hasItem("kill 2"));
         labs.network.down(2);
-        LabOutcome.Refused refused = refused(labs.lab(1).isolate(2, 30));
-        assertThat(refused.fault(), is(Fault.NODE_SILENT));
-        assertThat(refused.detail(), containsString("Node 2 is not running"));
+        LabOutcome.Rejected rejected = rejected(labs.lab(1).isolate(2, 30));
+        assertThat(rejected.fault(), is(Fault.NODE_SILENT));
+        assertThat(rejected.detail(), containsString("Node 2 is not running"));
     }
 
     @Test
     void whoStandsStillFollowsNoOrderWhenItGoesOn() {
         List<byte[]> orders = new CopyOnWriteArrayList<>();
         labs.halted.put(2, orders);
-        assertThat(refused(labs.lab(1).isolate(2, 30)).detail(), containsString("is not responding"));
+        assertThat(rejected(labs.lab(1).isolate(2, 30)).detail(), containsString("is not responding"));
         assertThat("it was only asked how it is", orders.size(), is(1));
         assertThat(orders.getFirst(), is(LabWire.REPORT.toByteArray()));
     }

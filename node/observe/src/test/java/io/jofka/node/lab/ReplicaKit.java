@@ -25,7 +25,7 @@ public final class ReplicaKit {
     /** Appends a batch for each value, and commits the log up to an offset. */
     public void append(long highWatermark, String... values) {
         List.of(values).forEach(value -> LogKit.append(log, 0, 1, value));
-        log.integrity().committed(highWatermark);
+        log.integrity().advanceHighWatermark(highWatermark);
     }
 
     public List<String> damage() {

@@ -49,8 +49,8 @@ public final class TestLabs implements AutoCloseable {
     }
 
     private FailureLab make(int id, Network net) {
-        EventSink published = (type, sentence, _) -> {
-            events.add(id + " " + type + " " + sentence);
+        EventSink published = (type, message, _) -> {
+            events.add(id + " " + type + " " + message);
             onEvent.run();
         };
         ProcessFaults process = new ProcessFaults() {
@@ -92,7 +92,7 @@ public final class TestLabs implements AutoCloseable {
             List<byte[]> unread = halted.get(node);
             if (unread != null) {
                 unread.add(request);
-                return CompletableFuture.failedFuture(new Unanswered("node " + node + " did not answer in time"));
+                return CompletableFuture.failedFuture(new NoResponse("node " + node + " did not answer in time"));
             }
             return net.call(node, call, request, Math.max(timeoutMs, 60_000));
         }

@@ -58,7 +58,7 @@ class ClusterMonitorTest {
     private static Optional<Long> size(LivePlane reader) {
         QuietNode image = new QuietNode(List.of(ORDERS), 1, 2, 3);
         return Optional.ofNullable(
-                reader.figures().topic(image.current(), ORDERS).sizeBytes());
+                reader.clusterMetrics().topic(image.current(), ORDERS).sizeBytes());
     }
 
     private static String all(Feed feed) {

@@ -125,7 +125,7 @@ class EventsTest {
         String accept = path.endsWith("live") ? "*/*" : "text/event-stream";
         try (Http2Caller caller = new Http2Caller(server.port())) {
             caller.request(1, "GET", path, new byte[0], "accept", accept);
-            assertThat(caller.answer(1).status().toString(), is("200"));
+            assertThat(caller.response(1).status().toString(), is("200"));
             assertThat(live.openStreams(), is(1));
             caller.cancel(1);
             clock.advance(Duration.ofMinutes(6));

@@ -100,7 +100,7 @@ public final class Records implements NodeFeature {
                 .add("produceBytes", (in, out, at) -> produce.raw(in, out, at.topic()))
                 .add("producePartitionRecords", (in, out, at) -> produce.records(in, out, at.topic(), at.partition()))
                 .add("produceBatches", (in, out, at) -> produce.batches(in, out, at.topic(), at.partition()))
-                .add("createProducer", (in, out, _) -> produce.producers(in, out));
+                .add("createProducer", (in, out, _) -> produce.createProducer(in, out));
     }
 
     private static void register(RouteTable routes, ConversionRoutes convert) {

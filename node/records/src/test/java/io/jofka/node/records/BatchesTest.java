@@ -84,9 +84,9 @@ class BatchesTest {
         byte[] sent = bytes(
                 records(new BatchBuilder(codec, -1), 0, 200).build(0, -1),
                 records(new BatchBuilder(codec, -1), 200, 300).build(0, -1));
-        HttpResponse<String> answer = server.post(path + "batches", sent, BATCHES);
-        assertThat(answer.body(), answer.statusCode(), is(200));
-        assertThat(answer.body(), containsString("{\"partition\":0,\"baseOffset\":0,\"lastOffset\":299,"));
+        HttpResponse<String> response = server.post(path + "batches", sent, BATCHES);
+        assertThat(response.body(), response.statusCode(), is(200));
+        assertThat(response.body(), containsString("{\"partition\":0,\"baseOffset\":0,\"lastOffset\":299,"));
         String page = server.get(path + "records?offset=150&maxRecords=100").body();
         for (int i = 150; i < 250; i++) {
             assertThat(
@@ -215,8 +215,8 @@ class BatchesTest {
         server.topic("large", 1);
         BatchBuilder builder = new BatchBuilder(Compression.NONE, -1);
         builder.append(1, null, ByteBuffer.allocate(40 << 20), List.of());
-        HttpResponse<String> answer =
+        HttpResponse<String> response =
                 server.post("/topics/large/partitions/0/batches", bytes(builder.build(0, -1)), BATCHES);
-        assertThat(answer.statusCode(), is(413));
+        assertThat(response.statusCode(), is(413));
     }
 }

@@ -40,7 +40,7 @@ class CloudEventsTest {
 
     @Test
     void attributesInHeadersBecomeRecordHeaders() {
-        HttpResponse<String> answer = server.post(
+        HttpResponse<String> response = server.post(
                 "/topics/binary/records/raw",
                 "{\"total\":12.50}",
                 "Content-Type",
@@ -57,7 +57,7 @@ class CloudEventsTest {
                 "\"caf%C3%A9 \\\"1+1\\\"\"",
                 "ce-partitionkey",
                 "o-17");
-        assertThat(answer.statusCode(), is(200));
+        assertThat(response.statusCode(), is(200));
         assertThat(
                 stored("binary"),
                 allOf(
@@ -76,8 +76,8 @@ class CloudEventsTest {
     void anEventInJsonIsStoredAsItWasSentUnderItsPartitionKey(String topic, String path) {
         String event = "{ \"specversion\":\"1.0\", \"id\":\"7\",\"source\":\"s\",\"type\":\"t\","
                 + " \"partitionkey\":\"k\\u00e9\", \"data\":{\"n\":1.0} }";
-        HttpResponse<String> answer = server.post(path, event, ONE);
-        assertThat(answer.statusCode(), is(200));
+        HttpResponse<String> response = server.post(path, event, ONE);
+        assertThat(response.statusCode(), is(200));
         assertThat(
                 stored(topic),
                 allOf(
@@ -93,9 +93,9 @@ class CloudEventsTest {
     void eachEventOfABatchIsARecord(String topic, String path) {
         String a = "{\"specversion\":\"1.0\",\"id\":\"1\",\"source\":\"s\",\"type\":\"t\",\"partitionkey\":\"a\"}";
         String b = "{\"type\":\"t\",\"id\":\"2\",\"source\":\"s\",\"specversion\":\"1.0\",\"data\":[1, 2]}";
-        HttpResponse<String> answer = server.post(path, "[" + a + " , " + b + "]", MANY);
-        assertThat(answer.statusCode(), is(200));
-        assertThat(answer.body(), allOf(containsString("\"offset\":0"), containsString("\"offset\":1")));
+        HttpResponse<String> response = server.post(path, "[" + a + " , " + b + "]", MANY);
+        assertThat(response.statusCode(), is(200));
+        assertThat(response.body(), allOf(containsString("\"offset\":0"), containsString("\"offset\":1")));
         assertThat(
                 server.get("/topics/" + topic + "/partitions/0/records").body(),
                 allOf(containsString("\"key\":\"a\",\"value\":" + a), containsString("\"value\":" + b)));
@@ -117,17 +117,17 @@ class CloudEventsTest {
                 "{\"specversion\":\"1.0\",\"id\":\"1\",\"source\":\"s\",\"type\":\"t\",\"data\":1,\"data_base64\":\"eA==\"}"
             })
     void whatIsNoEventIsRefused(String body) {
-        HttpResponse<String> answer = server.post("/topics/bad/records", body, ONE);
-        assertThat(answer.body(), answer.statusCode(), is(422));
+        HttpResponse<String> response = server.post("/topics/bad/records", body, ONE);
+        assertThat(response.body(), response.statusCode(), is(422));
         assertThat(stored("bad"), containsString("\"records\":[]"));
     }
 
     @Test
     void aBatchWithOneBadEventStoresNothingAndPointsAtIt() {
         String good = "{\"specversion\":\"1.0\",\"id\":\"1\",\"source\":\"s\",\"type\":\"t\"}";
-        HttpResponse<String> answer = server.post("/topics/bad/records", "[" + good + ",{\"id\":\"2\"}]", MANY);
-        assertThat(answer.statusCode(), is(422));
-        assertThat(answer.body(), containsString("\"pointer\":\"/1\""));
+        HttpResponse<String> response = server.post("/topics/bad/records", "[" + good + ",{\"id\":\"2\"}]", MANY);
+        assertThat(response.statusCode(), is(422));
+        assertThat(response.body(), containsString("\"pointer\":\"/1\""));
         assertThat(server.post("/topics/bad/records", "[]", MANY).body(), containsString("\"results\":[]"));
         assertThat(server.post("/topics/bad/records", good, MANY).statusCode(), is(422));
         assertThat(server.post("/topics/bad/records", "[" + good, MANY).statusCode(), is(400));

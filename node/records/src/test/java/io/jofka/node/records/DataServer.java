@@ -160,9 +160,9 @@ public class DataServer implements AutoCloseable {
         }
         try {
             HttpRequest wanted = request.timeout(Duration.ofSeconds(20)).build();
-            HttpResponse<String> answer = client.send(wanted, HttpResponse.BodyHandlers.ofString());
-            check(wanted, answer);
-            return answer;
+            HttpResponse<String> response = client.send(wanted, HttpResponse.BodyHandlers.ofString());
+            check(wanted, response);
+            return response;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (InterruptedException e) {
@@ -170,15 +170,15 @@ public class DataServer implements AutoCloseable {
         }
     }
 
-    private static void check(HttpRequest request, HttpResponse<String> answer) {
+    private static void check(HttpRequest request, HttpResponse<String> response) {
         String address = request.uri().getRawPath();
         boolean ours = CONTRACT.contract()
                         .match(request.method(), address)
                         .operation()
                         .isPresent()
-                && !answer.headers().firstValue("content-type").orElse("").isEmpty();
+                && !response.headers().firstValue("content-type").orElse("").isEmpty();
         if (ours) {
-            assertThat(answer.body(), CONTRACT.faults(request.method(), address, answer), empty());
+            assertThat(response.body(), CONTRACT.faults(request.method(), address, response), empty());
         }
     }
 

@@ -257,11 +257,11 @@ class HostileRequestsTest {
     @ParameterizedTest(name = "{0}")
     @MethodSource({"grammar", "content", "around"})
     void isAnsweredByAClearProblem(Row row) {
-        HttpResponse<String> answer = server.post(row.path(), row.body(), row.headers());
-        assertThat(answer.body(), answer.statusCode(), equalTo(row.status()));
-        assertThat(answer.body(), containsString(row.inside()));
-        assertThat(answer.headers().firstValue("content-type").orElse(""), is("application/problem+json"));
-        assertThat(answer.body(), allOf(startsWith("{\"type\":\"/problems/"), not(containsString("java"))));
+        HttpResponse<String> response = server.post(row.path(), row.body(), row.headers());
+        assertThat(response.body(), response.statusCode(), equalTo(row.status()));
+        assertThat(response.body(), containsString(row.inside()));
+        assertThat(response.headers().firstValue("content-type").orElse(""), is("application/problem+json"));
+        assertThat(response.body(), allOf(startsWith("{\"type\":\"/problems/"), not(containsString("java"))));
     }
 
     static Stream<String> reads() {
@@ -289,9 +289,9 @@ class HostileRequestsTest {
     @ParameterizedTest
     @MethodSource("reads")
     void aBadReadIsA400ThatNamesTheParameter(String query) {
-        HttpResponse<String> answer = server.get(READ + query);
-        assertThat(answer.body(), answer.statusCode(), is(400));
-        assertThat(answer.body(), containsString("\"pointer\":\"?"));
+        HttpResponse<String> response = server.get(READ + query);
+        assertThat(response.body(), response.statusCode(), is(400));
+        assertThat(response.body(), containsString("\"pointer\":\"?"));
     }
 
     @Test

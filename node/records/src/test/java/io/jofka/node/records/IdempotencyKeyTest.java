@@ -176,7 +176,7 @@ class IdempotencyKeyTest {
     @Test
     void aStartWhoseAnswerWasLostIsAppendedAgainAndTheRequestGoesOn() {
         post(server, "warm", BODY);
-        shards().forEach(shard -> server.log.loseAnswers(shard, 1));
+        shards().forEach(shard -> server.log.loseResponses(shard, 1));
         assertThat(post(server, "k9", BODY).statusCode(), is(200));
         assertThat(
                 post(server, "k9", BODY)
@@ -207,7 +207,7 @@ class IdempotencyKeyTest {
         assertThat(begun, instanceOf(KeyedRequest.Fresh.class));
         KeyedRequest second = server.idempotency.begin(
                 new IdempotencyKey("User:ann", "k6"), digest, 4, System.currentTimeMillis(), "");
-        assertThat(((KeyedRequest.Refused) second).fault(), is(Fault.REQUEST_RUNNING));
+        assertThat(((KeyedRequest.Rejected) second).fault(), is(Fault.REQUEST_RUNNING));
         server.idempotency.release(((KeyedRequest.Fresh) begun).ticket());
         assertThat(
                 server.idempotency.begin(
@@ -279,9 +279,11 @@ class IdempotencyKeyTest {
         KeyedRequest.Ticket first = ((KeyedRequest.Fresh) begin(server, "User:ann", "first")).ticket();
         try (DataServer other = new DataServer(server)) {
             KeyedRequest.Ticket resumed = ((KeyedRequest.Resumed) begin(other, "User:ann", "first")).ticket();
-            assertThat(other.idempotency.overtaken(resumed), is(Optional.empty()));
+            assertThat(other.idempotency.checkFinishedElsewhere(resumed), is(Optional.empty()));
             server.idempotency.finish(first, List.of());
-            assertThat(other.idempotency.overtaken(resumed).orElseThrow(), instanceOf(KeyedRequest.Replay.class));
+            assertThat(
+                    other.idempotency.checkFinishedElsewhere(resumed).orElseThrow(),
+                    instanceOf(KeyedRequest.Replay.class));
             other.idempotency.finish(resumed, List.of());
             KeyEntry elsewhere = ((KeyedRequest.Fresh) begin(other, "User:ann", "elsewhere"))
                     .ticket()
@@ -302,7 +304,7 @@ class IdempotencyKeyTest {
                 server.images,
                 server.log,
                 new IdempotencyConfig(8, 100, 86_400_000, -1, 10, 5_000))) {
-            assertThat(((KeyedRequest.Refused) begin(later, "User:ann", "old")).fault(), is(Fault.DUPLICATE_SEQUENCE));
+            assertThat(((KeyedRequest.Rejected) begin(later, "User:ann", "old")).fault(), is(Fault.DUPLICATE_SEQUENCE));
         }
     }
 

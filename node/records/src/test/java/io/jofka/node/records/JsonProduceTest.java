@@ -48,13 +48,13 @@ class JsonProduceTest {
 
     @Test
     void resultsComeInTheOrderOfTheRequest() {
-        HttpResponse<String> answer = server.post("/topics/plain/records", """
+        HttpResponse<String> response = server.post("/topics/plain/records", """
                 {"records":[{"key":"a","value":1,"partition":3,"timestampMs":5},
                             {"value":"x","partition":1,"timestamp":"1970-01-01T00:00:00.007Z"},
                             {"value":null,"partition":3,"timestampMs":6}]}""");
-        assertThat(answer.statusCode(), is(200));
+        assertThat(response.statusCode(), is(200));
         assertThat(
-                answer.body(),
+                response.body(),
                 is("{\"results\":[{\"partition\":3,\"offset\":0,\"timestampMs\":5},"
                         + "{\"partition\":1,\"offset\":0,\"timestampMs\":7},"
                         + "{\"partition\":3,\"offset\":1,\"timestampMs\":6}],\"failed\":0}"));
@@ -85,28 +85,28 @@ class JsonProduceTest {
     @Test
     void topicsOfTheNodesAreNotWrittenTo() {
         server.topic("__consumer_offsets", 1);
-        HttpResponse<String> answer =
+        HttpResponse<String> response =
                 server.post("/topics/__consumer_offsets/records", "{\"records\":[{\"value\":1}]}");
-        assertThat(answer.statusCode(), is(422));
-        assertThat(answer.body(), containsString("\"code\":\"INVALID_TOPIC\""));
+        assertThat(response.statusCode(), is(422));
+        assertThat(response.body(), containsString("\"code\":\"INVALID_TOPIC\""));
     }
 
     @Test
     void aTopicThatIsUnknownIsA404AndIsNotMade() {
-        HttpResponse<String> answer = server.post("/topics/nowhere/records", "{\"records\":[{\"value\":1}]}");
-        assertThat(answer.statusCode(), is(404));
-        assertThat(answer.body(), containsString("\"code\":\"UNKNOWN_TOPIC_OR_PARTITION\""));
-        assertThat(answer.headers().firstValue("content-type").orElse(""), is("application/problem+json"));
+        HttpResponse<String> response = server.post("/topics/nowhere/records", "{\"records\":[{\"value\":1}]}");
+        assertThat(response.statusCode(), is(404));
+        assertThat(response.body(), containsString("\"code\":\"UNKNOWN_TOPIC_OR_PARTITION\""));
+        assertThat(response.headers().firstValue("content-type").orElse(""), is("application/problem+json"));
     }
 
     @Test
     void everyFaultOfTheRecordsIsNamedByItsPointerAndNothingIsStored() {
-        HttpResponse<String> answer = server.post(
+        HttpResponse<String> response = server.post(
                 "/topics/one/records",
                 "{\"records\":[{\"value\":1},{\"value\":2,\"partition\":9},{\"headers\":5},{\"timestamp\":\"noon\"}]}");
-        assertThat(answer.statusCode(), is(422));
+        assertThat(response.statusCode(), is(422));
         assertThat(
-                answer.body(),
+                response.body(),
                 allOf(
                         containsString("\"pointer\":\"/records/1/partition\",\"code\":\"INVALID_PARTITION\""),
                         containsString("\"pointer\":\"/records/2/headers\",\"code\":\"INVALID_RECORD\""),
@@ -117,12 +117,12 @@ class JsonProduceTest {
     @Test
     void aPartitionThatFailsIsAProblemInItsSlotsOnly() {
         server.log.fail(server.partition("mixed", 1), Fault.NOT_ENOUGH_REPLICAS, "1 of 2 in sync.");
-        HttpResponse<String> answer = server.post(
+        HttpResponse<String> response = server.post(
                 "/topics/mixed/records",
                 "{\"records\":[{\"value\":1,\"partition\":0,\"timestampMs\":1},{\"value\":2,\"partition\":1}]}");
-        assertThat(answer.statusCode(), is(207));
+        assertThat(response.statusCode(), is(207));
         assertThat(
-                answer.body(),
+                response.body(),
                 allOf(
                         containsString("{\"partition\":0,\"offset\":0,\"timestampMs\":1}"),
                         containsString("{\"partition\":1,\"problem\":{"),
@@ -133,9 +133,9 @@ class JsonProduceTest {
     @Test
     void whereEverythingFailsTheAnswerIsTheProblem() {
         server.log.fail(server.partition("failing", 0), Fault.LEADER_NOT_AVAILABLE, "No leader.");
-        HttpResponse<String> answer = server.post("/topics/failing/records", "{\"records\":[{\"value\":1}]}");
-        assertThat(answer.statusCode(), is(503));
-        assertThat(answer.headers().firstValue("retry-after").isPresent(), is(true));
+        HttpResponse<String> response = server.post("/topics/failing/records", "{\"records\":[{\"value\":1}]}");
+        assertThat(response.statusCode(), is(503));
+        assertThat(response.headers().firstValue("retry-after").isPresent(), is(true));
     }
 
     @Test
@@ -170,9 +170,9 @@ class JsonProduceTest {
             own.images.topic("wide", 1, Map.of("max.message.bytes", "9000"));
             assertThat(own.post("/topics/default/records", body).statusCode(), is(200));
             own.images.clusterConfigs(Map.of("message.max.bytes", "1500"));
-            HttpResponse<String> refused = own.post("/topics/default/records", body);
-            assertThat(refused.statusCode(), is(413));
-            assertThat(refused.body(), containsString("larger than the limit of 1500 bytes"));
+            HttpResponse<String> rejected = own.post("/topics/default/records", body);
+            assertThat(rejected.statusCode(), is(413));
+            assertThat(rejected.body(), containsString("larger than the limit of 1500 bytes"));
             assertThat(own.post("/topics/wide/records", body).statusCode(), is(200));
         }
     }
@@ -180,9 +180,9 @@ class JsonProduceTest {
     @Test
     void withoutAcknowledgementTheAnswerIs202() {
         server.images.topic("fast", 1, Map.of());
-        HttpResponse<String> answer = server.post("/topics/fast/records?acks=0", "{\"records\":[{\"value\":1}]}");
-        assertThat(answer.statusCode(), is(202));
-        assertThat(answer.body(), is("{\"results\":[{\"partition\":0}],\"failed\":0}"));
+        HttpResponse<String> response = server.post("/topics/fast/records?acks=0", "{\"records\":[{\"value\":1}]}");
+        assertThat(response.statusCode(), is(202));
+        assertThat(response.body(), is("{\"results\":[{\"partition\":0}],\"failed\":0}"));
     }
 
     @Test
@@ -193,8 +193,8 @@ class JsonProduceTest {
 
     @Test
     void aWrongMethodNamesTheRightOnes() {
-        HttpResponse<String> answer = server.get("/topics/plain/records/raw");
-        assertThat(answer.statusCode(), is(405));
-        assertThat(answer.headers().firstValue("allow").orElse(""), is("POST"));
+        HttpResponse<String> response = server.get("/topics/plain/records/raw");
+        assertThat(response.statusCode(), is(405));
+        assertThat(response.headers().firstValue("allow").orElse(""), is("POST"));
     }
 }

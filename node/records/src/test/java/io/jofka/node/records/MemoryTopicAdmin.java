@@ -3,7 +3,7 @@ package io.jofka.node.records;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.controller.TopicAdmin;
 import io.jofka.node.metadata.MetadataCommand.CreatedTopic;
-import io.jofka.node.metadata.MetadataCommand.Growth;
+import io.jofka.node.metadata.MetadataCommand.PartitionIncrease;
 import io.jofka.node.metadata.MetadataCommand.RemovedTopic;
 import io.jofka.node.metadata.MetadataCommand.TopicKey;
 import io.jofka.node.metadata.TopicImage;
@@ -19,7 +19,7 @@ final class MemoryTopicAdmin implements TopicAdmin {
     }
 
     @Override
-    public CompletableFuture<Answer<CreatedTopic>> createTopics(
+    public CompletableFuture<AdminResult<CreatedTopic>> createTopics(
             List<TopicSpec> topics, boolean validateOnly, int timeoutMs) {
         List<Outcome<CreatedTopic>> outcomes = topics.stream()
                 .<Outcome<CreatedTopic>>map(spec -> {
@@ -28,23 +28,24 @@ final class MemoryTopicAdmin implements TopicAdmin {
                             new CreatedTopic(spec.name(), made.id(), spec.partitions(), 1, spec.configs()));
                 })
                 .toList();
-        return CompletableFuture.completedFuture(new Answer<>(images.current().index(), outcomes));
+        return CompletableFuture.completedFuture(
+                new AdminResult<>(images.current().index(), outcomes));
     }
 
     @Override
-    public CompletableFuture<Answer<RemovedTopic>> deleteTopics(
+    public CompletableFuture<AdminResult<RemovedTopic>> deleteTopics(
             List<TopicKey> topics, boolean validateOnly, int timeoutMs) {
         throw new UnsupportedOperationException("the data path deletes no topics");
     }
 
     @Override
-    public CompletableFuture<Answer<Grown>> createPartitions(
-            List<Growth> growths, boolean validateOnly, int timeoutMs) {
+    public CompletableFuture<AdminResult<ExpandedTopic>> createPartitions(
+            List<PartitionIncrease> growths, boolean validateOnly, int timeoutMs) {
         throw new UnsupportedOperationException("the data path adds no partitions");
     }
 
     @Override
-    public CompletableFuture<Answer<Altered>> alterConfigs(
+    public CompletableFuture<AdminResult<AlteredResource>> alterConfigs(
             List<ConfigChange> changes, boolean validateOnly, int timeoutMs) {
         throw new UnsupportedOperationException("the data path alters no configuration");
     }

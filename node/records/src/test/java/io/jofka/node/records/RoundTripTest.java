@@ -62,8 +62,8 @@ class RoundTripTest {
                 lines.append(record(sent.get(i)).replace('\n', ' ')).append('\n');
             }
         }
-        HttpResponse<String> answer = server.post("/topics/" + topic + "/records", batch + "]}");
-        assertThat(answer.body(), answer.statusCode(), is(200));
+        HttpResponse<String> response = server.post("/topics/" + topic + "/records", batch + "]}");
+        assertThat(response.body(), response.statusCode(), is(200));
         HttpResponse<String> summary =
                 server.post("/topics/" + topic + "/records", lines.toString(), "Content-Type", "application/x-ndjson");
         assertThat(

@@ -70,7 +70,7 @@ public final class Registry implements NodeFeature {
                 parsing.get(),
                 new RegistryChanges(reads, parsing.get(), new CommandForwarding(platform, committer.get())),
                 new RegistrationRights(subject -> protectsTypedTopics
-                        && TypedTopics.checksWith(platform.images().current(), subject))));
+                        && TypedTopics.isUsedByTypedTopic(platform.images().current(), subject))));
         CommandForwarding.serve(platform.net(), committer);
         for (String root : RegistryProtocol.ROOTS) {
             extensions.service(

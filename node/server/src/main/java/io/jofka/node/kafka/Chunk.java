@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 final class Chunk {
     private final @Nullable ChunkPool pool;
     private final ByteBuffer bytes;
-    private final AtomicInteger holders = new AtomicInteger(1);
+    private final AtomicInteger refCount = new AtomicInteger(1);
 
     Chunk(@Nullable ChunkPool pool, ByteBuffer bytes) {
         this.pool = pool;
@@ -33,20 +33,20 @@ final class Chunk {
     }
 
     /** Whether the caller, who must be a holder, is the only one. */
-    boolean exclusive() {
-        return holders.get() == 1;
+    boolean isExclusive() {
+        return refCount.get() == 1;
     }
 
     Chunk retain() {
-        int before = holders.getAndIncrement();
+        int before = refCount.getAndIncrement();
         Invariant.check(before > 0, "chunk retained after its release");
         return this;
     }
 
     void release() {
-        int left = holders.decrementAndGet();
+        int left = refCount.decrementAndGet();
         if (left == 0 && pool != null) {
-            pool.takeBack(bytes);
+            pool.recycle(bytes);
         }
         Invariant.check(left >= 0, "chunk released twice");
     }

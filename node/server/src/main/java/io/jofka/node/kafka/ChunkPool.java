@@ -84,7 +84,7 @@ final class ChunkPool {
     }
 
     /** Bytes in use that count towards the limit. */
-    long lentBytes() {
+    long usedBytes() {
         return (long) (units - freeUnits.availablePermits()) * UNIT;
     }
 
@@ -124,7 +124,7 @@ final class ChunkPool {
         }
     }
 
-    void takeBack(ByteBuffer bytes) {
+    void recycle(ByteBuffer bytes) {
         int size = bytes.capacity();
         if (size <= LARGEST) {
             lock.lock();

@@ -17,23 +17,24 @@ import java.util.function.Supplier;
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /**
- * What the client of a connection may use, by the rights of {@link ApiRights}. Remembers what was permitted until an ACL
+ * Authorizes the client of a connection by the rights of {@link ApiRights}. Remembers what was permitted until an ACL
  * or the login changes, since clients send the same requests again and again. Thread-safe.
  */
 public final class ClientAccess {
-    private static final int MAX_REMEMBERED_BYTES = 32 << 10;
+    private static final int MAX_CACHE_BYTES = 32 << 10;
     private static final int ENTRY_BYTES = 128;
 
     private final Authorizer authorizer;
     private final Supplier<Caller> caller;
     private final Function<ApiKeys, ApiRights> apis;
-    private volatile Remembered remembered;
+    private volatile PermissionCache cache;
 
     private record Permission(ApiKeys api, Resource resource) {}
 
-    private record Remembered(AccessRules rules, List<String> principals, Set<Permission> permitted, AtomicLong bytes) {
-        static Remembered nothing(AccessRules rules, List<String> principals) {
-            return new Remembered(rules, principals, ConcurrentHashMap.newKeySet(), new AtomicLong());
+    private record PermissionCache(
+            AccessRules rules, List<String> principals, Set<Permission> permitted, AtomicLong bytes) {
+        static PermissionCache nothing(AccessRules rules, List<String> principals) {
+            return new PermissionCache(rules, principals, ConcurrentHashMap.newKeySet(), new AtomicLong());
         }
 
         boolean isOf(AccessRules current, List<String> caller) {
@@ -46,7 +47,7 @@ public final class ClientAccess {
         this.apis = apis;
         this.authorizer = authorizer;
         this.caller = caller;
-        this.remembered = Remembered.nothing(authorizer.rules(), List.of());
+        this.cache = PermissionCache.nothing(authorizer.rules(), List.of());
     }
 
     /** Whether a request may use a resource. A denial is reported. */
@@ -56,10 +57,10 @@ public final class ClientAccess {
         }
         AccessRules rules = authorizer.rules();
         Caller who = caller.get();
-        Remembered known = remembered;
+        PermissionCache known = cache;
         if (!known.isOf(rules, who.principals())) {
-            known = Remembered.nothing(rules, who.principals());
-            remembered = known;
+            known = PermissionCache.nothing(rules, who.principals());
+            cache = known;
         }
         Permission asked = new Permission(api, new Resource(type, name));
         if (known.permitted().contains(asked)) {
@@ -67,7 +68,7 @@ public final class ClientAccess {
         }
         ApiRights rights = apis.apply(api);
         Verdict verdict = rights.decide(rules, who.principals(), who.address(), asked.resource());
-        if (verdict.allowed() && known.bytes().addAndGet(ENTRY_BYTES + 2L * name.length()) <= MAX_REMEMBERED_BYTES) {
+        if (verdict.allowed() && known.bytes().addAndGet(ENTRY_BYTES + 2L * name.length()) <= MAX_CACHE_BYTES) {
             known.permitted().add(asked);
         }
         return authorizer.permits(who, api.name, rights.operation(type), asked.resource(), verdict);
@@ -85,7 +86,7 @@ public final class ClientAccess {
     }
 
     /** Whether a list may show a resource that the client has not named. */
-    public boolean shows(ApiKeys api, ResourceType type, String name) {
+    public boolean isVisible(ApiKeys api, ResourceType type, String name) {
         if (authorizer.enforcement() != Enforcement.ENFORCE) {
             return true;
         }
@@ -96,8 +97,8 @@ public final class ClientAccess {
     }
 
     /** A pattern for topic names that matches only what the client may describe. */
-    public String scoped(String pattern) {
-        return authorizer.scoped(caller.get(), pattern);
+    public String restrictPattern(String pattern) {
+        return authorizer.restrictPattern(caller.get(), pattern);
     }
 
     public boolean isSuperUser() {

@@ -17,10 +17,10 @@ public interface ClientConnection {
     /** The login of this connection. Call only on the handler's own thread. */
     SaslExchange sasl();
 
-    /** What the client may use. Callable from any thread. */
+    /** Checks the client's ACLs. Callable from any thread. */
     ClientAccess access();
 
-    /** What the client may use before it has to wait. */
+    /** Enforces the quotas of the client. */
     ClientThrottle throttle();
 
     /** Logs the reason, and closes the connection once the responses to all requests so far are sent. */

@@ -55,7 +55,7 @@ public final class ClientThrottle {
         if (!measuring || !changes) {
             return Errors.NONE;
         }
-        note(QuotaKey.CONTROLLER_MUTATION_RATE, 0);
+        recordUsage(QuotaKey.CONTROLLER_MUTATION_RATE, 0);
         return delayNanos > 0 && knowsQuotaErrors(api, version) ? Errors.THROTTLING_QUOTA_EXCEEDED : Errors.NONE;
     }
 
@@ -70,7 +70,7 @@ public final class ClientThrottle {
     }
 
     /** Excludes a wait from the processing time. */
-    <T> T waiting(Supplier<T> wait) {
+    <T> T runUnmetered(Supplier<T> wait) {
         if (!measuring) {
             return wait.get();
         }
@@ -85,24 +85,24 @@ public final class ClientThrottle {
         if (!measuring) {
             return reply;
         }
-        note(QuotaKey.REQUEST_PERCENTAGE, (clock.nanos() - workSinceNanos) / PERCENT_NANOS);
+        recordUsage(QuotaKey.REQUEST_PERCENTAGE, (clock.nanos() - workSinceNanos) / PERCENT_NANOS);
         if (api == ApiKeys.PRODUCE) {
-            note(QuotaKey.PRODUCER_BYTE_RATE, requestBytes);
+            recordUsage(QuotaKey.PRODUCER_BYTE_RATE, requestBytes);
         }
         if (reply instanceof HandlerReply.WithSlices(var _, var slices)) {
             long bytes = 0;
             for (SliceRecords slice : slices) {
                 bytes += slice.sizeInBytes();
             }
-            note(QuotaKey.CONSUMER_BYTE_RATE, (double) bytes);
+            recordUsage(QuotaKey.CONSUMER_BYTE_RATE, (double) bytes);
         }
         return delayNanos == 0
                 ? reply
-                : ThrottleTime.in(
+                : ThrottleTime.applyTo(
                         reply, (int) Math.min(Integer.MAX_VALUE, 1 + TimeUnit.NANOSECONDS.toMillis(delayNanos)));
     }
 
-    private void note(QuotaKey key, double amount) {
+    private void recordUsage(QuotaKey key, double amount) {
         long delay = quotas.use(key, user.get(), clientId, amount);
         if (delay > delayNanos) {
             delayNanos = delay;
@@ -111,7 +111,7 @@ public final class ClientThrottle {
     }
 
     /** Whether the client has to wait before its next request. */
-    boolean isDue() {
+    boolean isThrottled() {
         return measuring && delayNanos > 0;
     }
 

@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 final class Connection implements Runnable, ClientConnection {
     private static final int HANDSHAKE_MS = 10_000;
     private static final int LOGIN_MS = 10_000;
-    private static final long MAX_REFUSAL_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long MAX_REJECTION_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final SocketChannel channel;
     private final TransportLayer transport;
@@ -108,8 +108,8 @@ final class Connection implements Runnable, ClientConnection {
         ClientQuotas quotas = shared.access().quotas();
         long delayNanos = quotas.isActive() ? quotas.connect(sasl.caller().address()) : 0;
         if (delayNanos > 0) {
-            LockSupport.parkNanos(Math.min(delayNanos, MAX_REFUSAL_NANOS));
-            shared.metrics().connectionRefused();
+            LockSupport.parkNanos(Math.min(delayNanos, MAX_REJECTION_NANOS));
+            shared.metrics().connectionRejected();
             report("its IP address opens more connections than its quota allows");
         }
         return delayNanos == 0;
@@ -127,7 +127,7 @@ final class Connection implements Runnable, ClientConnection {
         Optional<X509Certificate> certificate = transport.certificate();
         if (certificate.isPresent()) {
             try {
-                sasl.identified(certificate.get());
+                sasl.logInWithCertificate(certificate.get());
             } catch (AuthenticationFailure failure) {
                 throw new ProtocolViolation("the login failed: " + failure.getMessage());
             }
@@ -154,14 +154,14 @@ final class Connection implements Runnable, ClientConnection {
                 return;
             }
             if (sasl.expectsBareToken()) {
-                answerBareToken(frame);
+                handleBareToken(frame);
             } else {
                 dispatch(frame);
             }
             if (mustLogIn && sasl.login() != null) {
                 inbound.trust();
             }
-            if (throttle.isDue()) {
+            if (throttle.isThrottled()) {
                 outbox.flush();
                 interruptibly(() -> {
                     throttle.pause(channel::isOpen);
@@ -171,16 +171,16 @@ final class Connection implements Runnable, ClientConnection {
         }
     }
 
-    private void answerBareToken(Frame frame) throws IOException, InterruptedException {
+    private void handleBareToken(Frame frame) throws IOException, InterruptedException {
         byte[] token = new byte[frame.body().remaining()];
         frame.body().get(token);
         frame.release();
         outbox.awaitDrained();
         try {
-            byte[] answer = sasl.token(token);
-            ByteBuffer bytes = ByteBuffer.allocate(Integer.BYTES + answer.length)
-                    .putInt(answer.length)
-                    .put(answer)
+            byte[] response = sasl.evaluateToken(token);
+            ByteBuffer bytes = ByteBuffer.allocate(Integer.BYTES + response.length)
+                    .putInt(response.length)
+                    .put(response)
                     .flip();
             while (bytes.hasRemaining()) {
                 transport.write(bytes);
@@ -200,7 +200,7 @@ final class Connection implements Runnable, ClientConnection {
             if (api == null) {
                 throw new ProtocolViolation("api key " + key + " is not supported");
             }
-            if (!api.answers(version)) {
+            if (!api.acceptsVersion(version)) {
                 throw new ProtocolViolation("version " + version + " of " + api.key().name + " is not supported");
             }
             sasl.admit(api.key());
@@ -233,10 +233,10 @@ final class Connection implements Runnable, ClientConnection {
                     this,
                     outbox.isWaiting());
             throttle.begin(call.clientId(), sasl.login() != null);
-            HandlerReply reply = answer(api, decoded, call, frame);
+            HandlerReply reply = handleRequest(api, decoded, call, frame);
             if (reply instanceof HandlerReply.Blocked(Supplier<HandlerReply> rest)) {
                 outbox.flush();
-                reply = answer(api, _ -> rest.get(), call, frame);
+                reply = handleRequest(api, _ -> rest.get(), call, frame);
             }
             reply = throttle.end(api.key(), bytes.limit(), reply);
             submitted = true;
@@ -268,14 +268,14 @@ final class Connection implements Runnable, ClientConnection {
         }
     }
 
-    private HandlerReply answer(ServedApi<?> api, ServedApi.Decoded decoded, RequestContext call, Frame frame) {
+    private HandlerReply handleRequest(ServedApi<?> api, ServedApi.Decoded decoded, RequestContext call, Frame frame) {
         try {
             if (api.rights().isOfClusterOnly()) {
                 call.require(ResourceType.CLUSTER, Resource.CLUSTER.name());
             }
             Errors exceeded = throttle.admit(api.key(), call.version());
             return exceeded == Errors.NONE
-                    ? byAuthor(api, decoded, call)
+                    ? handleWithAuthor(api, decoded, call)
                     : failed(api, call, frame, exceeded.exception());
         } catch (AccessDenied denied) {
             return failed(api, call, frame, denied.error().exception());
@@ -287,10 +287,10 @@ final class Connection implements Runnable, ClientConnection {
     }
 
     /** Names the client in the audit log, except for records, which do not change the metadata. */
-    private HandlerReply byAuthor(ServedApi<?> api, ServedApi.Decoded decoded, RequestContext call) {
+    private HandlerReply handleWithAuthor(ServedApi<?> api, ServedApi.Decoded decoded, RequestContext call) {
         return api.key() == ApiKeys.PRODUCE || api.key() == ApiKeys.FETCH
-                ? decoded.answer(call)
-                : new ChangeAuthor(sasl.caller(), "kafka").call(() -> decoded.answer(call));
+                ? decoded.response(call)
+                : new ChangeAuthor(sasl.caller(), "kafka").call(() -> decoded.response(call));
     }
 
     private HandlerReply failed(ServedApi<?> api, RequestContext call, Frame frame, ApiException cause) {
@@ -367,7 +367,7 @@ final class Connection implements Runnable, ClientConnection {
     public <T> T interruptibly(Supplier<T> wait) {
         setWaiter(Thread.currentThread());
         try {
-            return throttle.waiting(wait);
+            return throttle.runUnmetered(wait);
         } finally {
             setWaiter(null);
             // Clear the interrupt, which was only meant for the wait. Otherwise, it would close the channel.
@@ -410,7 +410,7 @@ final class Connection implements Runnable, ClientConnection {
         try {
             channel.close();
         } catch (IOException e) {
-            shared.log().note("closing the connection from " + address + " failed", e);
+            shared.log().warn("closing the connection from " + address + " failed", e);
         }
         outbox.abort();
     }
@@ -440,29 +440,29 @@ final class Connection implements Runnable, ClientConnection {
     }
 
     /** Closes the connection if a time limit has expired. Called by the reaper. */
-    void checkTimes(long nowNanos) {
+    void checkTimeouts(long nowNanos) {
         KafkaLimits limits = shared.limits();
         int handshakeMs = Math.min(HANDSHAKE_MS, limits.frameMs());
-        if (over(openingSinceNanos, handshakeMs, nowNanos)) {
+        if (hasElapsed(openingSinceNanos, handshakeMs, nowNanos)) {
             expire("the TLS handshake took more than " + handshakeMs + " ms");
-        } else if (sasl.login() == null && over(openSinceNanos, LOGIN_MS, nowNanos)) {
+        } else if (sasl.login() == null && hasElapsed(openSinceNanos, LOGIN_MS, nowNanos)) {
             expire("the client did not log in within " + LOGIN_MS + " ms");
         } else if (!sasl.isValid()) {
             expire("the login has ended: it expired, or the user was deleted or has a new password");
         } else if (inbound.deadlineNanos() < nowNanos) {
             expire("the request was not complete in time");
-        } else if (over(outbox.writingSinceNanos(), limits.writeStallMs(), nowNanos)) {
+        } else if (hasElapsed(outbox.writingSinceNanos(), limits.writeStallMs(), nowNanos)) {
             expire("the client read nothing for " + limits.writeStallMs() + " ms");
-        } else if (over(outbox.dueSinceNanos(), limits.answerMs(), nowNanos)) {
-            expire("a response was pending for " + limits.answerMs() + " ms");
+        } else if (hasElapsed(outbox.pendingSinceNanos(), limits.responseMs(), nowNanos)) {
+            expire("a response was pending for " + limits.responseMs() + " ms");
         } else if (inbound.deadlineNanos() == FrameReader.NEVER
-                && outbox.dueSinceNanos() == FrameReader.NEVER
-                && over(inbound.idleSinceNanos(), limits.idleMs(), nowNanos)) {
+                && outbox.pendingSinceNanos() == FrameReader.NEVER
+                && hasElapsed(inbound.idleSinceNanos(), limits.idleMs(), nowNanos)) {
             expireQuietly();
         }
     }
 
-    private static boolean over(long sinceNanos, int limitMs, long nowNanos) {
+    private static boolean hasElapsed(long sinceNanos, int limitMs, long nowNanos) {
         return sinceNanos != FrameReader.NEVER && nowNanos - sinceNanos > limitMs * 1_000_000L;
     }
 

@@ -35,7 +35,7 @@ final class FrameReader {
     private @Nullable Chunk chunk;
     private int start;
     private int end;
-    private int wanted = ChunkPool.SMALLEST;
+    private int preferredChunkBytes = ChunkPool.SMALLEST;
     private int quietReads;
     private boolean trusted;
     private int firstFrameBytes;
@@ -121,11 +121,11 @@ final class FrameReader {
         int count;
         boolean filled;
         try {
-            Chunk target = makeRoom();
+            Chunk target = ensureCapacity();
             ByteBuffer bytes = target.bytes();
             int room = bytes.isDirect() ? bytes.capacity() : Math.min(bytes.capacity(), end + HEAP_READ_STEP);
             bytes.limit(room).position(end);
-            noteWait();
+            updateDeadline();
             count = transport.read(bytes);
             filled = end + count == bytes.capacity();
         } finally {
@@ -135,11 +135,11 @@ final class FrameReader {
             return false;
         }
         end += count;
-        adapt(count, filled);
+        adaptChunkSize(count, filled);
         return true;
     }
 
-    private void noteWait() {
+    private void updateDeadline() {
         long now = clock.nanos();
         if (end == start) {
             idleSinceNanos = now;
@@ -166,56 +166,58 @@ final class FrameReader {
                 : LENGTH_BYTES + current.bytes().getInt(start);
     }
 
-    private void adapt(int count, boolean filled) {
-        if (filled && wanted < USUAL_CHUNK) {
-            wanted = Math.min(USUAL_CHUNK, wanted * 8);
+    private void adaptChunkSize(int count, boolean filled) {
+        if (filled && preferredChunkBytes < USUAL_CHUNK) {
+            preferredChunkBytes = Math.min(USUAL_CHUNK, preferredChunkBytes * 8);
             quietReads = 0;
-        } else if (count > wanted / 8) {
+        } else if (count > preferredChunkBytes / 8) {
             quietReads = 0;
         } else if (++quietReads >= QUIET_READS) {
-            wanted = count <= ChunkPool.SMALLEST ? ChunkPool.SMALLEST : Math.max(ChunkPool.SMALLEST, wanted / 4);
+            preferredChunkBytes = count <= ChunkPool.SMALLEST
+                    ? ChunkPool.SMALLEST
+                    : Math.max(ChunkPool.SMALLEST, preferredChunkBytes / 4);
             quietReads = 0;
         }
     }
 
     /** Returns a chunk with free space after {@code end}. If the declared length is trusted, the whole request fits. */
-    private Chunk makeRoom() throws InterruptedException {
+    private Chunk ensureCapacity() throws InterruptedException {
         Chunk current = chunk;
         int pending = end - start;
         if (current == null || pending == 0) {
-            return makeRoomForNothing(current);
+            return prepareIdleBuffer(current);
         }
         int needed = neededBytes();
         boolean trustLength = trusted || pending >= ChunkPool.LARGEST / 2;
         int expectedBytes = trustLength ? needed : Math.min(needed, Math.max(2 * pending, ChunkPool.SMALLEST));
         int free = current.capacity() - end;
         boolean fits = current.capacity() - start >= expectedBytes;
-        if (fits && free > 0 && (free >= current.capacity() / 4 || pending > CHEAP_MOVE || !current.exclusive())) {
+        if (fits && free > 0 && (free >= current.capacity() / 4 || pending > CHEAP_MOVE || !current.isExclusive())) {
             return current;
         }
-        if (current.exclusive() && current.capacity() >= Math.max(expectedBytes, wanted) && start > 0) {
+        if (current.isExclusive() && current.capacity() >= Math.max(expectedBytes, preferredChunkBytes) && start > 0) {
             current.bytes().limit(end).position(start);
             current.bytes().compact();
             start = 0;
             end = pending;
             return current;
         }
-        wanted = Math.max(wanted, Math.min(expectedBytes, ChunkPool.LARGEST));
-        return replace(current, pending, Math.max(expectedBytes, wanted));
+        preferredChunkBytes = Math.max(preferredChunkBytes, Math.min(expectedBytes, ChunkPool.LARGEST));
+        return replace(current, pending, Math.max(expectedBytes, preferredChunkBytes));
     }
 
     /**
      * The buffer for an idle connection: the usual size while few connections are idle, otherwise the smallest, which
      * does not count towards the limit.
      */
-    private Chunk makeRoomForNothing(@Nullable Chunk current) throws InterruptedException {
-        int usual = ChunkPool.sizeFor(Math.min(wanted, USUAL_CHUNK));
+    private Chunk prepareIdleBuffer(@Nullable Chunk current) throws InterruptedException {
+        int usual = ChunkPool.sizeFor(Math.min(preferredChunkBytes, USUAL_CHUNK));
         if (current != null) {
             int capacity = current.capacity();
             boolean fits = capacity >= usual && capacity / 4 <= usual && capacity <= USUAL_CHUNK;
-            boolean free = current.exclusive() || capacity - end >= capacity / 2;
+            boolean free = current.isExclusive() || capacity - end >= capacity / 2;
             if (fits && free && reserveIdle(capacity)) {
-                if (current.exclusive()) {
+                if (current.isExclusive()) {
                     start = 0;
                     end = 0;
                 }

@@ -36,7 +36,7 @@ public sealed interface HandlerReply {
     HandlerReply NONE = new None();
 
     /** Combines the parts, in order, into one response once all are complete. */
-    static <R> HandlerReply together(List<CompletableFuture<R>> parts, Function<List<R>, ? extends ApiMessage> all) {
+    static <R> HandlerReply combine(List<CompletableFuture<R>> parts, Function<List<R>, ? extends ApiMessage> all) {
         return new Later(CompletableFuture.allOf(parts.toArray(CompletableFuture[]::new))
                 .thenApply(_ -> new Now(all.apply(
                         parts.stream().map(CompletableFuture::resultNow).toList()))));

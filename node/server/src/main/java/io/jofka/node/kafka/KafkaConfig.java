@@ -46,7 +46,7 @@ public record KafkaConfig(
         return new KafkaConfig(binds, nodeId, autoCreateTopics, newLimits, startConfigs);
     }
 
-    public KafkaConfig startedWith(List<StartConfig> newStartConfigs) {
+    public KafkaConfig withStartConfigs(List<StartConfig> newStartConfigs) {
         return new KafkaConfig(binds, nodeId, autoCreateTopics, limits, newStartConfigs);
     }
 }

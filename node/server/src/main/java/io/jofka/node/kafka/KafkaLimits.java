@@ -17,7 +17,7 @@ package io.jofka.node.kafka;
  * @param idleMs time after which a connection without requests and pending responses is closed
  * @param frameMs time to receive a complete request after its first byte, plus one second per 64 KiB
  * @param writeStallMs time after which the connection of a client that accepts no data is closed
- * @param answerMs time after which a connection with an overdue response is closed
+ * @param responseMs time after which a connection with an overdue response is closed
  * @param maxFetchBytes maximum size of a fetch response, regardless of what the client requests
  * @param maxFetchWaitMs maximum duration of a long poll, regardless of what the client requests
  * @param adminTimeoutMs maximum timeout of admin requests
@@ -33,7 +33,7 @@ public record KafkaLimits(
         int idleMs,
         int frameMs,
         int writeStallMs,
-        int answerMs,
+        int responseMs,
         int maxFetchBytes,
         int maxFetchWaitMs,
         int adminTimeoutMs) {
@@ -48,7 +48,7 @@ public record KafkaLimits(
         require(requestBytes >= (long) maxFrameBytes + ChunkPool.LARGEST, "requestBytes");
         require(responseBytes >= 0, "responseBytes");
         require(maxOutstanding >= 1 && maxOutstanding <= 10_000, "maxOutstanding");
-        require(idleMs >= 1 && frameMs >= 1 && writeStallMs >= 1 && answerMs >= 1, "times");
+        require(idleMs >= 1 && frameMs >= 1 && writeStallMs >= 1 && responseMs >= 1, "times");
         require(maxFetchBytes >= 1 && maxFetchWaitMs >= 0 && adminTimeoutMs >= 1, "fetch and admin bounds");
     }
 

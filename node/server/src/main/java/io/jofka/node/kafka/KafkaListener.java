@@ -51,7 +51,7 @@ public final class KafkaListener {
 
     private final Clock clock;
     private final ListenerMetrics metrics;
-    private final ReasonLog log;
+    private final RateLimitedLog log;
     private final ListenerContext shared;
     private final ConnectionThreads threads = new ConnectionThreads();
     private final Set<Connection> connections = ConcurrentHashMap.newKeySet();
@@ -81,7 +81,7 @@ public final class KafkaListener {
         this.engines = engines;
         this.clock = clock;
         this.metrics = new ListenerMetrics(registry, apis, clock);
-        this.log = new ReasonLog(clock);
+        this.log = new RateLimitedLog(clock);
         KafkaLimits limits = config.limits();
         this.maxConnections = limits::maxConnections;
         ListenerContext.Memory memory =
@@ -94,7 +94,7 @@ public final class KafkaListener {
         }
         metrics.gauge(registry, "jofka.kafka.connections", "Open connections", open::get);
         metrics.gauge(
-                registry, "jofka.kafka.request.memory.bytes", "Memory allocated to requests", requests::lentBytes);
+                registry, "jofka.kafka.request.memory.bytes", "Memory allocated to requests", requests::usedBytes);
         metrics.gauge(
                 registry, "jofka.kafka.request.memory.waiting", "Connections waiting for memory", requests::waiting);
     }
@@ -188,7 +188,7 @@ public final class KafkaListener {
             } catch (ClosedChannelException closed) {
                 return;
             } catch (IOException e) {
-                log.note("the Kafka port cannot accept a connection", e);
+                log.warn("the Kafka port cannot accept a connection", e);
                 if (pause(ACCEPT_PAUSE_MS)) {
                     return;
                 }
@@ -200,8 +200,8 @@ public final class KafkaListener {
         long max = maxConnections.getAsLong();
         if (open.incrementAndGet() > max) {
             open.decrementAndGet();
-            metrics.connectionRefused();
-            log.note("Kafka connection refused: " + max + " are open", null);
+            metrics.connectionRejected();
+            log.warn("Kafka connection refused: " + max + " are open", null);
             close(channel);
             return;
         }
@@ -249,7 +249,7 @@ public final class KafkaListener {
         try {
             channel.close();
         } catch (IOException e) {
-            log.note("closing a connection failed", e);
+            log.warn("closing a connection failed", e);
         }
     }
 
@@ -262,7 +262,7 @@ public final class KafkaListener {
     private void reap() {
         while (!pause(REAPER_STEP_MS)) {
             long now = clock.nanos();
-            connections.forEach(connection -> connection.checkTimes(now));
+            connections.forEach(connection -> connection.checkTimeouts(now));
         }
     }
 

@@ -15,7 +15,7 @@ record ListenerContext(
         AccessControl access,
         Consumer<Connection> onEnd) {
     /** Where connections report what happens. */
-    record Reports(ListenerMetrics metrics, ReasonLog log) {}
+    record Reports(ListenerMetrics metrics, RateLimitedLog log) {}
 
     /** Limits the memory of all connections together. */
     record Memory(ChunkPool requests, ChunkPool responses) {
@@ -28,7 +28,7 @@ record ListenerContext(
         return reports.metrics();
     }
 
-    ReasonLog log() {
+    RateLimitedLog log() {
         return reports.log();
     }
 

@@ -16,14 +16,14 @@ final class ListenerMetrics {
     private final Clock clock;
     private final List<ApiMeter> byKey = new ArrayList<>();
     private final LongAdder accepted = new LongAdder();
-    private final LongAdder refused = new LongAdder();
+    private final LongAdder rejected = new LongAdder();
     private final LongAdder violations = new LongAdder();
     private final LongAdder timeouts = new LongAdder();
     private final LongAdder bugs = new LongAdder();
 
     /** Counters of one API. */
     static final class ApiMeter {
-        private final LongAdder answers = new LongAdder();
+        private final LongAdder responses = new LongAdder();
         private final LongAdder nanos = new LongAdder();
         private final LongAdder requestBytes = new LongAdder();
 
@@ -32,7 +32,7 @@ final class ListenerMetrics {
         }
 
         void answered(long tookNanos) {
-            answers.increment();
+            responses.increment();
             nanos.add(tookNanos);
         }
     }
@@ -50,7 +50,7 @@ final class ListenerMetrics {
                 registry,
                 "jofka.kafka.connections.refused",
                 "Connections refused at the connection limit or a quota",
-                refused);
+                rejected);
         counter(registry, "jofka.kafka.protocol.violations", "Connections closed for protocol violations", violations);
         counter(registry, "jofka.kafka.connections.timed.out", "Connections closed by a timeout", timeouts);
         counter(registry, "jofka.kafka.faults", "Requests that failed with an internal error", bugs);
@@ -58,7 +58,7 @@ final class ListenerMetrics {
 
     private static void register(MeterRegistry registry, String api, ApiMeter meter) {
         FunctionTimer.builder(
-                        "jofka.kafka.requests", meter, m -> m.answers.sum(), m -> m.nanos.sum(), TimeUnit.NANOSECONDS)
+                        "jofka.kafka.requests", meter, m -> m.responses.sum(), m -> m.nanos.sum(), TimeUnit.NANOSECONDS)
                 .description("Responses sent, and the time from parsed request to encoded response")
                 .tag("api", api)
                 .register(registry);
@@ -91,8 +91,8 @@ final class ListenerMetrics {
         accepted.increment();
     }
 
-    void connectionRefused() {
-        refused.increment();
+    void connectionRejected() {
+        rejected.increment();
     }
 
     void violation() {

@@ -29,7 +29,7 @@ public record RequestContext(
     }
 
     /** Whether the response may show a resource that the client has not named. */
-    public boolean shows(ResourceType type, String name) {
-        return client.access().shows(api, type, name);
+    public boolean isVisible(ResourceType type, String name) {
+        return client.access().isVisible(api, type, name);
     }
 }

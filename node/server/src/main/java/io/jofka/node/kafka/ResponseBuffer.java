@@ -41,12 +41,12 @@ final class ResponseBuffer {
     }
 
     /** Allocates space for at least {@code bytes}, from the pool or, if that is exhausted, from the heap. */
-    static ResponseBuffer withRoom(ChunkPool pool, int bytes) throws InterruptedException {
+    static ResponseBuffer allocate(ChunkPool pool, int bytes) throws InterruptedException {
         Chunk chunk = pool.acquire(bytes, 0);
         return new ResponseBuffer(pool, chunk != null ? chunk : Chunk.onHeap(bytes));
     }
 
-    boolean hasRoom(Sized response) {
+    boolean hasCapacityFor(Sized response) {
         return bytes.remaining() >= response.inlineBytes();
     }
 
@@ -212,7 +212,7 @@ final class ResponseBuffer {
 
     private long copyStep(LogSlice slice, int from, int count, TransportLayer transport, Progress progress)
             throws IOException, InterruptedException {
-        ResponseBuffer step = withRoom(pool, count);
+        ResponseBuffer step = allocate(pool, count);
         try {
             ByteBuffer target = step.bytes;
             copy(slice, from, count, target);

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Threads: as long as every response is ready immediately, the connection's own thread encodes them and writes
  * several at a time. If a response is not ready, it and all later ones go into a queue that a second virtual thread
  * processes, while the connection's thread continues to read. Once the queue is empty and everything is written, the
- * reader writes again. {@code due} controls the handover: only the reader increments it, and only the writer decrements
+ * reader writes again. {@code pending} controls the handover: only the reader increments it, and only the writer decrements
  * it, after its write.
  */
 final class ResponseWriter {
@@ -34,7 +34,7 @@ final class ResponseWriter {
     private final Condition changed = lock.newCondition();
 
     @GuardedBy("lock")
-    private final ArrayDeque<Due> queue = new ArrayDeque<>();
+    private final ArrayDeque<QueuedResponse> queue = new ArrayDeque<>();
 
     @GuardedBy("lock")
     private boolean closed;
@@ -42,8 +42,8 @@ final class ResponseWriter {
     @GuardedBy("lock")
     private @Nullable Thread writer;
 
-    private final AtomicInteger due = new AtomicInteger();
-    private volatile long dueSinceNanos = FrameReader.NEVER;
+    private final AtomicInteger pending = new AtomicInteger();
+    private volatile long pendingSinceNanos = FrameReader.NEVER;
     private volatile long writingSinceNanos = FrameReader.NEVER;
 
     /** Responses that the reader has encoded but not written yet, or null. */
@@ -56,7 +56,7 @@ final class ResponseWriter {
     }
 
     /** A queued response. */
-    record Due(PendingResponse exchange, CompletableFuture<HandlerReply> reply) {}
+    record QueuedResponse(PendingResponse exchange, CompletableFuture<HandlerReply> reply) {}
 
     ResponseWriter(TransportLayer transport, ChunkPool pool, KafkaLimits limits, Clock clock, Failure failure) {
         this.transport = transport;
@@ -71,8 +71,8 @@ final class ResponseWriter {
      * Start of the wait for the oldest queued response; {@link FrameReader#NEVER} if there is none. Callable from any
      * thread.
      */
-    long dueSinceNanos() {
-        return dueSinceNanos;
+    long pendingSinceNanos() {
+        return pendingSinceNanos;
     }
 
     /**
@@ -90,14 +90,14 @@ final class ResponseWriter {
     void submit(PendingResponse exchange, HandlerReply reply) throws IOException, InterruptedException {
         HandlerReply ready = reply;
         if (reply instanceof HandlerReply.Later(CompletableFuture<HandlerReply> future)) {
-            if (!future.isDone() || due.get() > 0) {
-                enqueue(new Due(exchange, future));
+            if (!future.isDone() || pending.get() > 0) {
+                enqueue(new QueuedResponse(exchange, future));
                 return;
             }
             ready = future.resultNow();
         }
-        if (due.get() > 0) {
-            enqueue(new Due(exchange, CompletableFuture.completedFuture(ready)));
+        if (pending.get() > 0) {
+            enqueue(new QueuedResponse(exchange, CompletableFuture.completedFuture(ready)));
             return;
         }
         ResponseBuffer into = burst;
@@ -105,33 +105,33 @@ final class ResponseWriter {
         burst = put(into, exchange, ready);
     }
 
-    private void enqueue(Due answer) throws IOException, InterruptedException {
+    private void enqueue(QueuedResponse response) throws IOException, InterruptedException {
         boolean queued = false;
         try {
             flush();
-            queued = append(answer);
+            queued = append(response);
         } finally {
             if (!queued) {
-                abandon(answer);
+                abandon(response);
             }
         }
     }
 
     /** Returns false if the writer is closed. */
-    private boolean append(Due answer) throws InterruptedException {
+    private boolean append(QueuedResponse response) throws InterruptedException {
         lock.lock();
         try {
-            while (due.get() >= limits.maxOutstanding() && !closed) {
+            while (pending.get() >= limits.maxOutstanding() && !closed) {
                 changed.await();
             }
             if (closed) {
                 return false;
             }
             if (queue.isEmpty()) {
-                dueSinceNanos = clock.nanos();
+                pendingSinceNanos = clock.nanos();
             }
-            queue.addLast(answer);
-            raise(1);
+            queue.addLast(response);
+            addPending(1);
             changed.signalAll();
             if (writer == null) {
                 writer = Thread.ofVirtual().name("kafka-writer").start(this::serveQueue);
@@ -159,7 +159,7 @@ final class ResponseWriter {
         flush();
         lock.lock();
         try {
-            while (due.get() > 0 && !closed) {
+            while (pending.get() > 0 && !closed) {
                 changed.await();
             }
         } finally {
@@ -195,13 +195,13 @@ final class ResponseWriter {
         try {
             ResponseBuffer.Sized sized = exchange.size(reply);
             if (sized != null) {
-                if (current != null && !current.hasRoom(sized)) {
+                if (current != null && !current.hasCapacityFor(sized)) {
                     ResponseBuffer full = current;
                     current = null;
                     writeAndDiscard(full);
                 }
                 if (current == null) {
-                    current = ResponseBuffer.withRoom(pool, Math.max(BURST_BYTES, sized.inlineBytes()));
+                    current = ResponseBuffer.allocate(pool, Math.max(BURST_BYTES, sized.inlineBytes()));
                 }
                 current.append(sized);
             }
@@ -221,10 +221,10 @@ final class ResponseWriter {
     private void serveQueue() {
         ResponseBuffer buffer = null;
         try {
-            for (Due head = awaitHead(); head != null; head = awaitHead()) {
+            for (QueuedResponse head = awaitHead(); head != null; head = awaitHead()) {
                 head.reply().get();
                 int taken = 0;
-                for (Due next = pollReady(); next != null; next = pollReady()) {
+                for (QueuedResponse next = pollReady(); next != null; next = pollReady()) {
                     ResponseBuffer into = buffer;
                     buffer = null;
                     buffer = put(into, next.exchange(), next.reply().resultNow());
@@ -243,7 +243,7 @@ final class ResponseWriter {
     }
 
     /** Waits for a queued response; null if the writer is closed. */
-    private @Nullable Due awaitHead() throws InterruptedException {
+    private @Nullable QueuedResponse awaitHead() throws InterruptedException {
         lock.lock();
         try {
             while (queue.isEmpty() && !closed) {
@@ -257,13 +257,13 @@ final class ResponseWriter {
 
     /** Whether a queued response is not ready yet. */
     boolean isWaiting() {
-        if (due.get() == 0) {
+        if (pending.get() == 0) {
             return false;
         }
         lock.lock();
         try {
-            for (Due answer : queue) {
-                if (!answer.reply().isDone()) {
+            for (QueuedResponse response : queue) {
+                if (!response.reply().isDone()) {
                     return true;
                 }
             }
@@ -273,21 +273,21 @@ final class ResponseWriter {
         }
     }
 
-    private @Nullable Due pollReady() {
+    private @Nullable QueuedResponse pollReady() {
         lock.lock();
         try {
-            Due head = queue.peekFirst();
+            QueuedResponse head = queue.peekFirst();
             return head != null && head.reply().isDone() ? queue.pollFirst() : null;
         } finally {
             lock.unlock();
         }
     }
 
-    private void written(int answers) {
+    private void written(int responses) {
         lock.lock();
         try {
-            dueSinceNanos = queue.isEmpty() ? FrameReader.NEVER : clock.nanos();
-            raise(-answers);
+            pendingSinceNanos = queue.isEmpty() ? FrameReader.NEVER : clock.nanos();
+            addPending(-responses);
             changed.signalAll();
         } finally {
             lock.unlock();
@@ -295,8 +295,8 @@ final class ResponseWriter {
     }
 
     @GuardedBy("lock")
-    private void raise(int answers) {
-        due.addAndGet(answers);
+    private void addPending(int responses) {
+        pending.addAndGet(responses);
     }
 
     /**
@@ -307,8 +307,8 @@ final class ResponseWriter {
         lock.lock();
         try {
             closed = true;
-            for (Due answer = queue.pollFirst(); answer != null; answer = queue.pollFirst()) {
-                abandon(answer);
+            for (QueuedResponse response = queue.pollFirst(); response != null; response = queue.pollFirst()) {
+                abandon(response);
             }
             if (writer != null) {
                 writer.interrupt();
@@ -320,8 +320,9 @@ final class ResponseWriter {
     }
 
     /** The request's memory stays in use until the service has finished with it. */
-    private static void abandon(Due answer) {
-        var _ = answer.reply().whenComplete((reply, bug) -> answer.exchange().abandon(reply));
+    private static void abandon(QueuedResponse response) {
+        var _ = response.reply()
+                .whenComplete((reply, bug) -> response.exchange().abandon(reply));
     }
 
     /** Releases the responses that the reader has encoded but not written. Call only on the reader, at the end. */

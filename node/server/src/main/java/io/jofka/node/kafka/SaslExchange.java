@@ -120,12 +120,12 @@ public final class SaslExchange {
     }
 
     /** Whether the client has chosen a mechanism and not completed the login yet. */
-    public boolean isUnderWay() {
+    public boolean isInProgress() {
         return !mechanism.isEmpty();
     }
 
     /** Takes the next token of the client and returns the answer to it. */
-    public byte[] token(byte[] token) throws AuthenticationFailure {
+    public byte[] evaluateToken(byte[] token) throws AuthenticationFailure {
         if (mechanism.equals(PLAIN)) {
             complete(plain(token));
             return new byte[0];
@@ -138,7 +138,7 @@ public final class SaslExchange {
     }
 
     /** What the client learns of a failure. Unlike passwords, tokens cannot be guessed: the reason is no secret. */
-    public String explained(AuthenticationFailure failure) {
+    public String failureMessage(AuthenticationFailure failure) {
         return "Authentication failed: "
                 + (mechanism.equals(TOKEN) ? failure.getMessage() : "unknown user or wrong password")
                 + ".";
@@ -171,7 +171,7 @@ public final class SaslExchange {
     }
 
     /** Takes a verified certificate as the login, unless the listener requires another one. */
-    void identified(X509Certificate certificate) throws AuthenticationFailure {
+    void logInWithCertificate(X509Certificate certificate) throws AuthenticationFailure {
         if (!protocol.sasl()) {
             authenticator.certificate(certificate, address).ifPresent(login -> caller = Caller.of(login, address));
         }

@@ -65,7 +65,7 @@ public record ServedApi<T extends ApiMessage>(
      * Whether requests in this version are answered. ApiVersions requests in an unknown version are answered in version
      * 0, so that clients learn the supported versions (KIP-511).
      */
-    boolean answers(short version) {
+    boolean acceptsVersion(short version) {
         return supports(version) || key == ApiKeys.API_VERSIONS;
     }
 
@@ -81,6 +81,6 @@ public record ServedApi<T extends ApiMessage>(
     /** A decoded request that is ready to be answered. */
     @FunctionalInterface
     interface Decoded {
-        HandlerReply answer(RequestContext call);
+        HandlerReply response(RequestContext call);
     }
 }

@@ -26,12 +26,12 @@ final class ThrottleTime {
     private ThrottleTime() {}
 
     /** The reply with a throttle time, if its response has one. */
-    static HandlerReply in(HandlerReply reply, int ms) {
+    static HandlerReply applyTo(HandlerReply reply, int ms) {
         switch (reply) {
             case HandlerReply.Now(ApiMessage body) -> set(body, ms);
             case HandlerReply.WithSlices(ApiMessage body, var _) -> set(body, ms);
             case HandlerReply.Later(var later) -> {
-                return new HandlerReply.Later(later.thenApply(ready -> in(ready, ms)));
+                return new HandlerReply.Later(later.thenApply(ready -> applyTo(ready, ms)));
             }
             case HandlerReply.None _, HandlerReply.Blocked _ -> {}
         }

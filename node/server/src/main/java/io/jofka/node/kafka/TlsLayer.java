@@ -89,17 +89,17 @@ final class TlsLayer implements TransportLayer {
         }
         try {
             engine.beginHandshake();
-            shakeHands();
+            runHandshake();
         } catch (SSLException e) {
             sendAlert();
             throw new ProtocolViolation("the TLS handshake failed: " + e.getMessage() + hint(e));
         }
     }
 
-    private void shakeHands() throws IOException, InterruptedException {
+    private void runHandshake() throws IOException, InterruptedException {
         while (true) {
             switch (engine.getHandshakeStatus()) {
-                case NEED_TASK -> compute();
+                case NEED_TASK -> runDelegatedTasks();
                 case NEED_WRAP -> write(NOTHING.duplicate());
                 case NEED_UNWRAP, NEED_UNWRAP_AGAIN -> {
                     if (engine.unwrap(received, NOTHING.duplicate()).getStatus() == Status.BUFFER_UNDERFLOW) {
@@ -120,8 +120,8 @@ final class TlsLayer implements TransportLayer {
                 : "";
     }
 
-    /** The permit covers no wait for the client, so that slow clients do not keep others out. */
-    private void compute() throws InterruptedException {
+    /** Holds the permit only for CPU work, so that slow clients do not block other handshakes. */
+    private void runDelegatedTasks() throws InterruptedException {
         handshakes.acquire();
         try {
             for (Runnable task = engine.getDelegatedTask(); task != null; task = engine.getDelegatedTask()) {
@@ -229,7 +229,7 @@ final class TlsLayer implements TransportLayer {
         return count;
     }
 
-    /** Also writes what the engine has to say itself. */
+    /** Also writes pending handshake messages and alerts. */
     @Override
     public void write(ByteBuffer source) throws IOException, InterruptedException {
         int size = source.remaining() <= SMALL_WRITE

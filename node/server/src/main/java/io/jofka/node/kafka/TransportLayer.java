@@ -8,7 +8,7 @@ import java.util.Optional;
 
 /**
  * Carries the bytes of a connection: plain, or encrypted. All methods block. One thread may read while another writes;
- * {@link #open} and {@link #end} need both to themselves. Closing the channel ends every call.
+ * {@link #open} and {@link #end} need exclusive access. Closing the channel ends every call.
  */
 interface TransportLayer {
     /** Call once, before anything is read or written. */
@@ -34,6 +34,6 @@ interface TransportLayer {
      */
     long send(LogSlice slice, int from, int count) throws IOException;
 
-    /** Says goodbye, if the protocol has a way to. Call after the last response. */
+    /** Sends close_notify if the connection uses TLS. Call after the last response. */
     void end() throws IOException, InterruptedException;
 }

@@ -49,23 +49,24 @@ public final class AccessFilter implements Filter {
                 requirePage(request, match);
             }
             operation.ifPresent(known -> known.right().quotas().forEach(access::requireQuota));
-        } catch (ProblemException refusal) {
-            problems.refuse(request, response, refusal.problem());
+        } catch (ProblemException rejection) {
+            problems.reject(request, response, rejection.problem());
             return;
         }
         access.serve(chain::proceed);
     }
 
     /**
-     * What the document does not describe is a page that shows nothing of the cluster, or does not exist. The routing
-     * also understands other spellings of an address, such as {@code /api//v1/nodes}: these must not lead around the
+     * Rejects paths that are neither in the OpenAPI document nor public pages. The routing
+     * also understands other spellings of an address, such as {@code /api//v1/nodes}: these must not bypass the
      * rights.
      */
     private static void requirePage(RoutingRequest request, OperationMatch match) {
         String path = request.prologue().uriPath().rawPath();
         if (match.methods().isEmpty()
                 && !AuthenticationFilter.isPublic(request.prologue().uriPath().path())) {
-            throw new ProblemException(Fault.NOT_FOUND, "No operation exists at '" + Parameters.shown(path) + "'.");
+            throw new ProblemException(
+                    Fault.NOT_FOUND, "No operation exists at '" + Parameters.abbreviate(path) + "'.");
         }
     }
 

@@ -29,7 +29,7 @@ final class AddressValidator {
         }
         int from = rawQuery.lastIndexOf('&', at) + 1;
         int equals = rawQuery.indexOf('=', from);
-        String name = Parameters.shown(equals >= from && equals < at ? rawQuery.substring(from, equals) : "");
+        String name = Parameters.abbreviate(equals >= from && equals < at ? rawQuery.substring(from, equals) : "");
         String detail = name.isEmpty()
                 ? "The query is not percent-encoded UTF-8 (at character " + at + ")."
                 : "'" + name + "' is not percent-encoded UTF-8 (at character " + (at - equals - 1) + " of its value).";

@@ -50,18 +50,18 @@ public final class AuthenticationFilter implements Filter {
             chain.proceed();
             return;
         }
-        Optional<Problem> refusal;
+        Optional<Problem> rejection;
         Optional<String> authorization = request.headers().first(HeaderNames.AUTHORIZATION);
         Optional<String> session = authorization.isPresent() ? Optional.empty() : cookies.read(request);
         if (authorization.isPresent()) {
-            refusal = logIn(request, authorization.get());
+            rejection = logIn(request, authorization.get());
         } else if (session.isPresent()) {
-            refusal = resume(request, response, session.get());
+            rejection = resume(request, response, session.get());
         } else {
-            refusal = identify(request, required);
+            rejection = identify(request, required);
         }
-        if (refusal.isPresent()) {
-            problems.refuse(request, response, refusal.get());
+        if (rejection.isPresent()) {
+            problems.reject(request, response, rejection.get());
         } else {
             chain.proceed();
         }
@@ -95,7 +95,7 @@ public final class AuthenticationFilter implements Filter {
                     ? Optional.empty()
                     : Optional.of(Problem.of(Fault.UNAUTHENTICATED, "Log in with a user name and a password."));
         } catch (AuthenticationFailure failure) {
-            return Optional.of(LoginProblems.explained(failure));
+            return Optional.of(LoginProblems.withReason(failure));
         }
     }
 
@@ -105,7 +105,7 @@ public final class AuthenticationFilter implements Filter {
             request.context().register(authenticator.token(token, "Bearer", TrustedProxies.clientAddress(request)));
             return Optional.empty();
         } catch (AuthenticationFailure failure) {
-            return Optional.of(LoginProblems.explained(failure));
+            return Optional.of(LoginProblems.withReason(failure));
         }
     }
 
@@ -128,7 +128,7 @@ public final class AuthenticationFilter implements Filter {
 
     /** Returns why the caller is rejected, if so. */
     private Optional<Problem> resume(RoutingRequest request, RoutingResponse response, String text) {
-        if (BrowserGuard.changes(request.prologue().method()) && !BrowserGuard.isFromPage(request)) {
+        if (BrowserGuard.isMutating(request.prologue().method()) && !BrowserGuard.isFromPage(request)) {
             return Optional.of(Problem.of(
                     Fault.FORBIDDEN,
                     "Only the node's own pages can use a session to change something. Programs log in with a user name"
@@ -139,7 +139,7 @@ public final class AuthenticationFilter implements Filter {
             request.context().register(session.login());
             session.renewed().ifPresent(renewed -> {
                 response.header(HeaderNames.CACHE_CONTROL, "no-store");
-                response.header(HeaderNames.SET_COOKIE, cookies.storing(request, renewed));
+                response.header(HeaderNames.SET_COOKIE, cookies.setCookieValue(request, renewed));
             });
             return Optional.empty();
         } catch (AuthenticationFailure failure) {

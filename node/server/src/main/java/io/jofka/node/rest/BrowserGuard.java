@@ -57,21 +57,22 @@ public final class BrowserGuard implements Filter {
     @Override
     public void filter(FilterChain chain, RoutingRequest request, RoutingResponse response) {
         String authority = request.authority();
-        if (!isOwn(request, host(authority))) {
-            String detail = "Host '" + Parameters.shown(authority) + "' is not an allowed name of this node. If a proxy"
-                    + " forwards it, add it to the setting jofka.rest.allowed-hosts.";
-            problems.refuse(request, response, Problem.of(Fault.FORBIDDEN, detail));
-        } else if (changes(request.prologue().method()) && isForeign(request, authority)) {
+        if (!isAllowedHost(request, host(authority))) {
+            String detail =
+                    "Host '" + Parameters.abbreviate(authority) + "' is not an allowed name of this node. If a proxy"
+                            + " forwards it, add it to the setting jofka.rest.allowed-hosts.";
+            problems.reject(request, response, Problem.of(Fault.FORBIDDEN, detail));
+        } else if (isMutating(request.prologue().method()) && isCrossOrigin(request, authority)) {
             String detail =
                     "Pages from other origins must not change anything on this node. Add the origin to the setting"
                             + " jofka.rest.allowed-origins, or have the proxy send X-Forwarded-Host.";
-            problems.refuse(request, response, Problem.of(Fault.FORBIDDEN, detail));
+            problems.reject(request, response, Problem.of(Fault.FORBIDDEN, detail));
         } else {
             chain.proceed();
         }
     }
 
-    private boolean isOwn(RoutingRequest request, String host) {
+    private boolean isAllowedHost(RoutingRequest request, String host) {
         return allowedHosts.isEmpty()
                 || allowedHosts.contains(host)
                 || host.replace("[", "")
@@ -79,7 +80,7 @@ public final class BrowserGuard implements Filter {
                         .equals(request.localPeer().host());
     }
 
-    static boolean changes(Method method) {
+    static boolean isMutating(Method method) {
         return !method.equals(Method.GET) && !method.equals(Method.HEAD) && !method.equals(Method.OPTIONS);
     }
 
@@ -92,7 +93,7 @@ public final class BrowserGuard implements Filter {
                         .isPresent();
     }
 
-    private boolean isForeign(RoutingRequest request, String authority) {
+    private boolean isCrossOrigin(RoutingRequest request, String authority) {
         Optional<String> origin = request.headers().first(HeaderNames.ORIGIN);
         if (origin.isEmpty()) {
             return request.headers()

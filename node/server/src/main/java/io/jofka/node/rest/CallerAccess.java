@@ -70,7 +70,7 @@ public final class CallerAccess {
     }
 
     /** An {@code Authorization} header with which this node can call itself as the caller; empty without a login. */
-    public String delegation() {
+    public String delegationHeader() {
         return caller.isAnonymous() ? "" : "Bearer " + authenticator.delegate(caller.login());
     }
 
@@ -134,7 +134,7 @@ public final class CallerAccess {
         return authorizer.permits(caller, operation, right, Resource.all(type), verdict);
     }
 
-    /** Asks an anonymous caller to log in who could see nothing in a list. */
+    /** Responds with 401 if the caller is anonymous and may see no resource of this type. */
     public void requireLoginForList(AclOperation right, ResourceType type) {
         if (caller.isAnonymous() && !permitsAny(right, type)) {
             throw denied(right, Resource.all(type));
@@ -142,18 +142,18 @@ public final class CallerAccess {
     }
 
     /** A pattern for topic names that matches only what the caller may describe. */
-    public String scoped(String pattern) {
-        return authorizer.scoped(caller, pattern);
+    public String restrictPattern(String pattern) {
+        return authorizer.restrictPattern(caller, pattern);
     }
 
     /** Whether a list may show a resource. */
-    public boolean shows(AclOperation right, ResourceType type, String name) {
+    public boolean isVisible(AclOperation right, ResourceType type, String name) {
         return enforcement() != Enforcement.ENFORCE || mayDo(right, new Resource(type, name));
     }
 
-    /** Like {@link #shows}. If the list has to be complete, throws a problem that does not name the resource. */
-    public boolean lists(ResourceType type, String name, boolean mustBeComplete) {
-        boolean shown = shows(AclOperation.DESCRIBE, type, name);
+    /** Like {@link #isVisible}. If the list has to be complete, throws a problem that does not name the resource. */
+    public boolean includeInList(ResourceType type, String name, boolean mustBeComplete) {
+        boolean shown = isVisible(AclOperation.DESCRIBE, type, name);
         if (!shown && mustBeComplete) {
             throw new ProblemException(
                     caller.isAnonymous() ? Fault.UNAUTHENTICATED : Fault.FORBIDDEN,
@@ -162,7 +162,7 @@ public final class CallerAccess {
         return shown;
     }
 
-    /** Decides without a report; for alternatives and descriptions. */
+    /** Checks the ACLs without logging a denial. */
     public boolean mayDo(AclOperation right, Resource resource) {
         return authorizer
                 .rules()
@@ -184,7 +184,7 @@ public final class CallerAccess {
     }
 
     /** Waits until the caller keeps to a quota. An interrupt ends the wait. */
-    public void pace(QuotaKey key) {
+    public void awaitQuota(QuotaKey key) {
         for (long left = delayNanos(key); left > 0 && !Thread.currentThread().isInterrupted(); left = delayNanos(key)) {
             LockSupport.parkNanos(Math.min(left, MAX_DELAY_NANOS));
         }
@@ -205,7 +205,7 @@ public final class CallerAccess {
     }
 
     /** Counts what the request has used of a quota. */
-    public void use(QuotaKey key, double amount) {
+    public void recordUsage(QuotaKey key, double amount) {
         if (quotas.isActive()) {
             long _ = quotas.use(key, caller.login().principal().name(), NO_CLIENT_ID, amount);
         }
@@ -213,8 +213,8 @@ public final class CallerAccess {
 
     /** An anonymous caller is asked to log in. */
     public ProblemException denied(AclOperation right, Resource resource) {
-        String what = ApiNames.of(right) + " " + ApiNames.of(resource.type()) + " '" + Parameters.shown(resource.name())
-                + "'";
+        String what = ApiNames.of(right) + " " + ApiNames.of(resource.type()) + " '"
+                + Parameters.abbreviate(resource.name()) + "'";
         if (caller.isAnonymous()) {
             return new ProblemException(
                     Fault.UNAUTHENTICATED, "Log in: this operation needs the right to " + what + ".");

@@ -67,7 +67,7 @@ public final class CorsFilter implements Filter {
 
     @Override
     public void filter(FilterChain chain, RoutingRequest request, RoutingResponse response) {
-        if (!share(request.headers(), response.headers()) || !isPreflight(request)) {
+        if (!addCorsHeaders(request.headers(), response.headers()) || !isPreflight(request)) {
             chain.proceed();
             return;
         }
@@ -81,7 +81,7 @@ public final class CorsFilter implements Filter {
     }
 
     /** Adds the headers that let the calling page read a response. Returns whether its origin is allowed. */
-    boolean share(Headers request, ServerResponseHeaders response) {
+    boolean addCorsHeaders(Headers request, ServerResponseHeaders response) {
         if (origins.isEmpty()) {
             return false;
         }

@@ -31,8 +31,8 @@ public final class FaultHandlers {
 
     public void register(HttpRouting.Builder routing) {
         routing.error(NotFoundException.class, (request, response, e) -> unhandled(request, response));
-        routing.error(ProblemException.class, this::refused);
-        routing.error(HttpException.class, this::refused);
+        routing.error(ProblemException.class, this::rejected);
+        routing.error(HttpException.class, this::rejected);
         routing.error(Throwable.class, this::failed);
     }
 
@@ -48,7 +48,7 @@ public final class FaultHandlers {
         }
         List<String> methods = match.methods();
         if (methods.isEmpty() || operation.isPresent()) {
-            String detail = "No operation exists at '" + Parameters.shown(path) + "'.";
+            String detail = "No operation exists at '" + Parameters.abbreviate(path) + "'.";
             problems.send(request, response, Problem.of(Fault.NOT_FOUND, detail));
             return;
         }
@@ -58,7 +58,7 @@ public final class FaultHandlers {
             response.status(Status.NO_CONTENT_204).send();
             return;
         }
-        String detail = "This path supports " + allowed + ", not " + Parameters.shown(method) + ".";
+        String detail = "This path supports " + allowed + ", not " + Parameters.abbreviate(method) + ".";
         problems.send(request, response, Problem.of(Fault.METHOD_NOT_ALLOWED, detail));
     }
 
@@ -67,14 +67,14 @@ public final class FaultHandlers {
         return String.join(", ", methods).replace("GET", "GET, HEAD") + ", OPTIONS";
     }
 
-    private void refused(ServerRequest request, ServerResponse response, ProblemException refusal) {
-        if (refusal.isClosing()) {
+    private void rejected(ServerRequest request, ServerResponse response, ProblemException rejection) {
+        if (rejection.isClosing()) {
             ProblemWriter.close(request, response);
         }
-        problems.send(request, response, refusal.problem());
+        problems.send(request, response, rejection.problem());
     }
 
-    private void refused(ServerRequest request, ServerResponse response, HttpException e) {
+    private void rejected(ServerRequest request, ServerResponse response, HttpException e) {
         Fault fault = HttpStatusFaults.ofStatus(e.status().code());
         if (fault == Fault.INTERNAL) {
             failed(request, response, e);

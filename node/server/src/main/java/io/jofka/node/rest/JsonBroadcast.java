@@ -18,7 +18,7 @@ public final class JsonBroadcast<A> {
     private final Network net;
     private final Network.Call call;
     private final Supplier<List<Integer>> nodes;
-    private final Class<A> answerType;
+    private final Class<A> responseType;
 
     /** Created on first use. */
     private static final class Codec {
@@ -26,12 +26,13 @@ public final class JsonBroadcast<A> {
     }
 
     /** @param nodes ids of all registered nodes */
-    public JsonBroadcast(int self, Network net, Network.Call call, Supplier<List<Integer>> nodes, Class<A> answerType) {
+    public JsonBroadcast(
+            int self, Network net, Network.Call call, Supplier<List<Integer>> nodes, Class<A> responseType) {
         this.self = self;
         this.net = net;
         this.call = call;
         this.nodes = nodes;
-        this.answerType = answerType;
+        this.responseType = responseType;
     }
 
     /** Answers the other nodes. */
@@ -45,17 +46,17 @@ public final class JsonBroadcast<A> {
                 .filter(node -> node != self)
                 .map(node -> net.call(node, call, request, timeoutMs).exceptionally(_ -> new byte[0]))
                 .toList();
-        List<A> answers = new ArrayList<>();
-        answers.add(here.get());
+        List<A> responses = new ArrayList<>();
+        responses.add(here.get());
         for (CompletableFuture<byte[]> other : asked) {
-            readable(other.join()).ifPresent(answers::add);
+            readable(other.join()).ifPresent(responses::add);
         }
-        return answers;
+        return responses;
     }
 
-    private Optional<A> readable(byte[] answer) {
+    private Optional<A> readable(byte[] response) {
         try {
-            return answer.length == 0 ? Optional.empty() : Optional.ofNullable(read(answer, answerType));
+            return response.length == 0 ? Optional.empty() : Optional.ofNullable(read(response, responseType));
         } catch (JsonbException e) {
             return Optional.empty();
         }

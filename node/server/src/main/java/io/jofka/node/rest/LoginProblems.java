@@ -13,7 +13,7 @@ public final class LoginProblems {
     /** Logs the failure, too. */
     public static Problem of(AuthenticationFailure failure, String address) {
         if (failure.kind() == AuthenticationFailure.Kind.UNAVAILABLE) {
-            return explained(failure);
+            return withReason(failure);
         }
         if (failure.kind() == AuthenticationFailure.Kind.THROTTLED) {
             return Problem.of(Fault.TOO_MANY_REQUESTS, "Too many failed logins; try again in a minute.")
@@ -25,7 +25,7 @@ public final class LoginProblems {
     }
 
     /** Unlike passwords, tokens and certificates cannot be guessed: the reason is no secret. */
-    static Problem explained(AuthenticationFailure failure) {
+    static Problem withReason(AuthenticationFailure failure) {
         return Problem.of(
                 failure.kind() == AuthenticationFailure.Kind.REJECTED ? Fault.UNAUTHENTICATED : Fault.OVERLOADED,
                 "Login failed: " + failure.getMessage() + ".");

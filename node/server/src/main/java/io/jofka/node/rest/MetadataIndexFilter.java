@@ -37,23 +37,23 @@ public final class MetadataIndexFilter implements Filter {
             return;
         }
         try {
-            long index =
-                    Parameters.whole("Jofka-Min-Metadata-Index", minIndex.get().strip(), 0, Long.MAX_VALUE);
+            long index = Parameters.integer(
+                    "Jofka-Min-Metadata-Index", minIndex.get().strip(), 0, Long.MAX_VALUE);
             if (images.current().index() >= index || images.await(index, waitMs)) {
                 chain.proceed();
                 return;
             }
             String detail = "The request requires metadata index " + index + "; this node is at "
                     + images.current().index() + ".";
-            problems.refuse(request, response, Problem.of(Fault.METADATA_BEHIND, detail));
-        } catch (ProblemException refusal) {
-            problems.refuse(
+            problems.reject(request, response, Problem.of(Fault.METADATA_BEHIND, detail));
+        } catch (ProblemException rejection) {
+            problems.reject(
                     request,
                     response,
-                    Problem.of(Fault.INVALID_PARAMETER, refusal.problem().detail()));
+                    Problem.of(Fault.INVALID_PARAMETER, rejection.problem().detail()));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            problems.refuse(request, response, Problem.of(Fault.SHUTTING_DOWN));
+            problems.reject(request, response, Problem.of(Fault.SHUTTING_DOWN));
         }
     }
 }

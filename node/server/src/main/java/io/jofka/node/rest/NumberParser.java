@@ -9,7 +9,7 @@ public final class NumberParser {
     private NumberParser() {}
 
     /** Parses decimal digits with an optional minus sign; empty if the text is anything else or does not fit a long. */
-    public static OptionalLong whole(String text) {
+    public static OptionalLong parseLong(String text) {
         boolean digits = !text.isEmpty() && text.length() <= MAX_DIGITS;
         for (int i = 0; i < text.length() && digits; i++) {
             char c = text.charAt(i);

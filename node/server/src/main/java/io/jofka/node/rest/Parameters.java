@@ -19,7 +19,7 @@ import java.util.Set;
  */
 public final class Parameters {
     /** Maximum length of client text quoted in a message. */
-    private static final int SHOWN = 80;
+    private static final int MAX_QUOTED_LENGTH = 80;
 
     /** Maximum length of a value unless the operation sets its own; cursors are the longest values. */
     static final int MAX_TEXT = 65_536;
@@ -34,7 +34,8 @@ public final class Parameters {
         query.forEach((name, given) -> {
             if (!names.contains(name)) {
                 String takes = names.isEmpty() ? "it has none" : "valid parameters are " + String.join(", ", names);
-                faults.add(fault(name, "'" + shown(name) + "' is not a parameter of this operation; " + takes + "."));
+                faults.add(
+                        fault(name, "'" + abbreviate(name) + "' is not a parameter of this operation; " + takes + "."));
             } else if (given.size() != 1) {
                 faults.add(fault(name, "'" + name + "' is specified " + given.size() + " times."));
             } else {
@@ -71,7 +72,7 @@ public final class Parameters {
     }
 
     private static Problem.Pointer fault(String name, String detail) {
-        return new Problem.Pointer("?" + shown(name), Fault.INVALID_PARAMETER.name(), detail);
+        return new Problem.Pointer("?" + abbreviate(name), Fault.INVALID_PARAMETER.name(), detail);
     }
 
     public Optional<String> text(String name, int maxLength) {
@@ -99,7 +100,8 @@ public final class Parameters {
         if (!Arrays.asList(allowed).contains(value)) {
             throw ProblemException.parameter(
                     name,
-                    "'" + name + "' must be one of " + String.join(", ", allowed) + ", not '" + shown(value) + "'.");
+                    "'" + name + "' must be one of " + String.join(", ", allowed) + ", not '" + abbreviate(value)
+                            + "'.");
         }
         return value;
     }
@@ -114,32 +116,33 @@ public final class Parameters {
             case "false" -> Optional.of(false);
             default ->
                 throw ProblemException.parameter(
-                        name, "'" + name + "' must be true or false, not '" + shown(value) + "'.");
+                        name, "'" + name + "' must be true or false, not '" + abbreviate(value) + "'.");
         };
     }
 
-    public int whole(String name, int min, int max, int absent) {
-        return (int) whole(name, (long) min, (long) max, (long) absent);
+    public int integer(String name, int min, int max, int absent) {
+        return (int) integer(name, (long) min, (long) max, (long) absent);
     }
 
-    public long whole(String name, long min, long max, long absent) {
+    public long integer(String name, long min, long max, long absent) {
         String value = values.get(name);
-        return value == null ? absent : whole(name, value, min, max);
+        return value == null ? absent : integer(name, value, min, max);
     }
 
     /** Parses a whole number in plain notation; also used for path segments. */
-    public static long whole(String name, String value, long min, long max) {
-        OptionalLong number = NumberParser.whole(value);
+    public static long integer(String name, String value, long min, long max) {
+        OptionalLong number = NumberParser.parseLong(value);
         if (number.isPresent() && number.getAsLong() >= min && number.getAsLong() <= max) {
             return number.getAsLong();
         }
         throw ProblemException.parameter(
                 name,
-                "'" + name + "' must be a whole number from " + min + " to " + max + ", not '" + shown(value) + "'.");
+                "'" + name + "' must be a whole number from " + min + " to " + max + ", not '" + abbreviate(value)
+                        + "'.");
     }
 
     /** Shortens client text so that a message can quote it. */
-    public static String shown(String text) {
-        return text.length() <= SHOWN ? text : text.substring(0, SHOWN) + "...";
+    public static String abbreviate(String text) {
+        return text.length() <= MAX_QUOTED_LENGTH ? text : text.substring(0, MAX_QUOTED_LENGTH) + "...";
     }
 }

@@ -41,7 +41,7 @@ public final class ProblemException extends RuntimeException {
     public static <T> T valueOrThrow(Outcome<T> outcome) {
         return switch (outcome) {
             case Outcome.Ok<T>(T value) -> value;
-            case Outcome.Refused<T>(Fault fault, String detail, String pointer) -> {
+            case Outcome.Rejected<T>(Fault fault, String detail, String pointer) -> {
                 Problem problem = Problem.of(fault, detail.isEmpty() || detail.endsWith(".") ? detail : detail + ".");
                 throw new ProblemException(pointer.isEmpty() ? problem : problem.at(pointer));
             }

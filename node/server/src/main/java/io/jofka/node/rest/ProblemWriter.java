@@ -50,7 +50,7 @@ public final class ProblemWriter {
         String path = request.prologue().uriPath().rawPath();
         if (RegistryProtocol.root(path).isPresent()) {
             int status = problem.fault().status();
-            RegistryProtocol.refuse(request, response, status, status, problem.detail());
+            RegistryProtocol.reject(request, response, status, status, problem.detail());
         } else {
             response.send(bytes(problem, path, requestId));
         }
@@ -60,7 +60,7 @@ public final class ProblemWriter {
      * Answers from a filter instead of calling the next handler. The web server completes only the responses of
      * handlers; without the explicit commit, a response that could be a stream would end incomplete.
      */
-    public void refuse(RoutingRequest request, RoutingResponse response, Problem problem) {
+    public void reject(RoutingRequest request, RoutingResponse response, Problem problem) {
         send(request, response, problem);
         response.commit();
     }

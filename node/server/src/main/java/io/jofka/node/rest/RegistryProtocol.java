@@ -30,7 +30,7 @@ public final class RegistryProtocol {
         return Optional.empty();
     }
 
-    public static void refuse(ServerRequest request, ServerResponse response, int status, int code, String message) {
+    public static void reject(ServerRequest request, ServerResponse response, int status, int code, String message) {
         if (status == 503) {
             response.header(HeaderNames.RETRY_AFTER, "1");
         }

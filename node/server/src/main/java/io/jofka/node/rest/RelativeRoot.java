@@ -20,7 +20,7 @@ public final class RelativeRoot {
     private RelativeRoot() {}
 
     /** Records that the trailing slash was removed from the address; the browser still resolves links against it. */
-    static void slashTaken(RoutingRequest request) {
+    static void markSlashRemoved(RoutingRequest request) {
         request.header(SLASH);
     }
 
@@ -31,10 +31,10 @@ public final class RelativeRoot {
         if (PATH.matcher(path).matches()) {
             return path + "/";
         }
-        int folders = request.headers().contains(SLASH) ? 0 : -1;
+        int directories = request.headers().contains(SLASH) ? 0 : -1;
         for (char c : request.prologue().uriPath().rawPath().toCharArray()) {
-            folders += c == '/' ? 1 : 0;
+            directories += c == '/' ? 1 : 0;
         }
-        return folders <= 0 ? "./" : "../".repeat(folders);
+        return directories <= 0 ? "./" : "../".repeat(directories);
     }
 }

@@ -37,7 +37,7 @@ public final class RequestFilter implements Filter {
         Optional<Problem> fault =
                 AddressValidator.fault(path, request.prologue().query().rawValue());
         if (fault.isPresent()) {
-            problems.refuse(request, response, fault.get());
+            problems.reject(request, response, fault.get());
             return;
         }
         if (path.indexOf(';') >= 0) {
@@ -45,7 +45,7 @@ public final class RequestFilter implements Filter {
             request.prologue(request.prologue().withUriPath(UriPath.create(path)));
         }
         if (path.length() > 1 && path.endsWith("/")) {
-            RelativeRoot.slashTaken(request);
+            RelativeRoot.markSlashRemoved(request);
             String trimmed = path.substring(0, path.length() - 1);
             request.prologue(request.prologue().withUriPath(UriPath.create(trimmed)));
         }

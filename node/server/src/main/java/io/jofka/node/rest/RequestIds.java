@@ -63,7 +63,7 @@ public final class RequestIds {
 
     /** The client's id, or a new one. Does not store it. */
     String fromHeaders(Headers headers) {
-        return headers.first(X_REQUEST_ID).filter(RequestIds::isSane).orElseGet(this::next);
+        return headers.first(X_REQUEST_ID).filter(RequestIds::isValidId).orElseGet(this::next);
     }
 
     private String next() {
@@ -73,7 +73,7 @@ public final class RequestIds {
         return HexFormat.of().toHexDigits(z ^ (z >>> 31));
     }
 
-    static boolean isSane(String id) {
+    static boolean isValidId(String id) {
         if (id.isEmpty() || id.length() > MAX_LENGTH) {
             return false;
         }

@@ -36,13 +36,13 @@ public final class SessionCookies {
     }
 
     /** The value of {@code Set-Cookie} that stores a session. */
-    public String storing(ServerRequest request, String session) {
+    public String setCookieValue(ServerRequest request, String session) {
         return name(request) + "=" + session + ATTRIBUTES + (isSecure(request) ? "; Secure" : "");
     }
 
     /** The value of {@code Set-Cookie} that removes the session. */
-    public String removing(ServerRequest request) {
-        return storing(request, "") + "; Max-Age=0";
+    public String clearCookieValue(ServerRequest request) {
+        return setCookieValue(request, "") + "; Max-Age=0";
     }
 
     /**

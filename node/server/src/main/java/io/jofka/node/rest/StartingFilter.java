@@ -44,7 +44,7 @@ public final class StartingFilter implements Filter {
             await();
             chain.proceed();
         } else {
-            problems.refuse(request, response, Problem.of(Fault.STARTING));
+            problems.reject(request, response, Problem.of(Fault.STARTING));
         }
     }
 

@@ -31,10 +31,10 @@ public final class TopicLookup {
                 .orElseThrow(() -> current
                         ? new ProblemException(
                                 Fault.UNKNOWN_TOPIC_OR_PARTITION,
-                                "Topic '" + Parameters.shown(name) + "' does not exist.")
+                                "Topic '" + Parameters.abbreviate(name) + "' does not exist.")
                         : new ProblemException(
                                 Fault.METADATA_BEHIND,
-                                "This node does not know topic '" + Parameters.shown(name)
+                                "This node does not know topic '" + Parameters.abbreviate(name)
                                         + "', and no active controller has confirmed that it does not exist."));
     }
 

@@ -56,7 +56,7 @@ public final class TransportFaults implements DirectHandler {
         Fault fault = fault(defaultStatus, message);
         String requestId = requestIds.fromHeaders(request.headers());
         responseHeaders.set(RequestIds.X_REQUEST_ID, requestId);
-        cors.share(request.headers(), responseHeaders);
+        cors.addCorsHeaders(request.headers(), responseHeaders);
         Problem problem = Problem.of(fault);
         if (problem.retryAfterSeconds() > 0) {
             responseHeaders.set(HeaderNames.RETRY_AFTER, Integer.toString(problem.retryAfterSeconds()));
@@ -74,7 +74,7 @@ public final class TransportFaults implements DirectHandler {
                 .entity(
                         registry
                                 ? RegistryProtocol.error(fault.status(), problem.detail())
-                                : problems.bytes(problem, Parameters.shown(path), requestId))
+                                : problems.bytes(problem, Parameters.abbreviate(path), requestId))
                 .build();
     }
 }

@@ -44,7 +44,7 @@ public final class TrustedProxies implements Filter {
                     request.remotePeer().host(),
                     String.join(",", request.headers().get(FORWARDED_FOR).allValues()));
             if (client.isEmpty()) {
-                problems.refuse(
+                problems.reject(
                         request,
                         response,
                         Problem.of(Fault.MALFORMED_REQUEST, "X-Forwarded-For must list IP addresses."));

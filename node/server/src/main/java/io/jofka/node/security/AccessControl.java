@@ -1,4 +1,4 @@
 package io.jofka.node.security;
 
-/** Who callers are, and what they may do. */
+/** Authentication, authorization and quotas. */
 public record AccessControl(Authenticator authenticator, Authorizer authorizer, ClientQuotas quotas) {}

@@ -8,7 +8,7 @@ import java.util.Set;
  * What the settings of a node say about access.
  *
  * @param loginRequired whether all clients must log in
- * @param enforcement the least that happens with requests that the ACLs deny
+ * @param enforcement the minimum level of ACL enforcement; the cluster may set a stricter one
  * @param superUsers principals that may do everything, such as {@code User:admin}
  * @param allowIfNoAcl whether everyone may use a resource that no ACL names
  * @param allowAnonymous whether "everyone" includes callers without a login
@@ -24,7 +24,7 @@ public record AccessPolicy(
 
     /** What happens with requests that the ACLs deny. Sorted from lax to strict. */
     public enum Enforcement {
-        /** ACLs are of no importance. */
+        /** ACLs are ignored. */
         NONE,
         /** Denials are reported, but the requests are served. */
         OBSERVE,

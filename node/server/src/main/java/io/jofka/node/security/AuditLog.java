@@ -37,7 +37,7 @@ public final class AuditLog {
     private final BooleanSupplier isWanted;
     private final Consumer<String> lines;
     private final JsonFactory json = new JsonFactory();
-    private final LongAdder leftOut = new LongAdder();
+    private final LongAdder dropped = new LongAdder();
 
     /** Guarded by this. */
     private long sinceNanos;
@@ -55,7 +55,7 @@ public final class AuditLog {
         this.isWanted = isWanted;
         this.lines = lines;
         this.sinceNanos = clock.nanos();
-        FunctionCounter.builder("jofka.audit.dropped", leftOut, LongAdder::sum)
+        FunctionCounter.builder("jofka.audit.dropped", dropped, LongAdder::sum)
                 .description("Logins and denials that the audit log left out because there were too many")
                 .register(metrics);
     }
@@ -71,7 +71,7 @@ public final class AuditLog {
             if (!attempt.failure().isEmpty()) {
                 line.put("reason", attempt.failure());
             }
-            writeSome(line);
+            writeRateLimited(line);
         }
     }
 
@@ -86,15 +86,15 @@ public final class AuditLog {
             line.put("acl", matched.acl().toString());
         }
         line.put("count", count);
-        writeSome(line);
+        writeRateLimited(line);
     }
 
-    /** Never left out. */
+    /** Changes are exempt from the rate limit. */
     public void changed(ClientChange change) {
         if (isWanted.getAsBoolean()) {
             Map<String, Object> line = line("change");
             client(line, change.author().caller());
-            line.put("face", change.author().face());
+            line.put("face", change.author().protocol());
             line.put("operation", change.operation());
             line.put("resource", change.resource());
             if (!change.details().isEmpty()) {
@@ -118,12 +118,12 @@ public final class AuditLog {
         return line;
     }
 
-    private void writeSome(Map<String, Object> line) {
+    private void writeRateLimited(Map<String, Object> line) {
         flush();
         synchronized (this) {
             if (written >= LINES_PER_SECOND) {
                 skipped++;
-                leftOut.increment();
+                dropped.increment();
                 return;
             }
             written++;

@@ -34,8 +34,8 @@ public final class AuditedOffsets implements OffsetService {
                 "partition " + name(partition, images),
                 "before=" + beforeOffset,
                 service.deleteRecords(partition, beforeOffset),
-                result -> result instanceof Outcome.Refused<Long> refused
-                        ? Optional.of(refused.fault())
+                result -> result instanceof Outcome.Rejected<Long> rejected
+                        ? Optional.of(rejected.fault())
                         : Optional.empty());
     }
 

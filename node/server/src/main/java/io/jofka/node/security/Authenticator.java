@@ -25,7 +25,7 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Verifies passwords for all faces of the node. Checking one takes milliseconds of computing on purpose, so good results
+ * Verifies passwords for REST and Kafka clients. Checking one takes milliseconds of computing on purpose, so good results
  * are remembered for some minutes, and few are computed at a time. Thread-safe.
  */
 public final class Authenticator {
@@ -37,36 +37,36 @@ public final class Authenticator {
     private static final long COMPUTE_WAIT_S = 10;
 
     private final Supplier<UserTable> users;
-    private final Attestations others;
+    private final ExternalAuthentication external;
     private final Clock clock;
     private final RandomSource random;
     private final LoginLimit limit;
-    private final RecentReports<LoginAttempt> reported;
+    private final ReportDeduplicator<LoginAttempt> reported;
     private volatile Consumer<LoginAttempt> attempts = _ -> {};
     private final SecretKeySpec key;
-    private final Semaphore computing =
+    private final Semaphore hashPermits =
             new Semaphore(Math.max(1, Runtime.getRuntime().availableProcessors() / 2), true);
 
     /** Good passwords by fingerprint. */
-    private final RecentValues<String, ScramCredential> known;
+    private final ExpiringCache<String, ScramCredential> passwordCache;
 
-    private final RecentValues<String, Login> delegated;
+    private final ExpiringCache<String, Login> delegated;
 
     /** Accepts passwords only. */
     public Authenticator(Supplier<UserTable> users, Clock clock, RandomSource random) {
-        this(users, Attestations.NONE, clock, random);
+        this(users, ExternalAuthentication.NONE, clock, random);
     }
 
-    /** @param others tokens and certificates that others have issued */
-    public Authenticator(Supplier<UserTable> users, Attestations others, Clock clock, RandomSource random) {
+    /** @param external tokens and certificates that others have issued */
+    public Authenticator(Supplier<UserTable> users, ExternalAuthentication external, Clock clock, RandomSource random) {
         this.users = users;
-        this.others = others;
+        this.external = external;
         this.clock = clock;
         this.random = random;
         this.limit = new LoginLimit(clock);
-        this.known = new RecentValues<>(clock, Duration.ofMinutes(10), MAX_KNOWN);
-        this.delegated = new RecentValues<>(clock, Duration.ofHours(2), MAX_DELEGATIONS);
-        this.reported = new RecentReports<>(clock);
+        this.passwordCache = new ExpiringCache<>(clock, Duration.ofMinutes(10), MAX_KNOWN);
+        this.delegated = new ExpiringCache<>(clock, Duration.ofHours(2), MAX_DELEGATIONS);
+        this.reported = new ReportDeduplicator<>(clock);
         this.key = new SecretKeySpec(bytes(KEY_BYTES), "HmacSHA256");
     }
 
@@ -81,7 +81,7 @@ public final class Authenticator {
 
     /** Whether nobody could log in. */
     public boolean hasNoUsers() {
-        return others.equals(Attestations.NONE) && users.get().isEmpty();
+        return external.equals(ExternalAuthentication.NONE) && users.get().isEmpty();
     }
 
     /** Begins a login with SCRAM. */
@@ -92,7 +92,7 @@ public final class Authenticator {
     /** Takes the first message of a SCRAM login and returns the challenge. */
     public byte[] challenge(ScramServer login, byte[] message, String address) throws AuthenticationFailure {
         try {
-            return login.first(message);
+            return login.handleClientFirst(message);
         } catch (AuthenticationFailure failure) {
             report(new LoginAttempt("", login.mechanism().text(), address, String.valueOf(failure.getMessage())));
             throw failure;
@@ -104,42 +104,44 @@ public final class Authenticator {
         limit.admit(login.user(), address);
         byte[] signature;
         try {
-            signature = login.last(message);
+            signature = login.handleClientFinal(message);
         } catch (AuthenticationFailure failure) {
             report(new LoginAttempt(
                     login.user(), login.mechanism().text(), address, String.valueOf(failure.getMessage())));
-            limit.checked(login.user(), address, false);
+            limit.recordAttempt(login.user(), address, false);
             throw failure;
         }
-        limit.checked(login.user(), address, true);
+        limit.recordAttempt(login.user(), address, true);
         report(new LoginAttempt(login.user(), login.mechanism().text(), address, ""));
         return signature;
     }
 
     /** Logs in with a password.
      *
-     * @param mechanism of the face, for example Basic
+     * @param mechanism the authentication scheme, for example Basic
      * @param address of the client, without a port; after some failures it has to wait
      */
     public Login password(String user, String password, String mechanism, String address) throws AuthenticationFailure {
         limit.admit(user, address);
         UserTable current = users.get();
         String fingerprint = fingerprint(user, password);
-        Optional<ScramCredential> remembered = known.get(fingerprint)
+        Optional<ScramCredential> remembered = passwordCache
+                .get(fingerprint)
                 .filter(good -> current.credential(user, good.mechanism()).equals(Optional.of(good)));
-        Optional<ScramCredential> credential = remembered.isPresent() ? remembered : compute(current, user, password);
+        Optional<ScramCredential> credential =
+                remembered.isPresent() ? remembered : verifyPassword(current, user, password);
         if (credential.isEmpty()) {
             report(new LoginAttempt(user, mechanism, address, "unknown user or wrong password"));
-            limit.checked(user, address, false);
+            limit.recordAttempt(user, address, false);
             throw new AuthenticationFailure("user '" + user + "' is unknown or has another password");
         }
-        limit.checked(user, address, true);
+        limit.recordAttempt(user, address, true);
         LoginAttempt attempt = new LoginAttempt(user, mechanism, address, "");
         if (reported.add(attempt) || remembered.isEmpty()) {
             report(attempt);
         }
         if (remembered.isEmpty()) {
-            known.put(fingerprint, credential.get());
+            passwordCache.put(fingerprint, credential.get());
         }
         return Login.of(user, mechanism, credential.get());
     }
@@ -162,7 +164,7 @@ public final class Authenticator {
     }
 
     public boolean acceptsTokens() {
-        return others.tokens().isPresent();
+        return external.tokens().isPresent();
     }
 
     /**
@@ -195,10 +197,10 @@ public final class Authenticator {
                     .filter(this::isValid)
                     .orElseThrow(() -> new AuthenticationFailure("the token has expired"));
         }
-        if (others.tokens().isEmpty()) {
+        if (external.tokens().isEmpty()) {
             throw new AuthenticationFailure("the node accepts no tokens: jofka.oauth.issuer is not set");
         }
-        Login login = others.tokens().get().login(token, mechanism);
+        Login login = external.tokens().get().login(token, mechanism);
         if (!isValid(login)) {
             throw new AuthenticationFailure("the token has expired");
         }
@@ -207,12 +209,12 @@ public final class Authenticator {
 
     /** Logs in with a certificate that the TLS handshake has verified; empty if certificates do not name users. */
     public Optional<Login> certificate(X509Certificate certificate, String address) throws AuthenticationFailure {
-        if (others.names().isEmpty()) {
+        if (external.names().isEmpty()) {
             return Optional.empty();
         }
         Login login = Login.until(
                 certificate.getNotAfter().toInstant().toEpochMilli(),
-                others.names().get().of(certificate.getSubjectX500Principal().getName()),
+                external.names().get().of(certificate.getSubjectX500Principal().getName()),
                 "Certificate",
                 List.of());
         reportOnce(login, address);
@@ -220,11 +222,11 @@ public final class Authenticator {
     }
 
     /** Takes as long for a user that does not exist. */
-    private Optional<ScramCredential> compute(UserTable current, String user, String password)
+    private Optional<ScramCredential> verifyPassword(UserTable current, String user, String password)
             throws AuthenticationFailure {
         boolean free = false;
         try {
-            free = computing.tryAcquire(COMPUTE_WAIT_S, TimeUnit.SECONDS);
+            free = hashPermits.tryAcquire(COMPUTE_WAIT_S, TimeUnit.SECONDS);
             if (!free) {
                 throw new AuthenticationFailure(
                         "too many logins at the same time", AuthenticationFailure.Kind.UNAVAILABLE);
@@ -243,7 +245,7 @@ public final class Authenticator {
             throw new AuthenticationFailure("the node is shutting down", AuthenticationFailure.Kind.UNAVAILABLE);
         } finally {
             if (free) {
-                computing.release();
+                hashPermits.release();
             }
         }
     }

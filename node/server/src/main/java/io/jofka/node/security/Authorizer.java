@@ -94,7 +94,7 @@ public final class Authorizer {
     }
 
     /** A pattern for topic names that matches only what the caller may describe. */
-    public String scoped(Caller caller, String pattern) {
+    public String restrictPattern(Caller caller, String pattern) {
         return pattern.isEmpty() || isSuperUser(caller) || enforcement() != Enforcement.ENFORCE
                 ? pattern
                 : new TopicScope(

@@ -31,6 +31,6 @@ public record ChangeAudit(Consumer<ClientChange> log) {
     }
 
     public static Optional<Fault> fault(Outcome<?> outcome) {
-        return outcome instanceof Outcome.Refused<?> refused ? Optional.of(refused.fault()) : Optional.empty();
+        return outcome instanceof Outcome.Rejected<?> rejected ? Optional.of(rejected.fault()) : Optional.empty();
     }
 }

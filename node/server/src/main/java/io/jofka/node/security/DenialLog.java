@@ -26,13 +26,13 @@ public final class DenialLog implements Consumer<AccessDenial> {
     private final ObjIntConsumer<AccessDenial> audit;
 
     /** The most recent one last. Guarded by this. */
-    private final Map<AccessDenial, Folded> folded = new LinkedHashMap<>();
+    private final Map<AccessDenial, DenialCount> counts = new LinkedHashMap<>();
 
     private long secondSinceNanos;
     private int lines;
 
     /** @param unreported how often it happened since it was logged at {@code loggedNanos} */
-    private record Folded(int count, long lastMs, long loggedNanos, int unreported) {}
+    private record DenialCount(int count, long lastMs, long loggedNanos, int unreported) {}
 
     /**
      * Equal denials.
@@ -66,7 +66,7 @@ public final class DenialLog implements Consumer<AccessDenial> {
         if (count > 0) {
             audit.accept(denial, count);
         }
-        if (count > 0 && hasLine(clock.nanos())) {
+        if (count > 0 && tryAcquireLogPermit(clock.nanos())) {
             LOGGER.log(
                     System.Logger.Level.WARNING,
                     count == 1 ? denial.toString() : denial + ", " + count + " times since the last message");
@@ -76,18 +76,18 @@ public final class DenialLog implements Consumer<AccessDenial> {
     /** Returns how many denials the next line is about; 0 if there is none to write. */
     private synchronized int count(AccessDenial denial) {
         long now = clock.nanos();
-        Folded last = folded.remove(denial);
+        DenialCount last = counts.remove(denial);
         int unreported = last == null ? 1 : last.unreported() + 1;
         boolean due = last == null || now - last.loggedNanos() >= PERIOD_NANOS;
-        folded.put(
+        counts.put(
                 denial,
-                new Folded(
+                new DenialCount(
                         last == null ? 1 : last.count() + 1,
                         clock.wallMs(),
                         due || last == null ? now : last.loggedNanos(),
                         due ? 0 : unreported));
-        if (folded.size() > MAX_KINDS) {
-            Iterator<AccessDenial> oldest = folded.keySet().iterator();
+        if (counts.size() > MAX_KINDS) {
+            Iterator<AccessDenial> oldest = counts.keySet().iterator();
             oldest.next();
             oldest.remove();
         }
@@ -95,7 +95,7 @@ public final class DenialLog implements Consumer<AccessDenial> {
     }
 
     /** A client that asks for many names must not fill the disk. The audit log has a limit of its own. */
-    private synchronized boolean hasLine(long now) {
+    private synchronized boolean tryAcquireLogPermit(long now) {
         if (now - secondSinceNanos >= SECOND_NANOS) {
             secondSinceNanos = now;
             lines = 0;
@@ -106,7 +106,7 @@ public final class DenialLog implements Consumer<AccessDenial> {
     /** The last denials, the most recent one first. */
     public synchronized List<Recent> recent() {
         List<Recent> all = new ArrayList<>();
-        folded.forEach((denial, last) -> all.addFirst(new Recent(denial, last.count(), last.lastMs())));
+        counts.forEach((denial, last) -> all.addFirst(new Recent(denial, last.count(), last.lastMs())));
         return all;
     }
 }

@@ -18,9 +18,9 @@ final class LoginLimit {
     private static final int MAX_ENTRIES = 20_000;
     private static final Duration WINDOW = Duration.ofMinutes(1);
 
-    private final RecentValues<Source, AtomicInteger> ofUsers;
-    private final RecentValues<String, AtomicInteger> ofAddresses;
-    private final RecentValues<Source, Boolean> known;
+    private final ExpiringCache<Source, AtomicInteger> ofUsers;
+    private final ExpiringCache<String, AtomicInteger> ofAddresses;
+    private final ExpiringCache<Source, Boolean> known;
 
     private record Source(String user, String address) {
         Source {
@@ -29,16 +29,16 @@ final class LoginLimit {
     }
 
     LoginLimit(Clock clock) {
-        ofUsers = new RecentValues<>(clock, WINDOW, MAX_ENTRIES);
-        ofAddresses = new RecentValues<>(clock, WINDOW, MAX_ENTRIES);
-        known = new RecentValues<>(clock, Duration.ofDays(1), MAX_ENTRIES);
+        ofUsers = new ExpiringCache<>(clock, WINDOW, MAX_ENTRIES);
+        ofAddresses = new ExpiringCache<>(clock, WINDOW, MAX_ENTRIES);
+        known = new ExpiringCache<>(clock, Duration.ofDays(1), MAX_ENTRIES);
     }
 
     /** Refuses an attempt whose password need not be checked. */
     synchronized void admit(String user, String address) throws AuthenticationFailure {
         Source source = new Source(user, address);
         if (known.get(source).isPresent() ? count(ofUsers, source) >= PER_KNOWN_USER : isReached(source)) {
-            throw refusal(address);
+            throw rejection(address);
         }
     }
 
@@ -46,7 +46,7 @@ final class LoginLimit {
      * Counts the result of a check. Throws if the caller must not learn it: attempts that were admitted at the same
      * time count one after another.
      */
-    synchronized void checked(String user, String address, boolean isRight) throws AuthenticationFailure {
+    synchronized void recordAttempt(String user, String address, boolean isRight) throws AuthenticationFailure {
         admit(user, address);
         Source source = new Source(user, address);
         if (isRight) {
@@ -56,7 +56,7 @@ final class LoginLimit {
         boolean wasReached = isReached(source);
         ofUsers.getOrPut(source, new AtomicInteger()).incrementAndGet();
         if (wasReached) {
-            throw refusal(address);
+            throw rejection(address);
         }
         ofAddresses.getOrPut(address, new AtomicInteger()).incrementAndGet();
     }
@@ -65,11 +65,11 @@ final class LoginLimit {
         return count(ofUsers, source) >= PER_USER || count(ofAddresses, source.address()) >= PER_ADDRESS;
     }
 
-    private static <K> int count(RecentValues<K, AtomicInteger> failures, K key) {
+    private static <K> int count(ExpiringCache<K, AtomicInteger> failures, K key) {
         return failures.get(key).map(AtomicInteger::get).orElse(0);
     }
 
-    private static AuthenticationFailure refusal(String address) {
+    private static AuthenticationFailure rejection(String address) {
         return new AuthenticationFailure(
                 "too many failed logins from " + address, AuthenticationFailure.Kind.THROTTLED);
     }

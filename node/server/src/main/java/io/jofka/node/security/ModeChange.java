@@ -5,7 +5,7 @@ import java.util.Collection;
 
 /** Protects the configuration that enforces ACLs: whoever changes it must not lock everybody out. */
 public final class ModeChange {
-    public static final String REFUSAL = "Only a super user can change " + NodeConfigKeys.SECURITY_MODE
+    public static final String REJECTION = "Only a super user can change " + NodeConfigKeys.SECURITY_MODE
             + ": set jofka.security.super-users on the nodes, and log in as one of them";
 
     private ModeChange() {}

@@ -83,7 +83,7 @@ public final class Sessions {
         publish(PUBLISH_MS);
         String credential = users.get()
                 .fingerprint(login.credential().orElseThrow(() -> new IllegalArgumentException("no password")));
-        return signed(SessionTicket.begin(
+        return sign(SessionTicket.begin(
                 login.principal().name(),
                 credential,
                 clock.wallMs(),
@@ -97,7 +97,7 @@ public final class Sessions {
         SessionTicket ticket = SessionTicket.parse(text.substring(0, Math.max(0, end)))
                 .orElseThrow(() -> new AuthenticationFailure("the session is malformed"));
         long nowMs = clock.wallMs();
-        if (ticket.isOver(nowMs)) {
+        if (ticket.isExpired(nowMs)) {
             throw new AuthenticationFailure("the session of '" + ticket.user() + "' has expired");
         }
         Optional<Login> login = login(ticket, text, end);
@@ -125,7 +125,7 @@ public final class Sessions {
         if (ticket.node() == node && !keys.contains(publicKey)) {
             keys.add(publicKey);
         }
-        if (keys.reversed().stream().noneMatch(one -> isSigned(one, text, end))) {
+        if (keys.reversed().stream().noneMatch(one -> hasValidSignature(one, text, end))) {
             return Optional.empty();
         }
         UserTable known = users.get();
@@ -137,15 +137,14 @@ public final class Sessions {
                         MECHANISM,
                         Optional.of(credential),
                         List.of(),
-                        ticket.beganMs() + SessionTicket.LONGEST_MS));
+                        ticket.beganMs() + SessionTicket.MAX_LIFETIME_MS));
     }
 
     /** Other nodes could not check a signature of this node before they know its key. */
     private Optional<String> renewed(SessionTicket ticket, long nowMs) {
         publish(ticket.endsMs() - nowMs < SessionTicket.IDLE_MS / 2 ? LAG_MS : 0);
         return isPublished() || ticket.node() == node
-                ? Optional.of(
-                        signed(ticket.renewed(nowMs, node, images.current().index())))
+                ? Optional.of(sign(ticket.renewed(nowMs, node, images.current().index())))
                 : Optional.empty();
     }
 
@@ -153,7 +152,7 @@ public final class Sessions {
         return images.current().access().sessionKeys().of(node).contains(publicKey);
     }
 
-    /** Stores the key in the metadata unless it is there. Waits so long for it, and then goes on without. */
+    /** Stores the key in the metadata unless it is there. Returns after the timeout even if it is not stored. */
     private void publish(int waitMs) {
         if (!isPublished()) {
             try {
@@ -171,19 +170,19 @@ public final class Sessions {
     /** Returns the attempt that is under way, if there is one. */
     private synchronized CompletableFuture<?> submitKey() {
         if (submitted.isDone()) {
-            submitted = admin.addSessionKey(node, publicKey, PUBLISH_MS).thenAccept(answer -> {
-                if (answer.outcomes().getFirst() instanceof Outcome.Refused<Integer> refused) {
+            submitted = admin.addSessionKey(node, publicKey, PUBLISH_MS).thenAccept(response -> {
+                if (response.outcomes().getFirst() instanceof Outcome.Rejected<Integer> rejected) {
                     LOGGER.log(
                             System.Logger.Level.WARNING,
                             "other nodes do not accept the sessions of this node: {0}",
-                            refused.detail());
+                            rejected.detail());
                 }
             });
         }
         return submitted;
     }
 
-    private static boolean isSigned(String publicKey, String text, int end) {
+    private static boolean hasValidSignature(String publicKey, String text, int end) {
         try {
             Signature signature = Signature.getInstance(ALGORITHM);
             signature.initVerify(KeyFactory.getInstance(ALGORITHM)
@@ -195,7 +194,7 @@ public final class Sessions {
         }
     }
 
-    private String signed(SessionTicket ticket) {
+    private String sign(SessionTicket ticket) {
         String text = ticket.text();
         try {
             Signature signature = Signature.getInstance(ALGORITHM);

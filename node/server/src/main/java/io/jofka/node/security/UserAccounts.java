@@ -4,7 +4,7 @@ import io.jofka.node.access.ScramCredential;
 import io.jofka.node.access.ScramMechanism;
 import io.jofka.node.access.UserTable;
 import io.jofka.node.common.RandomSource;
-import io.jofka.node.controller.TopicAdmin.Answer;
+import io.jofka.node.controller.TopicAdmin.AdminResult;
 import io.jofka.node.controller.UserAdmin;
 import io.jofka.node.metadata.MetadataCommand.UserChange;
 import java.nio.ByteBuffer;
@@ -32,12 +32,13 @@ public final class UserAccounts {
     }
 
     /** Changes single credentials, as Kafka's protocol does. */
-    public CompletableFuture<Answer<String>> alter(List<UserChange> changes, int timeoutMs) {
+    public CompletableFuture<AdminResult<String>> alter(List<UserChange> changes, int timeoutMs) {
         return admin.alter(changes, timeoutMs);
     }
 
     /** Creates a user or sets the password, for all mechanisms. */
-    public CompletableFuture<Answer<String>> setPassword(String user, String password, int iterations, int timeoutMs) {
+    public CompletableFuture<AdminResult<String>> setPassword(
+            String user, String password, int iterations, int timeoutMs) {
         return admin.alter(List.of(new UserChange(user, credentials(password, iterations), List.of())), timeoutMs);
     }
 
@@ -51,7 +52,7 @@ public final class UserAccounts {
     }
 
     /** Deletes an existing user. */
-    public CompletableFuture<Answer<String>> delete(String user, int timeoutMs) {
+    public CompletableFuture<AdminResult<String>> delete(String user, int timeoutMs) {
         List<ScramMechanism> all = List.copyOf(users().credentials(user).keySet());
         return admin.alter(List.of(new UserChange(user, List.of(), all)), timeoutMs);
     }

@@ -65,7 +65,7 @@ public final class Settings {
     }
 
     /** These settings with other values for some keys. */
-    public Settings replacing(Map<String, String> others) {
+    public Settings withOverrides(Map<String, String> others) {
         Map<String, String> merged = new HashMap<>(values);
         merged.putAll(others);
         Map<String, Supplier<String>> files = new HashMap<>(valueFiles);
@@ -114,7 +114,7 @@ public final class Settings {
     }
 
     /** The value for logs and listings: without secrets, even in a URL. */
-    public String shown(String key) {
+    public String redacted(String key) {
         String value = text(key);
         return setting(key).kind() == Setting.Kind.SECRET && !value.isEmpty()
                 ? "***"
@@ -143,7 +143,7 @@ public final class Settings {
     public List<String> changed() {
         Stream<String> own = table.stream()
                 .filter(setting -> !setting.defaultValue().equals(text(setting.key())))
-                .map(setting -> setting.key() + "=" + shown(setting.key()) + origin(setting.key()));
+                .map(setting -> setting.key() + "=" + redacted(setting.key()) + origin(setting.key()));
         Stream<String> defaults = brokerConfigs.entrySet().stream()
                 .map(entry -> entry + origin(entry.getKey()))
                 .sorted();

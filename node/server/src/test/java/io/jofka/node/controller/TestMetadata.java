@@ -43,8 +43,8 @@ public final class TestMetadata {
                 cluster,
                 quorum,
                 access,
-                (_, _, _, _) -> CompletableFuture.completedFuture(new TopicAdmin.Answer<>(
-                        0, List.of(Outcome.refused(Fault.FEATURE_OFF, "The test has no tables.")))),
+                (_, _, _, _) -> CompletableFuture.completedFuture(new TopicAdmin.AdminResult<>(
+                        0, List.of(Outcome.rejected(Fault.FEATURE_OFF, "The test has no tables.")))),
                 unused(RemoteCommits.class),
                 unused(RestoreSteps.class),
                 new MetadataHistory());

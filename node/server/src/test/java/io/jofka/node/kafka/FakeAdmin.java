@@ -11,7 +11,7 @@ import io.jofka.node.controller.TopicAdmin;
 import io.jofka.node.metadata.MetadataCommand;
 import io.jofka.node.metadata.MetadataCommand.CreatedTopic;
 import io.jofka.node.metadata.MetadataCommand.ElectLeaders.Election;
-import io.jofka.node.metadata.MetadataCommand.Growth;
+import io.jofka.node.metadata.MetadataCommand.PartitionIncrease;
 import io.jofka.node.metadata.MetadataCommand.RemovedTopic;
 import io.jofka.node.metadata.MetadataCommand.TopicKey;
 import io.jofka.node.metadata.TopicImage;
@@ -39,28 +39,28 @@ public final class FakeAdmin implements TopicAdmin, ClusterAdmin, ProducerIds, R
         this.cluster = cluster;
     }
 
-    private static <I, T> CompletableFuture<Answer<T>> each(List<I> items, Function<I, Outcome<T>> step) {
+    private static <I, T> CompletableFuture<AdminResult<T>> each(List<I> items, Function<I, Outcome<T>> step) {
         return CompletableFuture.completedFuture(
-                new Answer<>(1, items.stream().map(step).toList()));
+                new AdminResult<>(1, items.stream().map(step).toList()));
     }
 
-    private static <T> Outcome<T> refused(Fault fault) {
-        return new Outcome.Refused<>(fault, "refused by the test: " + fault, "/name");
+    private static <T> Outcome<T> rejected(Fault fault) {
+        return new Outcome.Rejected<>(fault, "refused by the test: " + fault, "/name");
     }
 
     @Override
-    public CompletableFuture<Answer<CreatedTopic>> createTopics(
+    public CompletableFuture<AdminResult<CreatedTopic>> createTopics(
             List<TopicSpec> topics, boolean validateOnly, int timeoutMs) {
         return each(topics, spec -> {
             if (cluster.current().topic(spec.name()).isPresent()) {
-                return refused(Fault.TOPIC_ALREADY_EXISTS);
+                return rejected(Fault.TOPIC_ALREADY_EXISTS);
             }
             if (spec.configs().containsKey("no.such.config")) {
-                return refused(Fault.INVALID_CONFIG);
+                return rejected(Fault.INVALID_CONFIG);
             }
             int partitions = spec.partitions() > 0 ? spec.partitions() : 1;
             if (partitions > 1000) {
-                return refused(Fault.POLICY_VIOLATION);
+                return rejected(Fault.POLICY_VIOLATION);
             }
             TopicImage made = cluster.add(spec.name(), partitions, spec.configs());
             if (validateOnly) {
@@ -71,14 +71,14 @@ public final class FakeAdmin implements TopicAdmin, ClusterAdmin, ProducerIds, R
     }
 
     @Override
-    public CompletableFuture<Answer<RemovedTopic>> deleteTopics(
+    public CompletableFuture<AdminResult<RemovedTopic>> deleteTopics(
             List<TopicKey> topics, boolean validateOnly, int timeoutMs) {
         return each(topics, ref -> {
             Optional<TopicImage> known = ref.name()
                     .flatMap(name -> cluster.current().topic(name))
                     .or(() -> ref.id().flatMap(id -> cluster.current().topic(id)));
             if (known.isEmpty()) {
-                return refused(ref.name().isPresent() ? Fault.UNKNOWN_TOPIC_OR_PARTITION : Fault.UNKNOWN_TOPIC_ID);
+                return rejected(ref.name().isPresent() ? Fault.UNKNOWN_TOPIC_OR_PARTITION : Fault.UNKNOWN_TOPIC_ID);
             }
             cluster.remove(known.get().name());
             return new Outcome.Ok<>(
@@ -87,30 +87,30 @@ public final class FakeAdmin implements TopicAdmin, ClusterAdmin, ProducerIds, R
     }
 
     @Override
-    public CompletableFuture<Answer<Grown>> createPartitions(
-            List<Growth> growths, boolean validateOnly, int timeoutMs) {
+    public CompletableFuture<AdminResult<ExpandedTopic>> createPartitions(
+            List<PartitionIncrease> growths, boolean validateOnly, int timeoutMs) {
         return each(growths, growth -> {
             Optional<TopicImage> known = cluster.current().topic(growth.topic());
             if (known.isEmpty()) {
-                return refused(Fault.UNKNOWN_TOPIC_OR_PARTITION);
+                return rejected(Fault.UNKNOWN_TOPIC_OR_PARTITION);
             }
             if (growth.totalPartitions() <= known.get().partitions().size() || growth.totalPartitions() > 1000) {
-                return refused(Fault.INVALID_PARTITIONS);
+                return rejected(Fault.INVALID_PARTITIONS);
             }
             cluster.add(growth.topic(), growth.totalPartitions(), known.get().configs());
-            return new Outcome.Ok<>(new Grown(growth.topic(), growth.totalPartitions()));
+            return new Outcome.Ok<>(new ExpandedTopic(growth.topic(), growth.totalPartitions()));
         });
     }
 
     @Override
-    public CompletableFuture<Answer<Altered>> alterConfigs(
+    public CompletableFuture<AdminResult<AlteredResource>> alterConfigs(
             List<ConfigChange> changes, boolean validateOnly, int timeoutMs) {
         altered.addAll(changes);
         return each(
                 changes,
                 change -> change.ops().stream().anyMatch(op -> op.key().equals("no.such.config"))
-                        ? refused(Fault.INVALID_CONFIG)
-                        : new Outcome.Ok<>(new Altered(change.name())));
+                        ? rejected(Fault.INVALID_CONFIG)
+                        : new Outcome.Ok<>(new AlteredResource(change.name())));
     }
 
     @Override
@@ -150,8 +150,8 @@ public final class FakeAdmin implements TopicAdmin, ClusterAdmin, ProducerIds, R
     }
 
     @Override
-    public List<Optional<Led>> led(List<TopicPartition> partitions) {
-        return partitions.stream().map(p -> Optional.<Led>empty()).toList();
+    public List<Optional<LeaderDescription>> describeLeaders(List<TopicPartition> partitions) {
+        return partitions.stream().map(p -> Optional.<LeaderDescription>empty()).toList();
     }
 
     @Override
@@ -159,7 +159,7 @@ public final class FakeAdmin implements TopicAdmin, ClusterAdmin, ProducerIds, R
         return CompletableFuture.completedFuture(Optional.of(new LogEnd(0, 5, 0, 5)));
     }
 
-    private boolean exists(Place place) {
+    private boolean exists(PartitionRef place) {
         return cluster.current()
                 .topic(place.topic())
                 .filter(t -> place.partition() >= 0
@@ -168,23 +168,23 @@ public final class FakeAdmin implements TopicAdmin, ClusterAdmin, ProducerIds, R
     }
 
     @Override
-    public CompletableFuture<Answer<Integer>> electLeaders(
-            Election kind, List<Ballot> ballots, boolean validateOnly, int timeoutMs) {
+    public CompletableFuture<AdminResult<Integer>> electLeaders(
+            Election kind, List<ElectionRequest> ballots, boolean validateOnly, int timeoutMs) {
         return each(
                 ballots,
-                ballot ->
-                        refused(exists(ballot.place()) ? Fault.ELECTION_NOT_NEEDED : Fault.UNKNOWN_TOPIC_OR_PARTITION));
+                ballot -> rejected(
+                        exists(ballot.partitionRef()) ? Fault.ELECTION_NOT_NEEDED : Fault.UNKNOWN_TOPIC_OR_PARTITION));
     }
 
     @Override
-    public CompletableFuture<Answer<List<Integer>>> moveReplicas(
+    public CompletableFuture<AdminResult<List<Integer>>> moveReplicas(
             List<Move> moves, boolean validateOnly, int timeoutMs) {
         return each(moves, move -> {
-            if (!exists(move.place())) {
-                return refused(Fault.UNKNOWN_TOPIC_OR_PARTITION);
+            if (!exists(move.partitionRef())) {
+                return rejected(Fault.UNKNOWN_TOPIC_OR_PARTITION);
             }
             if (move.target().isEmpty()) {
-                return refused(Fault.NO_REASSIGNMENT_IN_PROGRESS);
+                return rejected(Fault.NO_REASSIGNMENT_IN_PROGRESS);
             }
             moved.add(move);
             return new Outcome.Ok<>(move.target().get());
@@ -192,41 +192,44 @@ public final class FakeAdmin implements TopicAdmin, ClusterAdmin, ProducerIds, R
     }
 
     @Override
-    public CompletableFuture<Answer<List<Integer>>> movePlanned(MetadataCommand.MoveReplicas command, int timeoutMs) {
+    public CompletableFuture<AdminResult<List<Integer>>> movePlanned(
+            MetadataCommand.MoveReplicas command, int timeoutMs) {
         throw new UnsupportedOperationException("nothing is balanced");
     }
 
     @Override
-    public CompletableFuture<Answer<String>> pin(String topic, OptionalInt partition, boolean pinned, int timeoutMs) {
+    public CompletableFuture<AdminResult<String>> pin(
+            String topic, OptionalInt partition, boolean pinned, int timeoutMs) {
         throw new UnsupportedOperationException("nothing is balanced");
     }
 
     @Override
-    public CompletableFuture<Answer<String>> setBalanceMode(String mode, int timeoutMs) {
+    public CompletableFuture<AdminResult<String>> setBalanceMode(String mode, int timeoutMs) {
         throw new UnsupportedOperationException("nothing is balanced");
     }
 
     @Override
-    public CompletableFuture<Answer<Integer>> drain(int node, boolean draining, boolean validateOnly, int timeoutMs) {
+    public CompletableFuture<AdminResult<Integer>> drain(
+            int node, boolean draining, boolean validateOnly, int timeoutMs) {
         return each(List.of(node), Outcome.Ok::new);
     }
 
     @Override
-    public CompletableFuture<Answer<Integer>> raiseLevel(int level, int timeoutMs) {
+    public CompletableFuture<AdminResult<Integer>> raiseLevel(int level, int timeoutMs) {
         return each(List.of(level), Outcome.Ok::new);
     }
 
     @Override
-    public CompletableFuture<Answer<Integer>> unregister(int node, int timeoutMs) {
+    public CompletableFuture<AdminResult<Integer>> unregister(int node, int timeoutMs) {
         return each(List.of(node), id -> switch (id) {
-            case FakeCluster.NODE -> refused(Fault.PRECONDITION_FAILED);
+            case FakeCluster.NODE -> rejected(Fault.PRECONDITION_FAILED);
             case GONE -> new Outcome.Ok<>(id);
-            default -> refused(Fault.UNKNOWN_NODE);
+            default -> rejected(Fault.UNKNOWN_NODE);
         });
     }
 
     @Override
-    public CompletableFuture<Answer<Integer>> decommission(int node, boolean validateOnly, int timeoutMs) {
+    public CompletableFuture<AdminResult<Integer>> decommission(int node, boolean validateOnly, int timeoutMs) {
         return each(List.of(node), Outcome.Ok::new);
     }
 }

@@ -83,10 +83,10 @@ public final class FakeLog implements ProduceService, FetchService, OffsetServic
             TopicPartition partition, ByteBuffer batches, ProduceOptions options) {
         if (batches.remaining() < 61) {
             return CompletableFuture.completedFuture(
-                    new ProduceOutcome.Refused(Fault.CORRUPT_BATCH, "shorter than a batch header"));
+                    new ProduceOutcome.Rejected(Fault.CORRUPT_BATCH, "shorter than a batch header"));
         }
         if (!room.isDone()) {
-            return CompletableFuture.completedFuture(new ProduceOutcome.Refused(Fault.OVERLOADED, "full"));
+            return CompletableFuture.completedFuture(new ProduceOutcome.Rejected(Fault.OVERLOADED, "full"));
         }
         Partition log = of(partition);
         long base;
@@ -117,12 +117,12 @@ public final class FakeLog implements ProduceService, FetchService, OffsetServic
     }
 
     @Override
-    public CompletableFuture<?> room(TopicPartition partition) {
+    public CompletableFuture<?> whenQueueDrained(TopicPartition partition) {
         return room;
     }
 
     @Override
-    public List<FetchOutcome> fetchHere(FetchRequest request) {
+    public List<FetchOutcome> fetchLocal(FetchRequest request) {
         fetchesOfReplicas.incrementAndGet();
         return fetch(request);
     }
@@ -169,10 +169,10 @@ public final class FakeLog implements ProduceService, FetchService, OffsetServic
         Partition log = of(position.partition());
         synchronized (log) {
             if (unsettled) {
-                return new FetchOutcome.Refused(Fault.NOT_ENOUGH_REPLICAS, "the end is unknown", offsets(log));
+                return new FetchOutcome.Rejected(Fault.NOT_ENOUGH_REPLICAS, "the end is unknown", offsets(log));
             }
             if (position.offset() > log.end || position.offset() < 0) {
-                return new FetchOutcome.Refused(Fault.OFFSET_OUT_OF_RANGE, "no such offset", offsets(log));
+                return new FetchOutcome.Rejected(Fault.OFFSET_OUT_OF_RANGE, "no such offset", offsets(log));
             }
             Map.Entry<Long, long[]> found = log.batches.floorEntry(position.offset());
             if (found == null || found.getValue()[2] <= position.offset()) {
@@ -229,7 +229,7 @@ public final class FakeLog implements ProduceService, FetchService, OffsetServic
     public CompletableFuture<Outcome<Long>> deleteRecords(TopicPartition partition, long beforeOffset) {
         return CompletableFuture.completedFuture(
                 beforeOffset > of(partition).end
-                        ? new Outcome.Refused<>(Fault.OFFSET_OUT_OF_RANGE, "beyond the end")
+                        ? new Outcome.Rejected<>(Fault.OFFSET_OUT_OF_RANGE, "beyond the end")
                         : new Outcome.Ok<>(Math.max(0, beforeOffset)));
     }
 

@@ -27,8 +27,8 @@ public final class FakeQuorum implements QuorumAdmin {
     }
 
     @Override
-    public Pulse pulse() {
-        return new Pulse(7, 1, 1, "leader", 40, 39);
+    public RaftSummary raftSummary() {
+        return new RaftSummary(7, 1, 1, "leader", 40, 39);
     }
 
     @Override
@@ -44,12 +44,12 @@ public final class FakeQuorum implements QuorumAdmin {
     }
 
     @Override
-    public CompletableFuture<Handled> transfer(int node, int timeoutMs) {
-        return CompletableFuture.completedFuture(new Handled.Refused(Fault.NOT_IMPLEMENTED, "a fake", ""));
+    public CompletableFuture<ChangeResult> transfer(int node, int timeoutMs) {
+        return CompletableFuture.completedFuture(new ChangeResult.Rejected(Fault.NOT_IMPLEMENTED, "a fake", ""));
     }
 
     @Override
-    public CompletableFuture<Handled> setVoter(int node, boolean votes, boolean dryRun) {
+    public CompletableFuture<ChangeResult> setVoter(int node, boolean votes, boolean dryRun) {
         return transfer(node, 0);
     }
 

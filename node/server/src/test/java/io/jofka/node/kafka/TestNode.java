@@ -6,7 +6,7 @@ import io.jofka.node.controller.TestMetadata;
 import io.jofka.node.metadata.config.ConfigKey.ValueType;
 import io.jofka.node.security.AccessDenial;
 import io.jofka.node.security.AccessPolicy.Enforcement;
-import io.jofka.node.security.Attestations;
+import io.jofka.node.security.ExternalAuthentication;
 import io.jofka.node.security.MemoryUsers;
 import io.jofka.node.security.TestKeys;
 import io.jofka.node.server.Extensions;
@@ -45,10 +45,10 @@ public class TestNode implements AutoCloseable {
                 KafkaLimits.defaults(),
                 List.of(new BindAddress(KafkaConfig.LISTENER, "127.0.0.1", 0)),
                 Enforcement.NONE,
-                Attestations.NONE);
+                ExternalAuthentication.NONE);
     }
 
-    TestNode(KafkaLimits limits, List<BindAddress> binds, Enforcement enforcement, Attestations attestations)
+    TestNode(KafkaLimits limits, List<BindAddress> binds, Enforcement enforcement, ExternalAuthentication attestations)
             throws IOException {
         log = new FakeLog(Files.createTempDirectory("kafka-edge"));
         parts.clock = clock;
@@ -58,7 +58,7 @@ public class TestNode implements AutoCloseable {
                 .listeningOn(binds)
                 .withNodeId(FakeCluster.NODE)
                 .withLimits(limits)
-                .startedWith(List.of(
+                .withStartConfigs(List.of(
                         new StartConfig("node.id", ValueType.INT, "7", "server.node-id", true, Optional.empty())));
         platform = parts.build(
                 TestMetadata.of(FakeCluster.NODE, cluster, admin, admin, new FakeQuorum(), cluster.access),
@@ -101,7 +101,7 @@ public class TestNode implements AutoCloseable {
                 changed.getOrDefault("idleMs", d.idleMs()),
                 changed.getOrDefault("frameMs", d.frameMs()),
                 changed.getOrDefault("writeStallMs", d.writeStallMs()),
-                changed.getOrDefault("answerMs", d.answerMs()),
+                changed.getOrDefault("answerMs", d.responseMs()),
                 changed.getOrDefault("maxFetchBytes", d.maxFetchBytes()),
                 changed.getOrDefault("maxFetchWaitMs", d.maxFetchWaitMs()),
                 changed.getOrDefault("adminTimeoutMs", d.adminTimeoutMs()));

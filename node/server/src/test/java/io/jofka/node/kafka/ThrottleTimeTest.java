@@ -18,7 +18,7 @@ final class ThrottleTimeTest {
                     version <= type.highestSupportedVersion(true);
                     version++) {
                 ApiMessage response = type.newResponse();
-                HandlerReply _ = ThrottleTime.in(new HandlerReply.Now(response), 1_234);
+                HandlerReply _ = ThrottleTime.applyTo(new HandlerReply.Now(response), 1_234);
                 throttled += response.toString().contains("throttleTimeMs=1234") ? 1 : 0;
                 int bytes = MessageUtil.toByteBufferAccessor(response, version)
                         .buffer()

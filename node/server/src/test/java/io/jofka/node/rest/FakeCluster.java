@@ -14,7 +14,7 @@ import io.jofka.node.metadata.MetadataCommand;
 import io.jofka.node.metadata.MetadataCommand.ConfigOp;
 import io.jofka.node.metadata.MetadataCommand.CreatedTopic;
 import io.jofka.node.metadata.MetadataCommand.ElectLeaders.Election;
-import io.jofka.node.metadata.MetadataCommand.Growth;
+import io.jofka.node.metadata.MetadataCommand.PartitionIncrease;
 import io.jofka.node.metadata.MetadataCommand.RemovedTopic;
 import io.jofka.node.metadata.MetadataCommand.TopicKey;
 import io.jofka.node.metadata.NodeImage;
@@ -80,11 +80,11 @@ public final class FakeCluster implements MetadataImages, TopicAdmin, ClusterAdm
         listener.changed(image, image);
     }
 
-    private <Q, T> CompletableFuture<Answer<T>> each(List<Q> asked, Function<Q, Outcome<T>> change) {
+    private <Q, T> CompletableFuture<AdminResult<T>> each(List<Q> asked, Function<Q, Outcome<T>> change) {
         List<Outcome<T>> outcomes = new ArrayList<>();
         synchronized (this) {
             asked.forEach(one -> outcomes.add(change.apply(one)));
-            return CompletableFuture.completedFuture(new Answer<>(image.index(), outcomes));
+            return CompletableFuture.completedFuture(new AdminResult<>(image.index(), outcomes));
         }
     }
 
@@ -93,11 +93,11 @@ public final class FakeCluster implements MetadataImages, TopicAdmin, ClusterAdm
     }
 
     private static <T> Outcome<T> no(Fault fault, String detail, String pointer) {
-        return new Outcome.Refused<>(fault, detail, pointer);
+        return new Outcome.Rejected<>(fault, detail, pointer);
     }
 
     @Override
-    public CompletableFuture<Answer<CreatedTopic>> createTopics(
+    public CompletableFuture<AdminResult<CreatedTopic>> createTopics(
             List<TopicSpec> topics, boolean validateOnly, int timeoutMs) {
         return each(topics, spec -> create(spec, validateOnly));
     }
@@ -146,7 +146,7 @@ public final class FakeCluster implements MetadataImages, TopicAdmin, ClusterAdm
     }
 
     @Override
-    public CompletableFuture<Answer<RemovedTopic>> deleteTopics(
+    public CompletableFuture<AdminResult<RemovedTopic>> deleteTopics(
             List<TopicKey> topics, boolean validateOnly, int timeoutMs) {
         return each(topics, ref -> {
             TopicImage topic = image.topic(ref.name().orElse("")).orElseThrow();
@@ -160,8 +160,8 @@ public final class FakeCluster implements MetadataImages, TopicAdmin, ClusterAdm
     }
 
     @Override
-    public CompletableFuture<Answer<Grown>> createPartitions(
-            List<Growth> growths, boolean validateOnly, int timeoutMs) {
+    public CompletableFuture<AdminResult<ExpandedTopic>> createPartitions(
+            List<PartitionIncrease> growths, boolean validateOnly, int timeoutMs) {
         return each(growths, growth -> {
             TopicImage topic = image.topic(growth.topic()).orElseThrow();
             if (growth.totalPartitions() <= topic.partitions().size() || growth.totalPartitions() > 10_000) {
@@ -170,7 +170,7 @@ public final class FakeCluster implements MetadataImages, TopicAdmin, ClusterAdm
             if (!validateOnly) {
                 replace(topic, partitions(growth.totalPartitions()), topic.configs());
             }
-            return new Outcome.Ok<>(new Grown(topic.name(), growth.totalPartitions()));
+            return new Outcome.Ok<>(new ExpandedTopic(topic.name(), growth.totalPartitions()));
         });
     }
 
@@ -184,12 +184,12 @@ public final class FakeCluster implements MetadataImages, TopicAdmin, ClusterAdm
     }
 
     @Override
-    public CompletableFuture<Answer<Altered>> alterConfigs(
+    public CompletableFuture<AdminResult<AlteredResource>> alterConfigs(
             List<ConfigChange> changes, boolean validateOnly, int timeoutMs) {
         return each(changes, change -> alter(change, validateOnly));
     }
 
-    private Outcome<Altered> alter(ConfigChange change, boolean validateOnly) {
+    private Outcome<AlteredResource> alter(ConfigChange change, boolean validateOnly) {
         boolean ofTopic = change.resource() == Resource.TOPIC;
         Map<String, String> configs = new HashMap<>(
                 ofTopic ? image.topic(change.name()).orElseThrow().configs() : image.nodeConfigs(change.name()));
@@ -213,7 +213,7 @@ public final class FakeCluster implements MetadataImages, TopicAdmin, ClusterAdm
             all.put(change.name(), configs);
             commit(new TreeMap<>(image.byName()), all);
         }
-        return new Outcome.Ok<>(new Altered(change.name()));
+        return new Outcome.Ok<>(new AlteredResource(change.name()));
     }
 
     @Override
@@ -222,8 +222,8 @@ public final class FakeCluster implements MetadataImages, TopicAdmin, ClusterAdm
     }
 
     @Override
-    public Pulse pulse() {
-        return new Pulse(1, NODE, NODE, "leader", image.index() + 1, image.index() + 1);
+    public RaftSummary raftSummary() {
+        return new RaftSummary(1, NODE, NODE, "leader", image.index() + 1, image.index() + 1);
     }
 
     @Override
@@ -244,25 +244,27 @@ public final class FakeCluster implements MetadataImages, TopicAdmin, ClusterAdm
     }
 
     @Override
-    public CompletableFuture<Handled> setVoter(int node, boolean votes, boolean dryRun) {
+    public CompletableFuture<ChangeResult> setVoter(int node, boolean votes, boolean dryRun) {
         return CompletableFuture.completedFuture(
                 dryRun
-                        ? new Handled.Done(NODE, 1)
-                        : new Handled.Refused(Fault.FEATURE_OFF, "Node " + node + (votes ? " joins" : " leaves"), ""));
+                        ? new ChangeResult.Done(NODE, 1)
+                        : new ChangeResult.Rejected(
+                                Fault.FEATURE_OFF, "Node " + node + (votes ? " joins" : " leaves"), ""));
     }
 
     @Override
-    public CompletableFuture<Handled> transfer(int node, int timeoutMs) {
+    public CompletableFuture<ChangeResult> transfer(int node, int timeoutMs) {
         return CompletableFuture.completedFuture(
                 node == NODE
-                        ? new Handled.Done(NODE, 2)
-                        : new Handled.Refused(Fault.INVALID_BODY, "Node " + node + " does not vote.", "/node"));
+                        ? new ChangeResult.Done(NODE, 2)
+                        : new ChangeResult.Rejected(Fault.INVALID_BODY, "Node " + node + " does not vote.", "/node"));
     }
 
     @Override
-    public List<Optional<Led>> led(List<TopicPartition> partitions) {
+    public List<Optional<LeaderDescription>> describeLeaders(List<TopicPartition> partitions) {
         return partitions.stream()
-                .map(p -> Optional.of(new Led(sample(p).offsets(), 1200, "", List.of(new Follower(2, 9, 20)))))
+                .map(p -> Optional.of(
+                        new LeaderDescription(sample(p).offsets(), 1200, "", List.of(new Follower(2, 9, 20)))))
                 .toList();
     }
 
@@ -304,7 +306,7 @@ public final class FakeCluster implements MetadataImages, TopicAdmin, ClusterAdm
                 new ProducerEntry(4, (short) 1, 7, 1_767_225_600_000L, 3, -1));
     }
 
-    private Optional<PartitionImage> at(Place place) {
+    private Optional<PartitionImage> at(PartitionRef place) {
         return image.topic(place.topic())
                 .filter(t -> place.partition() >= 0
                         && place.partition() < t.partitions().size())
@@ -322,13 +324,13 @@ public final class FakeCluster implements MetadataImages, TopicAdmin, ClusterAdm
     }
 
     @Override
-    public CompletableFuture<Answer<Integer>> electLeaders(
-            Election kind, List<Ballot> ballots, boolean validateOnly, int timeoutMs) {
+    public CompletableFuture<AdminResult<Integer>> electLeaders(
+            Election kind, List<ElectionRequest> ballots, boolean validateOnly, int timeoutMs) {
         return each(ballots, ballot -> elect(kind, ballot, validateOnly));
     }
 
-    private Outcome<Integer> elect(Election kind, Ballot ballot, boolean validateOnly) {
-        Optional<PartitionImage> found = at(ballot.place());
+    private Outcome<Integer> elect(Election kind, ElectionRequest ballot, boolean validateOnly) {
+        Optional<PartitionImage> found = at(ballot.partitionRef());
         if (found.isEmpty()) {
             return no(Fault.UNKNOWN_TOPIC_OR_PARTITION, "No such partition.", "");
         }
@@ -343,7 +345,7 @@ public final class FakeCluster implements MetadataImages, TopicAdmin, ClusterAdm
         if (!validateOnly) {
             List<Integer> isr = kind == Election.UNCLEAN ? List.of(wanted) : p.isr();
             put(
-                    ballot.place().topic(),
+                    ballot.partitionRef().topic(),
                     new PartitionImage(
                             p.partition(),
                             p.replicas(),
@@ -357,13 +359,13 @@ public final class FakeCluster implements MetadataImages, TopicAdmin, ClusterAdm
     }
 
     @Override
-    public CompletableFuture<Answer<List<Integer>>> moveReplicas(
+    public CompletableFuture<AdminResult<List<Integer>>> moveReplicas(
             List<Move> moves, boolean validateOnly, int timeoutMs) {
         return each(moves, move -> move(move, validateOnly));
     }
 
     private Outcome<List<Integer>> move(Move move, boolean validateOnly) {
-        Optional<PartitionImage> found = at(move.place());
+        Optional<PartitionImage> found = at(move.partitionRef());
         if (found.isEmpty()) {
             return no(Fault.UNKNOWN_TOPIC_OR_PARTITION, "No such partition", "");
         }
@@ -385,7 +387,7 @@ public final class FakeCluster implements MetadataImages, TopicAdmin, ClusterAdm
         replicas.addAll(removing);
         if (!validateOnly) {
             put(
-                    move.place().topic(),
+                    move.partitionRef().topic(),
                     new PartitionImage(
                             p.partition(),
                             replicas,
@@ -401,37 +403,40 @@ public final class FakeCluster implements MetadataImages, TopicAdmin, ClusterAdm
     }
 
     @Override
-    public CompletableFuture<Answer<List<Integer>>> movePlanned(MetadataCommand.MoveReplicas command, int timeoutMs) {
+    public CompletableFuture<AdminResult<List<Integer>>> movePlanned(
+            MetadataCommand.MoveReplicas command, int timeoutMs) {
         throw new UnsupportedOperationException("one node is balanced");
     }
 
     @Override
-    public CompletableFuture<Answer<String>> pin(String topic, OptionalInt partition, boolean pinned, int timeoutMs) {
+    public CompletableFuture<AdminResult<String>> pin(
+            String topic, OptionalInt partition, boolean pinned, int timeoutMs) {
         return each(List.of(topic), Outcome.Ok::new);
     }
 
     @Override
-    public CompletableFuture<Answer<String>> setBalanceMode(String mode, int timeoutMs) {
+    public CompletableFuture<AdminResult<String>> setBalanceMode(String mode, int timeoutMs) {
         return each(List.of(mode), Outcome.Ok::new);
     }
 
     @Override
-    public CompletableFuture<Answer<Integer>> drain(int node, boolean draining, boolean validateOnly, int timeoutMs) {
+    public CompletableFuture<AdminResult<Integer>> drain(
+            int node, boolean draining, boolean validateOnly, int timeoutMs) {
         return each(List.of(node), id -> change(id, draining, false, validateOnly));
     }
 
     @Override
-    public CompletableFuture<Answer<Integer>> raiseLevel(int level, int timeoutMs) {
+    public CompletableFuture<AdminResult<Integer>> raiseLevel(int level, int timeoutMs) {
         return each(List.of(NODE), _ -> new Outcome.Ok<>(2));
     }
 
     @Override
-    public CompletableFuture<Answer<Integer>> unregister(int node, int timeoutMs) {
+    public CompletableFuture<AdminResult<Integer>> unregister(int node, int timeoutMs) {
         return each(List.of(node), id -> no(Fault.PRECONDITION_FAILED, "The node is running.", ""));
     }
 
     @Override
-    public CompletableFuture<Answer<Integer>> decommission(int node, boolean validateOnly, int timeoutMs) {
+    public CompletableFuture<AdminResult<Integer>> decommission(int node, boolean validateOnly, int timeoutMs) {
         return each(List.of(node), id -> change(id, true, true, validateOnly));
     }
 

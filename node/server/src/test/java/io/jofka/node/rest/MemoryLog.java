@@ -19,7 +19,7 @@ import io.jofka.node.broker.ProduceService;
 import io.jofka.node.broker.ProduceService.ProduceOptions;
 import io.jofka.node.broker.ProduceService.Transaction;
 import io.jofka.node.broker.ReplicaDescriptions;
-import io.jofka.node.broker.ReplicaDescriptions.Led;
+import io.jofka.node.broker.ReplicaDescriptions.LeaderDescription;
 import io.jofka.node.broker.ReplicaDescriptions.LogEnd;
 import io.jofka.node.broker.TransactionAdmission;
 import io.jofka.node.broker.TransactionAdmission.Producer;
@@ -47,7 +47,7 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class MemoryLog implements ProduceService, FetchService, OffsetService, ReplicaDescriptions {
     private final Map<TopicPartition, Partition> partitions = new ConcurrentHashMap<>();
     private TransactionAdmission admission =
-            (_, _) -> CompletableFuture.completedFuture(new TransactionAdmission.Answer.Admitted(1));
+            (_, _) -> CompletableFuture.completedFuture(new TransactionAdmission.Response.Admitted(1));
 
     private static final class Partition {
         final List<ByteBuffer> batches = new ArrayList<>();
@@ -56,7 +56,7 @@ public final class MemoryLog implements ProduceService, FetchService, OffsetServ
         final Map<Long, BatchHeader> lastHeader = new ConcurrentHashMap<>();
         long start;
         long end;
-        ProduceOutcome failure = new ProduceOutcome.Refused(Fault.INTERNAL, "");
+        ProduceOutcome failure = new ProduceOutcome.Rejected(Fault.INTERNAL, "");
         boolean fails;
         boolean offline;
         Runnable onAppend = () -> {};
@@ -76,7 +76,7 @@ public final class MemoryLog implements ProduceService, FetchService, OffsetServ
     }
 
     public synchronized void fail(TopicPartition partition, Fault fault, String detail) {
-        of(partition).failure = new ProduceOutcome.Refused(fault, detail);
+        of(partition).failure = new ProduceOutcome.Rejected(fault, detail);
         of(partition).fails = true;
     }
 
@@ -87,7 +87,7 @@ public final class MemoryLog implements ProduceService, FetchService, OffsetServ
     }
 
     /** The next appends are done, but their outcome is not known. */
-    public synchronized void loseAnswers(TopicPartition partition, int count) {
+    public synchronized void loseResponses(TopicPartition partition, int count) {
         of(partition).unanswered = count;
     }
 
@@ -149,21 +149,21 @@ public final class MemoryLog implements ProduceService, FetchService, OffsetServ
             TopicPartition partition, ByteBuffer batches, ProduceOptions options) {
         return CompletableFuture.completedFuture(
                 switch (BatchChecks.structure(batches, 64 << 20)) {
-                    case BatchCheck.Invalid invalid -> new ProduceOutcome.Refused(invalid.fault(), invalid.detail());
+                    case BatchCheck.Invalid invalid -> new ProduceOutcome.Rejected(invalid.fault(), invalid.detail());
                     case BatchCheck.Valid valid ->
                         options.transaction()
-                                .flatMap(transaction -> refusal(
+                                .flatMap(transaction -> rejection(
                                         partition, transaction, valid.headers().getFirst()))
                                 .orElseGet(() -> append(partition, batches));
                 });
     }
 
-    private Optional<ProduceOutcome> refusal(TopicPartition partition, Transaction transaction, BatchHeader first) {
+    private Optional<ProduceOutcome> rejection(TopicPartition partition, Transaction transaction, BatchHeader first) {
         Producer producer = new Producer(
                 transaction.transactionalId(), first.producerId(), first.producerEpoch(), transaction.adds());
         return admission.admit(partition, producer).join()
-                        instanceof TransactionAdmission.Answer.Refused(Fault fault, String detail)
-                ? Optional.of(new ProduceOutcome.Refused(fault, detail))
+                        instanceof TransactionAdmission.Response.Rejected(Fault fault, String detail)
+                ? Optional.of(new ProduceOutcome.Rejected(fault, detail))
                 : Optional.empty();
     }
 
@@ -178,7 +178,7 @@ public final class MemoryLog implements ProduceService, FetchService, OffsetServ
             return log.failure;
         }
         return switch (BatchChecks.structure(batches, 64 << 20)) {
-            case BatchCheck.Invalid invalid -> new ProduceOutcome.Refused(invalid.fault(), invalid.detail());
+            case BatchCheck.Invalid invalid -> new ProduceOutcome.Rejected(invalid.fault(), invalid.detail());
             case BatchCheck.Valid valid -> append(partition, log, batches, valid.headers());
         };
     }
@@ -196,11 +196,11 @@ public final class MemoryLog implements ProduceService, FetchService, OffsetServ
                 return new ProduceOutcome.Appended(old.baseOffset(), old.lastOffset(), -1, log.start, true);
             }
             if (last != null && first.producerEpoch() < last.producerEpoch()) {
-                return new ProduceOutcome.Refused(Fault.FENCED_PRODUCER, "A newer epoch exists.");
+                return new ProduceOutcome.Rejected(Fault.FENCED_PRODUCER, "A newer epoch exists.");
             }
             int expected = last == null || first.producerEpoch() > last.producerEpoch() ? 0 : last.lastSequence() + 1;
             if (first.baseSequence() != expected) {
-                return new ProduceOutcome.Refused(Fault.SEQUENCE_GAP, "Expected " + expected + ".");
+                return new ProduceOutcome.Rejected(Fault.SEQUENCE_GAP, "Expected " + expected + ".");
             }
         }
         long base = log.end;
@@ -229,18 +229,18 @@ public final class MemoryLog implements ProduceService, FetchService, OffsetServ
         while (true) {
             List<FetchOutcome> outcomes = new ArrayList<>();
             int bytes = 0;
-            boolean refused = false;
+            boolean rejected = false;
             for (FetchPosition position : request.positions()) {
                 FetchOutcome outcome = fetchOne(position, request.maxBytes() - bytes);
                 if (outcome instanceof FetchOutcome.Data data) {
                     bytes += data.slice().sizeBytes();
                 } else {
-                    refused = true;
+                    rejected = true;
                 }
                 outcomes.add(outcome);
             }
             long left = (deadline - System.nanoTime()) / 1_000_000;
-            if (bytes >= request.minBytes() || refused || left <= 0) {
+            if (bytes >= request.minBytes() || rejected || left <= 0) {
                 return outcomes;
             }
             try {
@@ -256,13 +256,13 @@ public final class MemoryLog implements ProduceService, FetchService, OffsetServ
         Partition log = of(position.partition());
         PartitionOffsets now = offsetsOf(log);
         if (log.offline) {
-            return new FetchOutcome.Refused(Fault.LEADER_NOT_AVAILABLE, "No leader.", now);
+            return new FetchOutcome.Rejected(Fault.LEADER_NOT_AVAILABLE, "No leader.", now);
         }
         if (position.offset() >= log.readableEnd) {
-            return new FetchOutcome.Refused(Fault.NOT_ENOUGH_REPLICAS, "The end is unknown.", now);
+            return new FetchOutcome.Rejected(Fault.NOT_ENOUGH_REPLICAS, "The end is unknown.", now);
         }
         if (position.offset() < log.start || position.offset() > log.end) {
-            return new FetchOutcome.Refused(Fault.OFFSET_OUT_OF_RANGE, "Offset is not in the log.", now);
+            return new FetchOutcome.Rejected(Fault.OFFSET_OUT_OF_RANGE, "Offset is not in the log.", now);
         }
         List<ByteBuffer> found = new ArrayList<>();
         int size = 0;
@@ -273,7 +273,7 @@ public final class MemoryLog implements ProduceService, FetchService, OffsetServ
                 continue;
             }
             if (header.lastOffset() == log.lost && found.isEmpty()) {
-                return new FetchOutcome.Refused(Fault.RECORDS_LOST, "The log is damaged.", now);
+                return new FetchOutcome.Rejected(Fault.RECORDS_LOST, "The log is damaged.", now);
             }
             if (header.lastOffset() == log.lost || header.nextOffset() > Math.min(log.shownEnd, log.readableEnd)) {
                 break;
@@ -396,8 +396,8 @@ public final class MemoryLog implements ProduceService, FetchService, OffsetServ
     }
 
     @Override
-    public List<Optional<Led>> led(List<TopicPartition> partitions) {
-        return partitions.stream().map(_ -> Optional.<Led>empty()).toList();
+    public List<Optional<LeaderDescription>> describeLeaders(List<TopicPartition> partitions) {
+        return partitions.stream().map(_ -> Optional.<LeaderDescription>empty()).toList();
     }
 
     @Override

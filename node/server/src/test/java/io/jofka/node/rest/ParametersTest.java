@@ -11,13 +11,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ParametersTest {
     @Test
     void wholeNumbersHaveDigitsAndAtMostAMinus() {
-        assertThat(Parameters.whole("limit", "17", 1, 1000), is(17L));
-        assertThat(Parameters.whole("shiftBy", "-3", -10, 10), is(-3L));
+        assertThat(Parameters.integer("limit", "17", 1, 1000), is(17L));
+        assertThat(Parameters.integer("shiftBy", "-3", -10, 10), is(-3L));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "-", "+3", " 3", "3.0", "0x3", "\u0663", "99999999999999999999", "1001"})
     void anythingElseIsRefused(String text) {
-        assertThrows(ProblemException.class, () -> Parameters.whole("limit", text, 1, 1000));
+        assertThrows(ProblemException.class, () -> Parameters.integer("limit", text, 1, 1000));
     }
 }

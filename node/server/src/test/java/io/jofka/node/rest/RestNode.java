@@ -6,7 +6,7 @@ import io.helidon.webserver.http.HttpRouting;
 import io.jofka.node.broker.PartitionServices;
 import io.jofka.node.controller.TestMetadata;
 import io.jofka.node.rest.resource.SessionResource;
-import io.jofka.node.security.Attestations;
+import io.jofka.node.security.ExternalAuthentication;
 import io.jofka.node.security.MemoryUsers;
 import io.jofka.node.security.TestTokens;
 import io.jofka.node.server.EmbeddedContainer;
@@ -45,7 +45,7 @@ public class RestNode implements AutoCloseable {
 
     RestNode(boolean login, ClusterMetrics stats) {
         parts.needsLogin = login;
-        parts.attestations = login ? TestTokens.PROVIDER.trusted() : Attestations.NONE;
+        parts.attestations = login ? TestTokens.PROVIDER.trusted() : ExternalAuthentication.NONE;
         parts.stats = stats;
         platform = parts.build(
                 TestMetadata.of(FakeCluster.NODE, cluster, cluster, cluster, cluster, cluster.access),

@@ -15,7 +15,7 @@ final class LoginLimitTest {
     /** Whether the caller learns the result. */
     private boolean isAnswered(String user, String address, boolean isRight) {
         try {
-            limit.checked(user, address, isRight);
+            limit.recordAttempt(user, address, isRight);
             return true;
         } catch (AuthenticationFailure throttled) {
             return false;

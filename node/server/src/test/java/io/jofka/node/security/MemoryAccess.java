@@ -7,7 +7,7 @@ import io.jofka.node.access.AclRule;
 import io.jofka.node.access.QuotaTable;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.controller.AccessAdmin;
-import io.jofka.node.controller.TopicAdmin.Answer;
+import io.jofka.node.controller.TopicAdmin.AdminResult;
 import io.jofka.node.metadata.MetadataCommand.QuotaChange;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,18 +22,18 @@ public final class MemoryAccess implements AccessAdmin {
     }
 
     @Override
-    public synchronized CompletableFuture<Answer<Integer>> createAcls(List<AclRule> acls, int timeoutMs) {
+    public synchronized CompletableFuture<AdminResult<Integer>> createAcls(List<AclRule> acls, int timeoutMs) {
         List<Outcome<Integer>> outcomes = new ArrayList<>();
         for (AclRule acl : acls) {
             AclIndex next = tables.acls().plus(acl);
             outcomes.add(new Outcome.Ok<>(next.size() - tables.acls().size()));
             tables = tables.with(next);
         }
-        return CompletableFuture.completedFuture(new Answer<>(1, outcomes));
+        return CompletableFuture.completedFuture(new AdminResult<>(1, outcomes));
     }
 
     @Override
-    public synchronized CompletableFuture<Answer<List<AclRule>>> deleteAcls(
+    public synchronized CompletableFuture<AdminResult<List<AclRule>>> deleteAcls(
             List<AclFilter> filters, boolean validateOnly, int timeoutMs) {
         List<Outcome<List<AclRule>>> outcomes = new ArrayList<>();
         for (AclFilter filter : filters) {
@@ -45,11 +45,11 @@ public final class MemoryAccess implements AccessAdmin {
             }
             outcomes.add(new Outcome.Ok<>(found));
         }
-        return CompletableFuture.completedFuture(new Answer<>(1, outcomes));
+        return CompletableFuture.completedFuture(new AdminResult<>(1, outcomes));
     }
 
     @Override
-    public synchronized CompletableFuture<Answer<Integer>> alterQuotas(
+    public synchronized CompletableFuture<AdminResult<Integer>> alterQuotas(
             List<QuotaChange> changes, boolean validateOnly, int timeoutMs) {
         List<Outcome<Integer>> outcomes = new ArrayList<>();
         for (QuotaChange change : changes) {
@@ -65,12 +65,12 @@ public final class MemoryAccess implements AccessAdmin {
             }
             outcomes.add(new Outcome.Ok<>(quotas.of(change.entity()).size()));
         }
-        return CompletableFuture.completedFuture(new Answer<>(1, outcomes));
+        return CompletableFuture.completedFuture(new AdminResult<>(1, outcomes));
     }
 
     @Override
-    public synchronized CompletableFuture<Answer<Integer>> addSessionKey(int node, String key, int timeoutMs) {
+    public synchronized CompletableFuture<AdminResult<Integer>> addSessionKey(int node, String key, int timeoutMs) {
         tables = tables.with(tables.sessionKeys().with(node, key));
-        return CompletableFuture.completedFuture(new Answer<>(1, List.of(new Outcome.Ok<>(node))));
+        return CompletableFuture.completedFuture(new AdminResult<>(1, List.of(new Outcome.Ok<>(node))));
     }
 }

@@ -4,7 +4,7 @@ import io.jofka.node.access.ScramCredential;
 import io.jofka.node.access.ScramMechanism;
 import io.jofka.node.access.UserTable;
 import io.jofka.node.common.Outcome;
-import io.jofka.node.controller.TopicAdmin.Answer;
+import io.jofka.node.controller.TopicAdmin.AdminResult;
 import io.jofka.node.controller.UserAdmin;
 import io.jofka.node.metadata.MetadataCommand.UserChange;
 import java.util.ArrayList;
@@ -28,7 +28,7 @@ public final class MemoryUsers implements UserAdmin, Supplier<UserTable> {
     }
 
     @Override
-    public synchronized CompletableFuture<Answer<String>> alter(List<UserChange> changes, int timeoutMs) {
+    public synchronized CompletableFuture<AdminResult<String>> alter(List<UserChange> changes, int timeoutMs) {
         List<Outcome<String>> outcomes = new ArrayList<>();
         for (UserChange change : changes) {
             UserTable next = table;
@@ -41,7 +41,7 @@ public final class MemoryUsers implements UserAdmin, Supplier<UserTable> {
             table = next;
             outcomes.add(new Outcome.Ok<>(change.user()));
         }
-        return CompletableFuture.completedFuture(new Answer<>(1, outcomes));
+        return CompletableFuture.completedFuture(new AdminResult<>(1, outcomes));
     }
 
     /** Sets a password for all mechanisms. */

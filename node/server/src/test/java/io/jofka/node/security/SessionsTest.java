@@ -57,7 +57,7 @@ final class SessionsTest {
             assertThat(login.principal().toString(), is("User:ann ä"));
             assertThat(login.mechanism(), is("Session"));
             assertThat(login.isValid(users.get(), clock.wallMs()), is(true));
-            assertThat(login.isValid(users.get(), clock.wallMs() + SessionTicket.LONGEST_MS), is(false));
+            assertThat(login.isValid(users.get(), clock.wallMs() + SessionTicket.MAX_LIFETIME_MS), is(false));
         }
     }
 
@@ -82,7 +82,7 @@ final class SessionsTest {
     void aSessionInUseLastsTwelveHours() throws AuthenticationFailure {
         String session = begin(first, "bob", "secret of bob");
         long stepMs = TimeUnit.MINUTES.toMillis(10);
-        for (long agoMs = stepMs; agoMs < SessionTicket.LONGEST_MS; agoMs += stepMs) {
+        for (long agoMs = stepMs; agoMs < SessionTicket.MAX_LIFETIME_MS; agoMs += stepMs) {
             clock.advanceMs(stepMs);
             Sessions node = agoMs / stepMs % 2 == 0 ? first : second;
             session = node.resume(session).renewed().orElse(session);

@@ -49,14 +49,14 @@ public final class TestTokens {
     }
 
     /** What a node accepts that trusts this provider. */
-    public Attestations trusted() {
+    public ExternalAuthentication trusted() {
         try {
             Path file = publish(Files.createTempFile("provider", ".json"));
             file.toFile().deleteOnExit();
-            TokenCheck.Provider provider =
-                    new TokenCheck.Provider(ISSUER, AUDIENCE, file.toUri().toURL(), "sub", "groups", Optional.empty());
-            return new Attestations(
-                    Optional.of(new TokenCheck(provider)), Optional.of(subject -> subject.replaceFirst("^CN=", "")));
+            JwtVerifier.Provider provider =
+                    new JwtVerifier.Provider(ISSUER, AUDIENCE, file.toUri().toURL(), "sub", "groups", Optional.empty());
+            return new ExternalAuthentication(
+                    Optional.of(new JwtVerifier(provider)), Optional.of(subject -> subject.replaceFirst("^CN=", "")));
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         }

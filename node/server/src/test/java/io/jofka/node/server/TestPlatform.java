@@ -33,11 +33,11 @@ import io.jofka.node.security.AccessControl;
 import io.jofka.node.security.AccessDenial;
 import io.jofka.node.security.AccessPolicy;
 import io.jofka.node.security.AccessPolicy.Enforcement;
-import io.jofka.node.security.Attestations;
 import io.jofka.node.security.Authenticator;
 import io.jofka.node.security.Authorizer;
 import io.jofka.node.security.ClientQuotas;
 import io.jofka.node.security.DenialLog;
+import io.jofka.node.security.ExternalAuthentication;
 import io.jofka.node.security.MemoryUsers;
 import io.jofka.node.security.Sessions;
 import io.jofka.node.security.UserAccounts;
@@ -65,7 +65,7 @@ public final class TestPlatform {
     public KafkaConfig kafka = KafkaConfig.defaults();
     public boolean needsLogin;
     public Enforcement enforcement = Enforcement.NONE;
-    public Attestations attestations = Attestations.NONE;
+    public ExternalAuthentication attestations = ExternalAuthentication.NONE;
     public ClusterMetrics stats = TestMetadata.unused(ClusterMetrics.class);
 
     private final int node;
@@ -92,7 +92,7 @@ public final class TestPlatform {
                 limits,
                 clock,
                 new ResponseSender(problems, requestIds),
-                new DataMetrics(registry, TrafficListener.UNWATCHED),
+                new DataMetrics(registry, TrafficListener.NO_OP),
                 true,
                 MemoryBudget.ofHeap());
         return new Platform(
@@ -111,7 +111,7 @@ public final class TestPlatform {
                         _ -> {}),
                 kafka,
                 data,
-                TrafficListener.UNWATCHED,
+                TrafficListener.NO_OP,
                 stats);
     }
 

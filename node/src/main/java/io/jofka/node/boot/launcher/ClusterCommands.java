@@ -23,14 +23,14 @@ record ClusterCommands(LocalCluster cluster) {
             throw new LauncherFailure(command + " has too many arguments: " + String.join(" ", words));
         }
         if (!cluster.exists()) {
-            throw new LauncherFailure("there is no cluster in " + cluster.folder() + "; create one with "
+            throw new LauncherFailure("there is no cluster in " + cluster.directory() + "; create one with "
                     + cluster.script().name() + " up --nodes 3");
         }
         switch (command) {
             case "status" -> cluster.printStatus();
             case "start", "restart" -> start(node(words), arguments.settings(1), command.equals("restart"));
             default -> {
-                try (ClusterLock _ = new ClusterLock(cluster.folder())) {
+                try (ClusterLock _ = new ClusterLock(cluster.directory())) {
                     signal(command, arguments);
                 }
             }
@@ -77,7 +77,7 @@ record ClusterCommands(LocalCluster cluster) {
     }
 
     private void start(LocalNode node, Map<String, String> settings, boolean restarts) throws IOException {
-        try (ClusterLock _ = new ClusterLock(cluster.folder())) {
+        try (ClusterLock _ = new ClusterLock(cluster.directory())) {
             Optional<LocalNode.Running> process = node.process();
             if (process.isPresent() && !restarts) {
                 throw new LauncherFailure("node " + node.id() + " is already running (pid "

@@ -48,12 +48,12 @@ record ClusterStart(LocalCluster cluster, Arguments arguments) {
     void run() throws IOException {
         validate();
         Map<String, String> settings = arguments.settings(0);
-        Path supervisor = cluster.folder().resolve("supervisor");
+        Path supervisor = cluster.directory().resolve("supervisor");
         if (arguments.has("--lab")) {
             settings.put("jofka.lab.enabled", "true");
             settings.put("jofka.lab.supervisor", supervisor.toString());
         }
-        try (ClusterLock _ = new ClusterLock(cluster.folder())) {
+        try (ClusterLock _ = new ClusterLock(cluster.directory())) {
             boolean isNew = !cluster.exists();
             if (isNew) {
                 create(settings);
@@ -142,7 +142,7 @@ record ClusterStart(LocalCluster cluster, Arguments arguments) {
                         !Files.exists(file),
                         file + " exists, but is not part of a cluster; choose another folder with --dir"));
         String id = LocalCluster.ID_PREFIX + HexFormat.of().toHexDigits(new SecureRandom().nextLong(), 12);
-        LauncherFiles.write(cluster.folder().resolve("id"), id + "\n");
+        LauncherFiles.write(cluster.directory().resolve("id"), id + "\n");
         String peers = IntStream.range(0, voters())
                 .mapToObj(i -> nodes.get(i).id() + "@127.0.0.1:" + newPort(Port.PEER, i))
                 .collect(Collectors.joining(","));
@@ -156,7 +156,7 @@ record ClusterStart(LocalCluster cluster, Arguments arguments) {
             }
             settings.put(PEERS, peers);
             settings.put("jofka.cluster.id", id);
-            settings.put("jofka.data-dir", node.folder().resolve("data").toString());
+            settings.put("jofka.data-dir", node.directory().resolve("data").toString());
             settings.putAll(given);
             node.change(settings);
         }
@@ -179,7 +179,7 @@ record ClusterStart(LocalCluster cluster, Arguments arguments) {
         int existing = cluster.nodes().size();
         require(
                 existing == size(),
-                "the cluster in " + cluster.folder() + " has " + existing + " nodes, not " + size()
+                "the cluster in " + cluster.directory() + " has " + existing + " nodes, not " + size()
                         + "; remove it with " + script + " down --wipe");
         for (LocalNode node : cluster.stopped()) {
             new NodeVariables(node, System.getenv()).requireSame(settings);
@@ -219,11 +219,12 @@ record ClusterStart(LocalCluster cluster, Arguments arguments) {
 
     /** The failure lab runs this script to resume or restart a node, which no process can do to itself. */
     private void writeSupervisor(Path file) throws IOException {
-        LauncherFiles.write(file, """
+        LauncherFiles.write(
+                file, """
                 #!/bin/sh
                 # Written by the launcher; run by the nodes' failure lab as: supervisor resume|restart NODE
                 JOFKA_AS_BUILT=1 exec %s "$@" --dir %s
-                """.formatted(Script.quote(cluster.script().file()), Script.quote(cluster.folder())));
+                """.formatted(Script.quote(cluster.script().file()), Script.quote(cluster.directory())));
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwx------"));
     }
 
@@ -240,7 +241,7 @@ record ClusterStart(LocalCluster cluster, Arguments arguments) {
         cluster.security().create(certificates, lowest(Port.REST), lowest(Port.KAFKA));
         for (LocalNode node : cluster.nodes()) {
             Map<String, String> settings = cluster.security().settings(node.id());
-            settings.put(SecurityFolder.DEFAULT + "jofka.peer.tls", "true");
+            settings.put(SecurityDirectory.DEFAULT + "jofka.peer.tls", "true");
             node.change(settings);
         }
     }

@@ -40,8 +40,8 @@ public final class Launcher {
             throws IOException {
         switch (command) {
             case "up" -> new ClusterStart(cluster, arguments).run();
-            case "secure-node" -> print(SecurityFolder.secureSingleNode(script));
-            case "secure-options" -> print(SecurityFolder.settingsOfSingleNode(script));
+            case "secure-node" -> print(SecurityDirectory.secureSingleNode(script));
+            case "secure-options" -> print(SecurityDirectory.settingsOfSingleNode(script));
             default -> new ClusterCommands(cluster).run(command, arguments);
         }
     }

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A cluster of processes on this machine. Its folder has the file {@code id} and a folder for each node. Nodes that exit are not restarted. */
-record LocalCluster(Path folder, Script script) {
+record LocalCluster(Path directory, Script script) {
     static final String ID_PREFIX = "local-";
 
     private static final int READY_TIMEOUT_S = 300;
@@ -22,7 +22,7 @@ record LocalCluster(Path folder, Script script) {
     private static final int STATUS_TIMEOUT_MS = 20_000;
 
     String id() throws IOException {
-        return LauncherFiles.read(folder.resolve("id")).strip();
+        return LauncherFiles.read(directory.resolve("id")).strip();
     }
 
     /** Another program's file may be named id, too. */
@@ -31,19 +31,19 @@ record LocalCluster(Path folder, Script script) {
     }
 
     LocalNode node(int id) {
-        return new LocalNode(id, folder.resolve("node-" + id), script);
+        return new LocalNode(id, directory.resolve("node-" + id), script);
     }
 
-    SecurityFolder security() {
-        return new SecurityFolder(folder.resolve("security"), "localhost", script);
+    SecurityDirectory security() {
+        return new SecurityDirectory(directory.resolve("security"), "localhost", script);
     }
 
     /** Sorted by id. */
     List<LocalNode> nodes() throws IOException {
-        if (!Files.isDirectory(folder)) {
+        if (!Files.isDirectory(directory)) {
             return List.of();
         }
-        try (Stream<Path> entries = Files.list(folder)) {
+        try (Stream<Path> entries = Files.list(directory)) {
             return entries.filter(entry -> Files.isRegularFile(entry.resolve("settings")))
                     .map(entry -> entry.getFileName().toString())
                     .filter(name -> name.matches("node-(0|[1-9][0-9]{0,8})"))
@@ -79,8 +79,8 @@ record LocalCluster(Path folder, Script script) {
         return Stream.concat(
                         nodes.stream()
                                 .flatMap(node -> Stream.of("data", "pid", "node.log", "variables", "settings")
-                                        .map(node.folder()::resolve)),
-                        Stream.of("supervisor", "id").map(folder::resolve))
+                                        .map(node.directory()::resolve)),
+                        Stream.of("supervisor", "id").map(directory::resolve))
                 .toList();
     }
 
@@ -92,10 +92,10 @@ record LocalCluster(Path folder, Script script) {
             LauncherFiles.deleteTree(file);
         }
         for (LocalNode node : nodes) {
-            var _ = LauncherFiles.deleteIfEmpty(node.folder());
+            var _ = LauncherFiles.deleteIfEmpty(node.directory());
         }
-        if (!LauncherFiles.deleteIfEmpty(folder)) {
-            System.err.println("note: " + folder + " has other files, which are kept");
+        if (!LauncherFiles.deleteIfEmpty(directory)) {
+            System.err.println("note: " + directory + " has other files, which are kept");
         }
     }
 

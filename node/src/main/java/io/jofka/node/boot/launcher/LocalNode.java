@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** A node of a local cluster. Its folder has the files {@code settings}, {@code variables}, {@code pid}, {@code node.log} and {@code data}. */
-record LocalNode(int id, Path folder, Script script) {
+record LocalNode(int id, Path directory, Script script) {
     private static final int STOP_TIMEOUT_S = 45;
     private static final int LOG_TAIL_BYTES = 4 << 20;
 
@@ -26,7 +26,7 @@ record LocalNode(int id, Path folder, Script script) {
 
     /** The JVM options in the file {@code settings}, one a line. */
     List<String> options() throws IOException {
-        return LauncherFiles.read(folder.resolve("settings"))
+        return LauncherFiles.read(directory.resolve("settings"))
                 .lines()
                 .filter(line -> !line.isEmpty())
                 .toList();
@@ -43,7 +43,7 @@ record LocalNode(int id, Path folder, Script script) {
     }
 
     void change(Map<String, String> settings) throws IOException {
-        LauncherFiles.write(folder.resolve("settings"), String.join("\n", optionsWith(settings)) + "\n");
+        LauncherFiles.write(directory.resolve("settings"), String.join("\n", optionsWith(settings)) + "\n");
     }
 
     /** Empty if the setting is not stored. */
@@ -51,7 +51,7 @@ record LocalNode(int id, Path folder, Script script) {
         String value = "";
         for (String option : options()) {
             if (option.startsWith("-D" + key + "=")
-                    || (value.isEmpty() && option.startsWith("-D" + SecurityFolder.DEFAULT + key + "="))) {
+                    || (value.isEmpty() && option.startsWith("-D" + SecurityDirectory.DEFAULT + key + "="))) {
                 value = option.substring(option.indexOf('=') + 1);
             }
         }
@@ -61,7 +61,7 @@ record LocalNode(int id, Path folder, Script script) {
     int port(String key) throws IOException {
         String port = setting(key);
         if (!port.matches("[0-9]{1,5}") || Integer.parseInt(port) > 65_535) {
-            throw new LauncherFailure(key + " of node " + id + " is not a port; see " + folder.resolve("settings"));
+            throw new LauncherFailure(key + " of node " + id + " is not a port; see " + directory.resolve("settings"));
         }
         return Integer.parseInt(port);
     }
@@ -79,7 +79,7 @@ record LocalNode(int id, Path folder, Script script) {
     }
 
     Path log() {
-        return folder.resolve("node.log");
+        return directory.resolve("node.log");
     }
 
     private String lastReadyLine() throws IOException {
@@ -104,7 +104,7 @@ record LocalNode(int id, Path folder, Script script) {
     /** The pid file also has the start time, so that a reused pid is never signalled. */
     Optional<Running> process() throws IOException {
         Matcher noted = Pattern.compile("([0-9]{1,18}) (\\S+?)_?")
-                .matcher(LauncherFiles.read(folder.resolve("pid")).strip());
+                .matcher(LauncherFiles.read(directory.resolve("pid")).strip());
         return noted.matches()
                 ? find(Long.parseLong(noted.group(1)))
                         .filter(found -> found.startTime().equals(noted.group(2)))
@@ -127,7 +127,7 @@ record LocalNode(int id, Path folder, Script script) {
 
     /** A command in the folder of the node, with its environment. */
     ProcessBuilder command(List<String> words) {
-        ProcessBuilder command = new ProcessBuilder(words).directory(folder.toFile());
+        ProcessBuilder command = new ProcessBuilder(words).directory(directory.toFile());
         command.environment().computeIfPresent("JOFKA_CONFIG", (_, file) -> Arguments.absolute(file));
         command.environment().computeIfPresent("JOFKA_CACHE_DIR", (_, cache) -> Arguments.absolute(cache));
         return command;
@@ -143,7 +143,7 @@ record LocalNode(int id, Path folder, Script script) {
                 .start();
         try {
             LauncherFiles.write(
-                    folder.resolve("pid"),
+                    directory.resolve("pid"),
                     process.pid() + " "
                             + find(process.pid()).map(Running::startTime).orElse("") + "\n");
         } catch (IOException e) {

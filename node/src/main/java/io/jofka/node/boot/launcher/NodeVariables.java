@@ -65,7 +65,7 @@ public record NodeVariables(LocalNode node, Map<String, String> environment) {
     }
 
     private Path file() {
-        return node.folder().resolve("variables");
+        return node.directory().resolve("variables");
     }
 
     /** The variables that have a value, and those that the JVM options in the environment stand for. */

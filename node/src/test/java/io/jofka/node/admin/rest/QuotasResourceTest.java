@@ -37,10 +37,10 @@ final class QuotasResourceTest {
     }
 
     private static HttpResponse<String> send(String method, String query, String body) {
-        HttpResponse<String> answer = node.send(
+        HttpResponse<String> response = node.send(
                 method, "/api/v1/quotas" + query, body.replace('\'', '"'), "Content-Type", "application/json");
-        assertThat(CONTRACT.faults(method, "/api/v1/quotas", answer), empty());
-        return answer;
+        assertThat(CONTRACT.faults(method, "/api/v1/quotas", response), empty());
+        return response;
     }
 
     @Test
@@ -81,9 +81,9 @@ final class QuotasResourceTest {
                 "{'user':'bob'}                                              | limits"
             })
     void anInvalidLimitIsRejectedWithItsReason(String body, String reason) {
-        HttpResponse<String> answer = send("PATCH", "", body);
-        assertThat(answer.statusCode() / 100, is(4));
-        assertThat(answer.body(), containsString(reason));
+        HttpResponse<String> response = send("PATCH", "", body);
+        assertThat(response.statusCode() / 100, is(4));
+        assertThat(response.body(), containsString(reason));
         assertThat(send("GET", "", "").body().contains("bob"), is(false));
     }
 
@@ -104,13 +104,13 @@ final class QuotasResourceTest {
 
         assertThat("a burst of ten seconds", produce(9_000).statusCode(), is(200));
         assertThat("the last one may exceed it", produce(21_000).statusCode(), is(200));
-        HttpResponse<String> refused = produce(1);
-        assertThat(refused.statusCode(), is(429));
+        HttpResponse<String> rejected = produce(1);
+        assertThat(rejected.statusCode(), is(429));
         assertThat(
                 "21 seconds, less what the requests took",
-                Integer.parseInt(refused.headers().firstValue("Retry-After").orElse("")),
+                Integer.parseInt(rejected.headers().firstValue("Retry-After").orElse("")),
                 both(greaterThan(0)).and(lessThanOrEqualTo(21)));
-        assertThat(refused.body(), containsString("exceeds the quota producer_byte_rate"));
+        assertThat(rejected.body(), containsString("exceeds the quota producer_byte_rate"));
         assertThat(
                 "reads have a quota of their own",
                 node.get("/api/v1/topics/limited/records").statusCode(),

@@ -40,13 +40,13 @@ class NodeVariablesTest {
         "-Djofka.config=kept.yaml, COMMENTED=1d, '', '', ''"
     })
     void aNodeNeedsTheVariablesThatProtectItAgain(
-            String stored, String first, String second, String added, String missing, @TempDir Path folder)
+            String stored, String first, String second, String added, String missing, @TempDir Path directory)
             throws IOException {
-        Files.writeString(folder.resolve("kept.yaml"), "log.retention.ms: ${KEEP:7d} # ${COMMENTED}\n");
-        Files.writeString(folder.resolve("kept.args"), "-Xss1m -Djofka.security.mode=enforce\n");
-        Files.writeString(folder.resolve("settings"), stored.replace("kept.", folder + "/kept."));
-        LocalNode node = new LocalNode(1, folder, new Script(folder, "jofka"));
-        new NodeVariables(node, pairs(first.replace("kept.", folder + "/kept."))).remember();
+        Files.writeString(directory.resolve("kept.yaml"), "log.retention.ms: ${KEEP:7d} # ${COMMENTED}\n");
+        Files.writeString(directory.resolve("kept.args"), "-Xss1m -Djofka.security.mode=enforce\n");
+        Files.writeString(directory.resolve("settings"), stored.replace("kept.", directory + "/kept."));
+        LocalNode node = new LocalNode(1, directory, new Script(directory, "jofka"));
+        new NodeVariables(node, pairs(first.replace("kept.", directory + "/kept."))).remember();
         Executable restart = () -> new NodeVariables(node, pairs(second)).requireSame(pairs(added));
         if (missing.isEmpty()) {
             assertDoesNotThrow(restart);

@@ -59,8 +59,8 @@ public final class GroupHistories implements GroupWorld.Observer {
     private void keep(Effects<?, GroupRecord> effects) {
         effects.replies()
                 .forEach(reply -> outcomes.add(
-                        reply.outcome() instanceof Outcome.Refused<?> refused
-                                ? new Outcome.Refused<>(refused.fault(), "refused")
+                        reply.outcome() instanceof Outcome.Rejected<?> rejected
+                                ? new Outcome.Rejected<>(rejected.fault(), "refused")
                                 : reply.outcome()));
     }
 }

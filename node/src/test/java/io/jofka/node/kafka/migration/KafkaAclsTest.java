@@ -16,13 +16,13 @@ import org.junit.jupiter.api.io.TempDir;
 
 final class KafkaAclsTest {
     @Test
-    void aListIsReadAndWhatCannotBeCopiedIsFound(@TempDir Path folder) throws IOException {
+    void aListIsReadAndWhatCannotBeCopiedIsFound(@TempDir Path directory) throws IOException {
         String list = """
                 Current ACLs for resource `ResourcePattern(resourceType=TOPIC, name=orders, patternType=PREFIXED)`:\r
                 \t(principal=User:CN=ann, O=x, host=::1, operation=READ, permissionType=ALLOW)\r
                 \t(principal=User:bob, host=db.example.com, operation=READ, permissionType=DENY)\r
                 """;
-        Path file = Files.writeString(folder.resolve("acls"), list);
+        Path file = Files.writeString(directory.resolve("acls"), list);
         List<AclBinding> acls =
                 KafkaAcls.read(file).stream().map(KafkaAcls::normalized).toList();
         assertThat(

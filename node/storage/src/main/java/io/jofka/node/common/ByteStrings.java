@@ -32,7 +32,7 @@ public final class ByteStrings {
         return whole ? buffer.array() : bytes.toByteArray();
     }
 
-    /** Keeps the last array that is handed over. Whatever comes otherwise is not shared. */
+    /** Captures the backing array of a lazy write. After any other kind of write, the caller has to copy. */
     private static final class Piece extends ByteOutput {
         private static final ByteBuffer NONE = ByteBuffer.allocate(0);
 

@@ -35,7 +35,7 @@ public interface Disk {
 
     void createDirectories(Path directory) throws IOException;
 
-    /** Renames atomically, replacing {@code to}; durable only after {@link #forceDirectory} of the parent. */
+    /** Renames atomically, replacing {@code to}; durable only after {@link #flushDirectory} of the parent. */
     void rename(Path from, Path to) throws IOException;
 
     void deleteIfExists(Path path) throws IOException;
@@ -44,7 +44,7 @@ public interface Disk {
     void deleteTree(Path directory) throws IOException;
 
     /** Makes creations, renames and deletions in the directory durable. */
-    void forceDirectory(Path directory) throws IOException;
+    void flushDirectory(Path directory) throws IOException;
 
     /** Free space in bytes, as reported by the file system. */
     long usableBytes(Path directory) throws IOException;

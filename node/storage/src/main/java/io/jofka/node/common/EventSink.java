@@ -9,8 +9,8 @@ import java.util.Map;
 public interface EventSink {
     /**
      * @param type dotted noun and past participle, for example {@code topic.created}, {@code partition.offline}
-     * @param sentence the event in plain words
+     * @param message the event in plain words
      * @param details values by name: strings, numbers, booleans
      */
-    void publish(String type, String sentence, Map<String, Object> details);
+    void publish(String type, String message, Map<String, Object> details);
 }

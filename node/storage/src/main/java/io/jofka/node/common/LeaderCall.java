@@ -13,7 +13,7 @@ import java.util.function.Supplier;
  */
 public final class LeaderCall<O> {
     /** How long to wait for the response of a leader that has been replaced: it may be cut off from all other nodes. */
-    public static final int REPLACED_MS = 300;
+    public static final int OLD_LEADER_WAIT_MS = 300;
 
     /** The caller's deadline, and its pauses between attempts. */
     public interface Pacing<O> {
@@ -63,10 +63,10 @@ public final class LeaderCall<O> {
     }
 
     private void send() {
-        guarded(() -> {
+        runOrFailResult(() -> {
             var _ = attempt.get().whenComplete((outcome, bug) -> {
                 if (bug == null) {
-                    guarded(() -> settle(outcome));
+                    runOrFailResult(() -> completeOrRetry(outcome));
                 } else {
                     result.completeExceptionally(bug);
                 }
@@ -74,7 +74,7 @@ public final class LeaderCall<O> {
         });
     }
 
-    private void settle(O outcome) {
+    private void completeOrRetry(O outcome) {
         Optional<O> last = rule.after(outcome, pacing.hasTime(outcome));
         if (last.isPresent()) {
             result.complete(last.get());
@@ -84,7 +84,7 @@ public final class LeaderCall<O> {
     }
 
     /** An unexpected failure fails the result, so that the caller does not wait forever. */
-    private void guarded(Runnable step) {
+    private void runOrFailResult(Runnable step) {
         try {
             step.run();
         } catch (RuntimeException | Error e) {

@@ -27,7 +27,7 @@ public interface Network {
         /** A message of the Raft engine. */
         public static final Call RAFT = new Call("RAFT", Lane.CONTROL);
         /** Asks whether a voter has a history; sent by a node with an empty metadata directory. */
-        public static final Call STANDING = new Call("STANDING", Lane.CONTROL);
+        public static final Call VOTER_HISTORY = new Call("STANDING", Lane.CONTROL);
         /** A metadata change, for the active controller. */
         public static final Call COMMAND = new Call("COMMAND", Lane.CONTROL);
         /** A heartbeat to the active controller, which answers with its view of the node. */
@@ -58,7 +58,7 @@ public interface Network {
     }
 
     /**
-     * Sends a request. The future fails only with {@link Unreachable}, {@link Unanswered} or {@link Rejected}, and
+     * Sends a request. The future fails only with {@link Unreachable}, {@link NoResponse} or {@link Rejected}, and
      * always completes soon after {@code timeoutMs}, 1 to 120,000.
      */
     CompletableFuture<byte[]> call(int node, Call call, byte[] request, int timeoutMs);
@@ -76,7 +76,7 @@ public interface Network {
     }
 
     /** Why there is no response. */
-    abstract sealed class NetFailure extends RuntimeException permits Unreachable, Unanswered, Rejected {
+    abstract sealed class NetFailure extends RuntimeException permits Unreachable, NoResponse, Rejected {
         private static final long serialVersionUID = 1L;
 
         NetFailure(String message) {
@@ -85,7 +85,7 @@ public interface Network {
     }
 
     /** The node certainly did not receive the request: no address, no connection. */
-    sealed class Unreachable extends NetFailure permits Refused {
+    sealed class Unreachable extends NetFailure permits PortClosed {
         private static final long serialVersionUID = 1L;
 
         public Unreachable(String message) {
@@ -94,19 +94,19 @@ public interface Network {
     }
 
     /** The node's address refuses connections: its process has ended, or is about to. */
-    final class Refused extends Unreachable {
+    final class PortClosed extends Unreachable {
         private static final long serialVersionUID = 1L;
 
-        public Refused(String message) {
+        public PortClosed(String message) {
             super(message);
         }
     }
 
     /** The request may have been carried out: it timed out or the connection broke. */
-    final class Unanswered extends NetFailure {
+    final class NoResponse extends NetFailure {
         private static final long serialVersionUID = 1L;
 
-        public Unanswered(String message) {
+        public NoResponse(String message) {
             super(message);
         }
     }

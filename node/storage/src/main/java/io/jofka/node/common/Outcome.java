@@ -12,8 +12,8 @@ public sealed interface Outcome<T> {
      *
      * @param pointer JSON pointer to the invalid field, or empty
      */
-    record Refused<T>(Fault fault, String detail, String pointer) implements Outcome<T> {
-        public Refused(Fault fault, String detail) {
+    record Rejected<T>(Fault fault, String detail, String pointer) implements Outcome<T> {
+        public Rejected(Fault fault, String detail) {
             this(fault, detail, "");
         }
     }
@@ -27,15 +27,15 @@ public sealed interface Outcome<T> {
     default <R> Outcome<R> flatMap(Function<T, Outcome<R>> next) {
         return switch (this) {
             case Ok<T>(T value) -> next.apply(value);
-            case Refused<T>(Fault fault, String detail, String pointer) -> new Refused<>(fault, detail, pointer);
+            case Rejected<T>(Fault fault, String detail, String pointer) -> new Rejected<>(fault, detail, pointer);
         };
     }
 
-    static <T> Outcome<T> refused(Fault fault, String detail) {
-        return new Refused<>(fault, detail);
+    static <T> Outcome<T> rejected(Fault fault, String detail) {
+        return new Rejected<>(fault, detail);
     }
 
-    static <T> Outcome<T> refused(Fault fault, String detail, String pointer) {
-        return new Refused<>(fault, detail, pointer);
+    static <T> Outcome<T> rejected(Fault fault, String detail, String pointer) {
+        return new Rejected<>(fault, detail, pointer);
     }
 }

@@ -25,7 +25,7 @@ public final class PatternExpansion {
     private final String text;
     private final long max;
     private int at;
-    private boolean endlessCases;
+    private boolean hangsCaseFolding;
 
     private PatternExpansion(String text, long max) {
         this.text = text;
@@ -35,13 +35,14 @@ public final class PatternExpansion {
     /** Whether the expression has more than {@code max} parts, or groups nested too deeply for a recursive compiler. */
     public static boolean exceeds(String expression, int max) {
         PatternExpansion expansion = new PatternExpansion(expression, max);
-        expression.chars().forEach(letter -> expansion.covers(letter, letter));
+        expression.chars().forEach(letter -> expansion.checkCaseFolding(letter, letter));
         return expansion.group(0) > max
-                || (expansion.endlessCases && IGNORE_CASE.matcher(expression).find());
+                || (expansion.hangsCaseFolding
+                        && IGNORE_CASE.matcher(expression).find());
     }
 
-    private void covers(int first, int last) {
-        endlessCases |= first <= LAST_ENDLESS && last >= FIRST_ENDLESS;
+    private void checkCaseFolding(int first, int last) {
+        hangsCaseFolding |= first <= LAST_ENDLESS && last >= FIRST_ENDLESS;
     }
 
     /** Counts the parts of a group and skips its end; stops above the maximum. */
@@ -84,15 +85,17 @@ public final class PatternExpansion {
         }
         int end = text.indexOf('}', at);
         String[] counts = end < 0 ? new String[0] : text.substring(at + 1, end).split(",", -1);
-        int most = counts.length == 1 || counts.length == 2 ? 0 : NONE;
-        for (int i = 0; i < counts.length && most != NONE; i++) {
+        int maxCount = counts.length == 1 || counts.length == 2 ? 0 : NONE;
+        for (int i = 0; i < counts.length && maxCount != NONE; i++) {
             boolean open = i == 1 && counts[i].isEmpty();
-            most = open ? most : counts[i].matches("[0-9]{1,9}") ? Math.max(most, Integer.parseInt(counts[i])) : NONE;
+            maxCount = open
+                    ? maxCount
+                    : counts[i].matches("[0-9]{1,9}") ? Math.max(maxCount, Integer.parseInt(counts[i])) : NONE;
         }
-        if (most != NONE) {
+        if (maxCount != NONE) {
             at = end + 1;
         }
-        return most;
+        return maxCount;
     }
 
     /** After a backslash: one character, or a quotation of literal text. */
@@ -121,7 +124,7 @@ public final class PatternExpansion {
                 int low = character();
                 if (text.startsWith("-", at) && !text.startsWith("-]", at)) {
                     at++;
-                    covers(low, character());
+                    checkCaseFolding(low, character());
                 }
             }
         }
@@ -135,7 +138,7 @@ public final class PatternExpansion {
         if (code.lookingAt()) {
             at = code.end();
             int value = code.group(1) == null ? 0 : Integer.parseInt(code.group(1), 16);
-            covers(value, value);
+            checkCaseFolding(value, value);
             return value;
         }
         at += text.startsWith("\\", at) ? 1 : 0;

@@ -8,13 +8,13 @@ public interface ReplicaFiles {
     record Batch(long baseOffset, int crc) {}
 
     /** A committed batch in the middle of the log, away from retention and from the readers of new records. */
-    Optional<Batch> committed(TopicPartition partition);
+    Optional<Batch> findCommittedBatch(TopicPartition partition);
 
     /** Whether damage has been found in the log and has not been repaired. */
     boolean isDamaged(TopicPartition partition);
 
     /** Reads the batch; returns whether the log has it intact. */
-    boolean has(TopicPartition partition, Batch batch);
+    boolean hasIntactBatch(TopicPartition partition, Batch batch);
 
     /**
      * Flips one bit of the batch in its segment file, and reads the batch so that the damage is found.
@@ -22,5 +22,5 @@ public interface ReplicaFiles {
      * @param announce runs just before the file changes
      * @return false if the log no longer has the batch
      */
-    boolean flip(TopicPartition partition, Batch batch, Runnable announce);
+    boolean flipBit(TopicPartition partition, Batch batch, Runnable announce);
 }

@@ -9,8 +9,8 @@ import java.util.function.UnaryOperator;
  * an attempt may have been executed, the rejection of a later one proves nothing: the outcome stays unknown.
  */
 public final class SafeRetries<O> implements RetryRule<O> {
-    /** What an outcome proves about its attempt. */
-    public enum Proof {
+    /** Whether an attempt executed the request, and whether a retry can help. */
+    public enum AttemptResult {
         /** The request was executed. */
         EXECUTED,
         /** Nothing was executed; another leader or a later attempt may succeed. */
@@ -21,30 +21,30 @@ public final class SafeRetries<O> implements RetryRule<O> {
         UNKNOWN
     }
 
-    private final Function<O, Proof> proof;
+    private final Function<O, AttemptResult> classifier;
     private final boolean repeatable;
     private final UnaryOperator<O> unknown;
-    private boolean perhapsExecuted;
+    private boolean mayHaveExecuted;
 
     /**
      * @param repeatable whether executing the request twice has the same effect as executing it once
      * @param unknown turns a rejection into an unknown outcome
      */
-    public SafeRetries(Function<O, Proof> proof, boolean repeatable, UnaryOperator<O> unknown) {
-        this.proof = proof;
+    public SafeRetries(Function<O, AttemptResult> classifier, boolean repeatable, UnaryOperator<O> unknown) {
+        this.classifier = classifier;
         this.repeatable = repeatable;
         this.unknown = unknown;
     }
 
     /** For a request of which an earlier attempt has already had this outcome. */
-    public SafeRetries<O> continuing(O earlier) {
-        perhapsExecuted |= proof.apply(earlier) == Proof.UNKNOWN;
+    public SafeRetries<O> withEarlierOutcome(O earlier) {
+        mayHaveExecuted |= classifier.apply(earlier) == AttemptResult.UNKNOWN;
         return this;
     }
 
     /** Whether the request would be retried after this outcome if there is time. */
     public boolean isRetried(O outcome) {
-        return switch (proof.apply(outcome)) {
+        return switch (classifier.apply(outcome)) {
             case TRANSIENT -> true;
             case UNKNOWN -> repeatable;
             case EXECUTED, REJECTED -> false;
@@ -53,12 +53,12 @@ public final class SafeRetries<O> implements RetryRule<O> {
 
     @Override
     public Optional<O> after(O outcome, boolean timeLeft) {
-        Proof proved = proof.apply(outcome);
+        AttemptResult result = classifier.apply(outcome);
         if (timeLeft && isRetried(outcome)) {
-            perhapsExecuted |= proved == Proof.UNKNOWN;
+            mayHaveExecuted |= result == AttemptResult.UNKNOWN;
             return Optional.empty();
         }
-        boolean rejected = proved == Proof.TRANSIENT || proved == Proof.REJECTED;
-        return Optional.of(rejected && perhapsExecuted ? unknown.apply(outcome) : outcome);
+        boolean rejected = result == AttemptResult.TRANSIENT || result == AttemptResult.REJECTED;
+        return Optional.of(rejected && mayHaveExecuted ? unknown.apply(outcome) : outcome);
     }
 }

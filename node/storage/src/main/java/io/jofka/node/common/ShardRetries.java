@@ -10,7 +10,7 @@ import java.util.Set;
  * request proves the contrary.
  */
 public final class ShardRetries implements RetryRule<Outcome<?>> {
-    private static final Set<Fault> MOVING = EnumSet.of(
+    private static final Set<Fault> COORDINATOR_MOVE_FAULTS = EnumSet.of(
             Fault.NOT_COORDINATOR,
             Fault.COORDINATOR_NOT_AVAILABLE,
             Fault.COORDINATOR_LOAD_IN_PROGRESS,
@@ -18,28 +18,28 @@ public final class ShardRetries implements RetryRule<Outcome<?>> {
             Fault.SHUTTING_DOWN);
 
     private final Set<Fault> others;
-    private boolean perhapsDone;
+    private boolean hadUnknownOutcome;
 
-    /** @param others after which the request is repeated too; {@code OUTCOME_UNKNOWN} only if a repeat does no harm */
+    /** @param others further faults that are retried; {@code OUTCOME_UNKNOWN} only if a repeat does no harm */
     public ShardRetries(Set<Fault> others) {
         this.others = others;
     }
 
     @Override
     public Optional<Outcome<?>> after(Outcome<?> outcome, boolean timeLeft) {
-        if (!(outcome instanceof Outcome.Refused<?>(Fault fault, String detail, String _))
-                || !(MOVING.contains(fault) || others.contains(fault))) {
+        if (!(outcome instanceof Outcome.Rejected<?>(Fault fault, String detail, String _))
+                || !(COORDINATOR_MOVE_FAULTS.contains(fault) || others.contains(fault))) {
             return Optional.of(outcome);
         }
-        perhapsDone |= fault == Fault.OUTCOME_UNKNOWN;
+        hadUnknownOutcome |= fault == Fault.OUTCOME_UNKNOWN;
         if (timeLeft) {
             return Optional.empty();
         }
-        return Optional.of(perhapsDone ? new Outcome.Refused<>(Fault.OUTCOME_UNKNOWN, detail) : outcome);
+        return Optional.of(hadUnknownOutcome ? new Outcome.Rejected<>(Fault.OUTCOME_UNKNOWN, detail) : outcome);
     }
 
     /** Whether an earlier attempt had an unknown outcome. */
     public boolean mayHaveExecuted() {
-        return perhapsDone;
+        return hadUnknownOutcome;
     }
 }

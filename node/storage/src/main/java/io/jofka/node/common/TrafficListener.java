@@ -5,7 +5,7 @@ package io.jofka.node.common;
  */
 public interface TrafficListener {
     /** Ignores all traffic. */
-    TrafficListener UNWATCHED = new TrafficListener() {
+    TrafficListener NO_OP = new TrafficListener() {
         @Override
         public void fetched(TopicPartition partition, String client, String group, long records, long bytes) {}
 

@@ -11,7 +11,7 @@ import java.util.function.BooleanSupplier;
  * aborted-transaction index and opaque producer-state snapshots.
  *
  * <p>Threads: a single owner (the partition's loop) calls the mutating methods. {@link #read}, the lookups and the
- * offset getters may be called from any thread at any time. {@link #force} is called from a flush thread while the
+ * offset getters may be called from any thread at any time. {@link #flush} is called from a flush thread while the
  * owner continues to append. Every method may throw {@link StorageFailure}.
  */
 public interface Log extends AutoCloseable {
@@ -22,7 +22,7 @@ public interface Log extends AutoCloseable {
     long logEndOffset();
 
     /** All records below this offset are known to survive a power failure. */
-    long forcedOffset();
+    long flushedOffset();
 
     long sizeBytes();
 
@@ -40,7 +40,7 @@ public interface Log extends AutoCloseable {
     void append(ByteBuffer[] batches, List<BatchHeader> headers);
 
     /** Flushes everything appended before the call and returns the offset below which all records are durable. */
-    long force();
+    long flush();
 
     /**
      * Returns whole batches of one segment, starting with the batch that contains {@code offset}, up to {@code

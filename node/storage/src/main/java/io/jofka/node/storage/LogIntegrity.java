@@ -12,7 +12,7 @@ public interface LogIntegrity {
     long highWatermark();
 
     /** Raises the high watermark; only a truncation lowers it. */
-    void committed(long highWatermark);
+    void advanceHighWatermark(long highWatermark);
 
     /**
      * Whether the log has been compared with another replica since it was read from the disk. Until then it may lack
@@ -56,7 +56,7 @@ public interface LogIntegrity {
     /** The flushed records that recovery did not find at the end of the log. */
     Optional<DamagedRange> missingEnd();
 
-    /** Gives up {@link #missingEnd}: the log continues after it. Returns what was given up. */
+    /** Accepts the loss of {@link #missingEnd}: the log continues after it. Returns the lost range. */
     Optional<DamagedRange> acceptMissingEnd();
 
     /** Batches from the offset on for the repair of another replica; also from a closed log. */

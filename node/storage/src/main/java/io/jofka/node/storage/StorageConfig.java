@@ -1,6 +1,6 @@
 package io.jofka.node.storage;
 
-import static io.jofka.node.common.Bounds.within;
+import static io.jofka.node.common.Bounds.requireInRange;
 
 import com.sun.management.UnixOperatingSystemMXBean;
 import java.lang.management.ManagementFactory;
@@ -35,33 +35,41 @@ public record StorageConfig(
         long maxInflatedBytes,
         long journalBytes) {
     /** What one operation on a log may need at the same time, with some margin. */
-    public static final int FEWEST_OPEN_FILES = 16;
+    public static final int MIN_OPEN_FILES = 16;
 
     /** Below this size, there is no journal. */
-    public static final int SMALLEST_JOURNAL_BYTES = 16 << 10;
+    public static final int MIN_JOURNAL_BYTES = 16 << 10;
 
-    private static final int MOST_OPEN_FILES = 20_000;
+    private static final int MAX_OPEN_FILES = 20_000;
 
     public StorageConfig {
-        within("maxOpenFiles", maxOpenFiles, FEWEST_OPEN_FILES, 1_000_000);
-        within("indexCacheBytes", indexCacheBytes, 64 << 10, Long.MAX_VALUE);
-        within("forceThreads", forceThreads, 0, 64);
-        within("checkpointMs", checkpointMs, 0, 3_600_000);
-        within("flushMs", flushMs, 1, 3_600_000);
-        within("inlineSnapshotBytes", inlineSnapshotBytes, 0, 64 << 10);
-        within("compactionMapBytes", compactionMapBytes, 64 << 10, 1 << 30);
-        within("maxInflatedBytes", maxInflatedBytes, 1 << 10, Integer.MAX_VALUE - 8);
-        within("journalBytes", journalBytes, 0, Long.MAX_VALUE);
+        requireInRange("maxOpenFiles", maxOpenFiles, MIN_OPEN_FILES, 1_000_000);
+        requireInRange("indexCacheBytes", indexCacheBytes, 64 << 10, Long.MAX_VALUE);
+        requireInRange("forceThreads", forceThreads, 0, 64);
+        requireInRange("checkpointMs", checkpointMs, 0, 3_600_000);
+        requireInRange("flushMs", flushMs, 1, 3_600_000);
+        requireInRange("inlineSnapshotBytes", inlineSnapshotBytes, 0, 64 << 10);
+        requireInRange("compactionMapBytes", compactionMapBytes, 64 << 10, 1 << 30);
+        requireInRange("maxInflatedBytes", maxInflatedBytes, 1 << 10, Integer.MAX_VALUE - 8);
+        requireInRange("journalBytes", journalBytes, 0, Long.MAX_VALUE);
     }
 
     /** Settings for a node that has the machine to itself. */
     public static StorageConfig defaults() {
         return new StorageConfig(
-                openFilesWithin(descriptors()), 64L << 20, 2, 5_000, 30_000, 1 << 10, 64 << 20, 256L << 20, 256L << 20);
+                openFilesWithin(maxFileDescriptors()),
+                64L << 20,
+                2,
+                5_000,
+                30_000,
+                1 << 10,
+                64 << 20,
+                256L << 20,
+                256L << 20);
     }
 
     /** The number of files that the process may have open. */
-    public static long descriptors() {
+    public static long maxFileDescriptors() {
         return ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix
                 ? unix.getMaxFileDescriptorCount()
                 : Long.MAX_VALUE;
@@ -69,7 +77,7 @@ public record StorageConfig(
 
     /** A written file takes two descriptors, and half of all descriptors are reserved for connections. */
     static int openFilesWithin(long descriptors) {
-        return Math.clamp(descriptors / 4, FEWEST_OPEN_FILES, MOST_OPEN_FILES);
+        return Math.clamp(descriptors / 4, MIN_OPEN_FILES, MAX_OPEN_FILES);
     }
 
     /** No threads or timers: everything runs in the caller's thread. */

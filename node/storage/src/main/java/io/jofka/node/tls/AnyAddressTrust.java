@@ -6,7 +6,7 @@ import java.security.cert.X509Certificate;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
 
-/** Judges certificates, whatever address their owner has. */
+/** A trust manager that validates certificates without host name verification. */
 abstract class AnyAddressTrust extends X509ExtendedTrustManager {
     @Override
     public final void checkClientTrusted(X509Certificate[] chain, String type, Socket socket)

@@ -41,11 +41,11 @@ public final class CertificateIssuer {
 
     /** What a certificate is valid for: DNS names, IP addresses in their 4 or 16 bytes, and URIs. */
     public record Names(List<String> dns, List<byte[]> addresses, List<String> uris) {
-        /** Of a client, which nobody connects to. */
+        /** No subject alternative names, as in a client certificate. */
         public static final Names NONE = new Names(List.of(), List.of(), List.of());
     }
 
-    /** Continues an authority. */
+    /** Creates an issuer from the key and certificate of an existing authority. */
     public CertificateIssuer(Issued authority) {
         this.key = authority.key();
         this.certificate = authority.certificate();
@@ -56,7 +56,7 @@ public final class CertificateIssuer {
         KeyPair pair = newKeys();
         byte[] subject = distinguishedName(name);
         List<byte[]> extensions = List.of(
-                critical("2.5.29.19", Der.sequence(Der.yes())),
+                critical("2.5.29.19", Der.sequence(Der.booleanTrue())),
                 critical("2.5.29.15", MAY_SIGN_CERTIFICATES),
                 extension("2.5.29.14", Der.of(Der.OCTET_STRING, keyId(pair.getPublic()))));
         return new Issued(
@@ -70,7 +70,7 @@ public final class CertificateIssuer {
                 critical("2.5.29.19", Der.sequence()),
                 critical("2.5.29.15", MAY_SIGN_HANDSHAKES),
                 extension("2.5.29.14", Der.of(Der.OCTET_STRING, keyId(pair.getPublic()))),
-                extension("2.5.29.35", Der.sequence(Der.tagged(0, keyId(certificate.getPublicKey()))))));
+                extension("2.5.29.35", Der.sequence(Der.implicitTag(0, keyId(certificate.getPublicKey()))))));
         if (names.equals(Names.NONE)) {
             extensions.add(extension("2.5.29.37", Der.sequence(CLIENT)));
         } else {
@@ -97,14 +97,14 @@ public final class CertificateIssuer {
             List<byte[]> extensions)
             throws GeneralSecurityException {
         byte[] content = Der.sequence(
-                Der.wrapped(0, Der.integer(BigInteger.TWO)),
+                Der.explicitTag(0, Der.integer(BigInteger.TWO)),
                 Der.integer(new BigInteger(SERIAL_BITS, new SecureRandom()).add(BigInteger.ONE)),
                 ECDSA_WITH_SHA256,
                 issuer,
                 Der.sequence(Der.time(validity.from()), Der.time(validity.to())),
                 subject,
                 subjectKey.getEncoded(),
-                Der.wrapped(3, Der.sequence(extensions.toArray(byte[][]::new))));
+                Der.explicitTag(3, Der.sequence(extensions.toArray(byte[][]::new))));
         Signature signature = Signature.getInstance("SHA256withECDSA");
         signature.initSign(signer);
         signature.update(content);
@@ -119,9 +119,9 @@ public final class CertificateIssuer {
 
     private static byte[] alternativeNames(Names names) {
         List<byte[]> all = new ArrayList<>();
-        names.dns().forEach(name -> all.add(Der.tagged(2, name.getBytes(StandardCharsets.US_ASCII))));
-        names.uris().forEach(uri -> all.add(Der.tagged(6, uri.getBytes(StandardCharsets.US_ASCII))));
-        names.addresses().forEach(address -> all.add(Der.tagged(7, address)));
+        names.dns().forEach(name -> all.add(Der.implicitTag(2, name.getBytes(StandardCharsets.US_ASCII))));
+        names.uris().forEach(uri -> all.add(Der.implicitTag(6, uri.getBytes(StandardCharsets.US_ASCII))));
+        names.addresses().forEach(address -> all.add(Der.implicitTag(7, address)));
         return Der.sequence(all.toArray(byte[][]::new));
     }
 
@@ -134,6 +134,6 @@ public final class CertificateIssuer {
     }
 
     private static byte[] critical(String oid, byte[] value) {
-        return Der.sequence(Der.oid(oid), Der.yes(), Der.of(Der.OCTET_STRING, value));
+        return Der.sequence(Der.oid(oid), Der.booleanTrue(), Der.of(Der.OCTET_STRING, value));
     }
 }

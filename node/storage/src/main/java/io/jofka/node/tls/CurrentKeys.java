@@ -19,15 +19,15 @@ final class CurrentKeys extends X509ExtendedKeyManager {
         this.keys = keys;
     }
 
-    private static @Nullable String numbered(ReloadableKeys.Generation generation, @Nullable String alias) {
+    private static @Nullable String withGeneration(ReloadableKeys.Generation generation, @Nullable String alias) {
         return alias == null ? null : generation.number() + ":" + alias;
     }
 
     private ReloadableKeys.Generation generation(String alias) {
-        return keys.numbered(Integer.parseInt(alias.substring(0, alias.indexOf(':'))));
+        return keys.findGeneration(Integer.parseInt(alias.substring(0, alias.indexOf(':'))));
     }
 
-    private static String bare(String alias) {
+    private static String stripGeneration(String alias) {
         return alias.substring(alias.indexOf(':') + 1);
     }
 
@@ -35,23 +35,23 @@ final class CurrentKeys extends X509ExtendedKeyManager {
     public @Nullable String chooseEngineServerAlias(
             String keyType, Principal @Nullable [] issuers, @Nullable SSLEngine engine) {
         ReloadableKeys.Generation now = keys.current();
-        return numbered(now, now.keyManager().chooseEngineServerAlias(keyType, issuers, engine));
+        return withGeneration(now, now.keyManager().chooseEngineServerAlias(keyType, issuers, engine));
     }
 
     @Override
     public @Nullable String chooseServerAlias(String keyType, Principal @Nullable [] issuers, @Nullable Socket socket) {
         ReloadableKeys.Generation now = keys.current();
-        return numbered(now, now.keyManager().chooseServerAlias(keyType, issuers, socket));
+        return withGeneration(now, now.keyManager().chooseServerAlias(keyType, issuers, socket));
     }
 
     @Override
     public PrivateKey getPrivateKey(String alias) {
-        return generation(alias).keyManager().getPrivateKey(bare(alias));
+        return generation(alias).keyManager().getPrivateKey(stripGeneration(alias));
     }
 
     @Override
     public X509Certificate[] getCertificateChain(String alias) {
-        return generation(alias).keyManager().getCertificateChain(bare(alias));
+        return generation(alias).keyManager().getCertificateChain(stripGeneration(alias));
     }
 
     @Override
@@ -69,13 +69,13 @@ final class CurrentKeys extends X509ExtendedKeyManager {
     public @Nullable String chooseClientAlias(
             String[] keyTypes, Principal @Nullable [] issuers, @Nullable Socket socket) {
         ReloadableKeys.Generation now = keys.current();
-        return numbered(now, now.keyManager().chooseClientAlias(keyTypes, issuers, socket));
+        return withGeneration(now, now.keyManager().chooseClientAlias(keyTypes, issuers, socket));
     }
 
     @Override
     public @Nullable String chooseEngineClientAlias(
             String[] keyTypes, Principal @Nullable [] issuers, @Nullable SSLEngine engine) {
         ReloadableKeys.Generation now = keys.current();
-        return numbered(now, now.keyManager().chooseEngineClientAlias(keyTypes, issuers, engine));
+        return withGeneration(now, now.keyManager().chooseEngineClientAlias(keyTypes, issuers, engine));
     }
 }

@@ -55,16 +55,16 @@ final class Der {
     }
 
     /** A primitive value with a context tag. */
-    static byte[] tagged(int number, byte[] content) {
+    static byte[] implicitTag(int number, byte[] content) {
         return of(CONTEXT | number, content);
     }
 
     /** Another value inside a context tag. */
-    static byte[] wrapped(int number, byte[] value) {
+    static byte[] explicitTag(int number, byte[] value) {
         return of(CONTEXT | CONSTRUCTED | number, value);
     }
 
-    static byte[] yes() {
+    static byte[] booleanTrue() {
         return of(BOOLEAN, new byte[] {(byte) 0xff});
     }
 

@@ -50,15 +50,15 @@ public final class KeyFiles {
             filled.entrySet()
                     .removeIf(file -> file.getKey().equals(AUTHORITIES)
                             && Pem.text(file.getValue()).isBlank());
-            return checked(filled, now);
+            return readAndValidate(filled, now);
         } catch (RuntimeException damaged) {
-            // not every parser of keys and certificates foresees all damage
+            // some parsers throw unchecked exceptions for malformed keys or certificates
             throw new BadKeys("the keys or certificates are damaged: " + damaged.getMessage());
         }
     }
 
     /** A context for clients that trusts only the authorities in a file. */
-    public static SSLContext trusting(String file, byte[] content) throws BadKeys {
+    public static SSLContext clientContext(String file, byte[] content) throws BadKeys {
         return ReloadableKeys.context(null, trustManager(file, content));
     }
 
@@ -67,7 +67,7 @@ public final class KeyFiles {
         return ReloadableKeys.trustManager(Pem.certificates(file, content));
     }
 
-    private static NodeKeys checked(Map<String, byte[]> files, Instant now) throws BadKeys {
+    private static NodeKeys readAndValidate(Map<String, byte[]> files, Instant now) throws BadKeys {
         KeyFiles reader = new KeyFiles(files);
         boolean isStore = files.containsKey(STORE);
         if (isStore && (files.containsKey(CERTIFICATE) || files.containsKey(KEY))) {
@@ -138,7 +138,7 @@ public final class KeyFiles {
 
     private static void check(NodeKeys keys, String certificateFile, String keyFile, Instant now) throws BadKeys {
         X509Certificate own = keys.certificate();
-        if (!fits(keys.key(), own.getPublicKey())) {
+        if (!isKeyPair(keys.key(), own.getPublicKey())) {
             throw new BadKeys("the key in " + keyFile + " does not belong to the certificate in " + certificateFile
                     + (keys.chain().size() > 1 ? ", whose first certificate must be the node's" : ""));
         }
@@ -152,13 +152,13 @@ public final class KeyFiles {
                 throw new BadKeys(name + " is not valid before "
                         + each.getNotBefore().toInstant() + "; the clock of this machine says " + now);
             }
-            if (i > 0 && !issued(each, keys.chain().get(i - 1))) {
+            if (i > 0 && !isIssuerOf(each, keys.chain().get(i - 1))) {
                 throw new BadKeys(name + " did not sign the certificate before it");
             }
         }
     }
 
-    private static boolean issued(X509Certificate issuer, X509Certificate certificate) {
+    private static boolean isIssuerOf(X509Certificate issuer, X509Certificate certificate) {
         try {
             certificate.verify(issuer.getPublicKey());
             return true;
@@ -167,7 +167,7 @@ public final class KeyFiles {
         }
     }
 
-    private static boolean fits(PrivateKey key, PublicKey certified) {
+    private static boolean isKeyPair(PrivateKey key, PublicKey certified) {
         if (key instanceof RSAKey own && certified instanceof RSAKey other) {
             return own.getModulus().equals(other.getModulus());
         }

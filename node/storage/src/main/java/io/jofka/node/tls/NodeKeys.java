@@ -5,7 +5,7 @@ import java.security.cert.X509Certificate;
 import java.util.List;
 
 /**
- * What a node presents and whom it trusts.
+ * A node's private key, certificate chain and trusted certificate authorities.
  *
  * @param chain the node's certificate, then those of its issuers
  * @param authorities may sign certificates of clients; without any, clients are not asked for one

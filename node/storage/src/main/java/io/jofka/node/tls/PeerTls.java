@@ -16,7 +16,7 @@ public final class PeerTls {
     private final boolean required;
 
     /**
-     * @param required whether nodes that do not use TLS are refused; if not, this node talks to them as they do
+     * @param required whether nodes that do not use TLS are refused; if not, this node uses plaintext with them
      * @throws BadKeys if the keys have no certificate authority, by which nodes recognise each other
      */
     public PeerTls(ReloadableKeys keys, String clusterId, boolean required) throws BadKeys {

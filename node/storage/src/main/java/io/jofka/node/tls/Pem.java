@@ -74,28 +74,28 @@ final class Pem {
         return found;
     }
 
-    /** @param certified the public key, which says what kind of key to expect */
-    static PrivateKey key(String file, byte[] bytes, PublicKey certified) throws BadKeys {
+    /** @param publicKeyOfCert the public key, which says what kind of key to expect */
+    static PrivateKey key(String file, byte[] bytes, PublicKey publicKeyOfCert) throws BadKeys {
         if (text(bytes).contains(ENCRYPTED)) {
             throw new BadKeys(file + " is encrypted; store it without a password, or use tls.p12 with tls.password");
         }
         for (Block block : blocks(file, bytes)) {
             if (block.type().endsWith("PRIVATE KEY")) {
-                return key(file, block, certified);
+                return key(file, block, publicKeyOfCert);
             }
         }
         throw new BadKeys(file + " has no private key in PEM (-----BEGIN PRIVATE KEY-----)");
     }
 
-    private static PrivateKey key(String file, Block block, PublicKey certified) throws BadKeys {
+    private static PrivateKey key(String file, Block block, PublicKey publicKeyOfCert) throws BadKeys {
         // the names of the older formats are those of the algorithms
-        String algorithm = certified.getAlgorithm();
+        String algorithm = publicKeyOfCert.getAlgorithm();
         boolean isOld = !block.type().equals("PRIVATE KEY");
         if (isOld && !block.type().equals(algorithm + " PRIVATE KEY")) {
             throw new BadKeys(file + " has an " + block.type() + ", but the certificate has an " + algorithm + " key");
         }
         try {
-            byte[] encoded = isOld ? wrapped(block.content(), certified) : block.content();
+            byte[] encoded = isOld ? toPkcs8(block.content(), publicKeyOfCert) : block.content();
             return KeyFactory.getInstance(algorithm).generatePrivate(new PKCS8EncodedKeySpec(encoded));
         } catch (GeneralSecurityException e) {
             throw new BadKeys(
@@ -104,9 +104,9 @@ final class Pem {
     }
 
     /** Turns a key of PKCS #1 or SEC 1 into PKCS #8, which also names the algorithm: that of the public key. */
-    private static byte[] wrapped(byte[] key, PublicKey certified) {
+    private static byte[] toPkcs8(byte[] key, PublicKey publicKeyOfCert) {
         return Der.sequence(
-                Der.integer(BigInteger.ZERO), algorithm(certified.getEncoded()), Der.of(Der.OCTET_STRING, key));
+                Der.integer(BigInteger.ZERO), algorithm(publicKeyOfCert.getEncoded()), Der.of(Der.OCTET_STRING, key));
     }
 
     /** The first element of an encoded public key. */

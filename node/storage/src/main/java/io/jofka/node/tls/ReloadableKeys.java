@@ -35,7 +35,7 @@ public final class ReloadableKeys {
 
     private final List<Requirement> requirements = new CopyOnWriteArrayList<>();
 
-    /** What a use of the keys needs of them. */
+    /** A validation that the current keys and all replacements must pass. */
     @FunctionalInterface
     interface Requirement {
         void check(NodeKeys keys) throws BadKeys;
@@ -84,7 +84,7 @@ public final class ReloadableKeys {
     }
 
     /** The generation of a key, which a handshake that is under way may have chosen before the last change. */
-    Generation numbered(int number) {
+    Generation findGeneration(int number) {
         Generation newest = current;
         return newest.number() == number ? newest : previous;
     }
@@ -95,7 +95,7 @@ public final class ReloadableKeys {
     }
 
     /** Creates sockets that also serve clients without TLS. */
-    public SSLContext serverForAll() {
+    public SSLContext serverWithPlaintext() {
         return new ServerContext(context, this::clientCertificate, true);
     }
 

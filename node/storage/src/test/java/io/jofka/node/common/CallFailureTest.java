@@ -20,9 +20,9 @@ class CallFailureTest {
 
     @Test
     void onlyARequestThatArrivedMayBeCarriedOut() {
-        assertThat(of(new Network.Refused("no process")).nothingDone(), is(true));
+        assertThat(of(new Network.PortClosed("no process")).notExecuted(), is(true));
         assertThat(
-                of(new CompletionException(new Network.Unreachable("no route"))).nothingDone(), is(true));
-        assertThat(of(new Network.Unanswered("late")), is(new CallFailure(false, "Node 2 did not respond.")));
+                of(new CompletionException(new Network.Unreachable("no route"))).notExecuted(), is(true));
+        assertThat(of(new Network.NoResponse("late")), is(new CallFailure(false, "Node 2 did not respond.")));
     }
 }

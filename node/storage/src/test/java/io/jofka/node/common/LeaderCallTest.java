@@ -5,20 +5,20 @@ import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.empty;
 import static org.hamcrest.Matchers.is;
 
-import io.jofka.node.common.SafeRetries.Proof;
+import io.jofka.node.common.SafeRetries.AttemptResult;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** An outcome is the name of its {@link Proof}, with a number to tell them apart. */
+/** An outcome is the name of its {@link AttemptResult}, with a number to tell them apart. */
 final class LeaderCallTest {
     private final Deque<String> outcomes = new ArrayDeque<>();
     private int retriesInTime = 10;
 
-    private static Proof proof(String outcome) {
-        return Proof.valueOf(outcome.substring(0, outcome.length() - 1));
+    private static AttemptResult proof(String outcome) {
+        return AttemptResult.valueOf(outcome.substring(0, outcome.length() - 1));
     }
 
     private CompletableFuture<String> call(boolean repeatable, String... scripted) {

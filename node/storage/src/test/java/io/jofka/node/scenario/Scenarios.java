@@ -26,14 +26,14 @@ public final class Scenarios {
     private Scenarios() {}
 
     /** A test for each file in a folder of this module's scenarios. */
-    public static Stream<DynamicTest> in(String folder, Supplier<Stage> stages) throws IOException {
-        return in(Path.of("src/test/resources/scenarios", folder), stages);
+    public static Stream<DynamicTest> in(String directory, Supplier<Stage> stages) throws IOException {
+        return in(Path.of("src/test/resources/scenarios", directory), stages);
     }
 
-    public static Stream<DynamicTest> in(Path folder, Supplier<Stage> stages) throws IOException {
-        try (Stream<Path> files = Files.list(folder)) {
+    public static Stream<DynamicTest> in(Path directory, Supplier<Stage> stages) throws IOException {
+        try (Stream<Path> files = Files.list(directory)) {
             List<Path> sorted = files.sorted().toList();
-            assertThat("no scenarios in " + folder, sorted.isEmpty(), is(false));
+            assertThat("no scenarios in " + directory, sorted.isEmpty(), is(false));
             return sorted.stream()
                     .map(file -> DynamicTest.dynamicTest(
                             file.getFileName().toString(), file.toUri(), () -> hold(file, stages.get())));

@@ -62,21 +62,23 @@ public final class LocalNet {
             if (target == null) {
                 boolean hidden = cut.contains(new Link(self, node)) || cut.contains(new Link(node, self));
                 return CompletableFuture.failedFuture(
-                        hidden ? new Unreachable("no way to node " + node) : new Refused("node " + node + " is down"));
+                        hidden
+                                ? new Unreachable("no way to node " + node)
+                                : new PortClosed("node " + node + " is down"));
             }
-            CompletableFuture<byte[]> answer = new CompletableFuture<>();
+            CompletableFuture<byte[]> response = new CompletableFuture<>();
             if (!cut.contains(new Link(self, node))) {
-                Thread.startVirtualThread(() -> target.answer(self, call, request.clone(), answer, node));
+                Thread.startVirtualThread(() -> target.respond(self, call, request.clone(), response, node));
             }
-            return answer.orTimeout(timeoutMs, TimeUnit.MILLISECONDS)
+            return response.orTimeout(timeoutMs, TimeUnit.MILLISECONDS)
                     .exceptionallyCompose(e -> CompletableFuture.failedFuture(
-                            e instanceof NetFailure ? e : new Unanswered("node " + node + " did not answer: " + e)));
+                            e instanceof NetFailure ? e : new NoResponse("node " + node + " did not answer: " + e)));
         }
 
-        private void answer(int from, Call call, byte[] request, CompletableFuture<byte[]> answer, int node) {
+        private void respond(int from, Call call, byte[] request, CompletableFuture<byte[]> response, int node) {
             Handler handler = handlers.get(call);
             if (handler == null) {
-                answer.completeExceptionally(new Rejected("nobody serves " + call));
+                response.completeExceptionally(new Rejected("nobody serves " + call));
                 return;
             }
             try {
@@ -85,13 +87,13 @@ public final class LocalNet {
                         return;
                     }
                     if (failure == null) {
-                        answer.complete(bytes.clone());
+                        response.complete(bytes.clone());
                     } else {
-                        answer.completeExceptionally(new Rejected(String.valueOf(failure)));
+                        response.completeExceptionally(new Rejected(String.valueOf(failure)));
                     }
                 });
             } catch (RuntimeException e) {
-                answer.completeExceptionally(new Rejected(String.valueOf(e)));
+                response.completeExceptionally(new Rejected(String.valueOf(e)));
             }
         }
 

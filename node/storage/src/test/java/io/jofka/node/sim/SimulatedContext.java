@@ -10,7 +10,7 @@ public final class SimulatedContext {
     private SimulatedContext() {}
 
     public static NodeContext of(int nodeId, Clock clock) {
-        return of(nodeId, clock, (type, sentence, details) -> {});
+        return of(nodeId, clock, (type, message, details) -> {});
     }
 
     public static NodeContext of(int nodeId, Clock clock, EventSink events) {

@@ -37,7 +37,7 @@ public final class SimulatedDisk implements Disk {
     }
 
     private final LongSupplier wallMs;
-    private final SimulatedFolder root = new SimulatedFolder();
+    private final SimulatedDirectory root = new SimulatedDirectory();
     private final Set<Path> locks = new HashSet<>();
     private long capacityBytes = Long.MAX_VALUE;
     private int incarnation;
@@ -198,7 +198,7 @@ public final class SimulatedDisk implements Disk {
     @Override
     public synchronized DiskFile open(Path file, boolean create) throws IOException {
         letOthersRun();
-        SimulatedFolder folder = folderOf(file);
+        SimulatedDirectory folder = directoryOf(file);
         Object entry = folder.entries.get(name(file));
         if (entry == null) {
             if (!create) {
@@ -237,21 +237,21 @@ public final class SimulatedDisk implements Disk {
     @Override
     public synchronized List<String> list(Path directory) {
         letOthersRun();
-        return find(directory) instanceof SimulatedFolder folder ? List.copyOf(folder.entries.keySet()) : List.of();
+        return find(directory) instanceof SimulatedDirectory folder ? List.copyOf(folder.entries.keySet()) : List.of();
     }
 
     @Override
     public synchronized void createDirectories(Path directory) throws IOException {
-        SimulatedFolder at = root;
+        SimulatedDirectory at = root;
         for (Path part : directory.toAbsolutePath().normalize()) {
             Object next = at.entries.get(part.toString());
             if (next == null) {
                 before(Operation.CREATE, directory);
-                next = new SimulatedFolder();
+                next = new SimulatedDirectory();
                 at.put(part.toString(), next);
                 after(Operation.CREATE, directory);
             }
-            if (!(next instanceof SimulatedFolder folder)) {
+            if (!(next instanceof SimulatedDirectory folder)) {
                 throw new FileAlreadyExistsException(directory.toString());
             }
             at = folder;
@@ -261,7 +261,7 @@ public final class SimulatedDisk implements Disk {
     @Override
     public synchronized void rename(Path from, Path to) throws IOException {
         letOthersRun();
-        SimulatedFolder folder = folderOf(from);
+        SimulatedDirectory folder = directoryOf(from);
         if (!Objects.equals(from.getParent(), to.getParent())) {
             throw new IOException("only inside one directory: " + from + " to " + to);
         }
@@ -280,17 +280,17 @@ public final class SimulatedDisk implements Disk {
         if (entry == null) {
             return;
         }
-        if (entry instanceof SimulatedFolder folder && !folder.entries.isEmpty()) {
+        if (entry instanceof SimulatedDirectory folder && !folder.entries.isEmpty()) {
             throw new IOException(path + " is not empty");
         }
         before(Operation.DELETE, path);
-        folderOf(path).remove(name(path));
+        directoryOf(path).remove(name(path));
         after(Operation.DELETE, path);
     }
 
     @Override
     public synchronized void deleteTree(Path directory) throws IOException {
-        if (find(directory) instanceof SimulatedFolder folder) {
+        if (find(directory) instanceof SimulatedDirectory folder) {
             for (String name : List.copyOf(folder.entries.keySet())) {
                 deleteTree(directory.resolve(name));
             }
@@ -299,9 +299,9 @@ public final class SimulatedDisk implements Disk {
     }
 
     @Override
-    public synchronized void forceDirectory(Path directory) throws IOException {
+    public synchronized void flushDirectory(Path directory) throws IOException {
         letOthersRun();
-        if (!(find(directory) instanceof SimulatedFolder folder)) {
+        if (!(find(directory) instanceof SimulatedDirectory folder)) {
             throw new NoSuchFileException(directory.toString());
         }
         takeDescriptor();
@@ -408,10 +408,10 @@ public final class SimulatedDisk implements Disk {
         }
     }
 
-    private static long used(SimulatedFolder folder) {
+    private static long used(SimulatedDirectory folder) {
         long sum = 0;
         for (Object entry : folder.entries.values()) {
-            sum += entry instanceof SimulatedContent content ? content.size : used((SimulatedFolder) entry);
+            sum += entry instanceof SimulatedContent content ? content.size : used((SimulatedDirectory) entry);
         }
         return sum;
     }
@@ -423,9 +423,9 @@ public final class SimulatedDisk implements Disk {
         throw new IllegalArgumentException("no file " + file);
     }
 
-    private SimulatedFolder folderOf(Path path) throws IOException {
+    private SimulatedDirectory directoryOf(Path path) throws IOException {
         Path parent = path.toAbsolutePath().normalize().getParent();
-        if (parent != null && find(parent) instanceof SimulatedFolder folder) {
+        if (parent != null && find(parent) instanceof SimulatedDirectory folder) {
             return folder;
         }
         throw new NoSuchFileException(String.valueOf(parent));
@@ -435,7 +435,7 @@ public final class SimulatedDisk implements Disk {
     Object find(Path path) {
         Object at = root; // the path / itself is there
         for (Path part : path.toAbsolutePath().normalize()) {
-            at = at instanceof SimulatedFolder folder ? folder.entries.get(part.toString()) : null;
+            at = at instanceof SimulatedDirectory folder ? folder.entries.get(part.toString()) : null;
             if (at == null) {
                 return null;
             }

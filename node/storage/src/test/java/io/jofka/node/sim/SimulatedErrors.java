@@ -28,7 +28,7 @@ final class SimulatedErrors {
         return inTurn(BROKEN, turn);
     }
 
-    private static String inTurn(List<String> sentences, long turn) {
-        return sentences.get((int) (turn % sentences.size()));
+    private static String inTurn(List<String> messages, long turn) {
+        return messages.get((int) (turn % messages.size()));
     }
 }

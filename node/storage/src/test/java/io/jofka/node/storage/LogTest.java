@@ -141,10 +141,10 @@ class LogTest {
     @Test
     void forceMovesTheForcedOffset() {
         append(log, 0, 1, "a");
-        assertThat(log.forcedOffset(), is(0L));
-        assertThat(log.force(), is(1L));
-        assertThat(log.forcedOffset(), is(1L));
-        assertThat(directory.forceSoon(log).join(), is(1L));
+        assertThat(log.flushedOffset(), is(0L));
+        assertThat(log.flush(), is(1L));
+        assertThat(log.flushedOffset(), is(1L));
+        assertThat(directory.flushAsync(log).join(), is(1L));
     }
 
     @Test

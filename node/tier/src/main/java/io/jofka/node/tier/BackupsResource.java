@@ -73,7 +73,7 @@ public final class BackupsResource {
 
     @POST
     public BackupInfo create() {
-        return audited("createBackup", "", attempt(() -> backups.create(false)));
+        return auditAndUnwrap("createBackup", "", attempt(() -> backups.create(false)));
     }
 
     @GET
@@ -96,7 +96,7 @@ public final class BackupsResource {
         return asSuperUser(
                 "restoreCluster",
                 "dryRun=" + dryRun + " acceptLoss=" + Boolean.TRUE.equals(spec.acceptLoss()) + " topics="
-                        + Parameters.shown(Objects.toString(spec.topics(), "[]")),
+                        + Parameters.abbreviate(Objects.toString(spec.topics(), "[]")),
                 () -> restores.restore(spec, dryRun));
     }
 
@@ -127,7 +127,7 @@ public final class BackupsResource {
     @Path("/keys")
     @Consumes(MediaType.APPLICATION_JSON)
     public BackupKeys restoreKeys(BackupKeys keys) {
-        return audited("restoreKeys", "", attempt(() -> clients.restore(keys)));
+        return auditAndUnwrap("restoreKeys", "", attempt(() -> clients.restore(keys)));
     }
 
     @GET
@@ -136,18 +136,18 @@ public final class BackupsResource {
         return clients.usedOffsets();
     }
 
-    /** A backup has the password hashes of super users, and its records may belong to another cluster. */
+    /** Requires a super user, since a backup has password hashes and may have the records of another cluster. */
     <T> T asSuperUser(String operation, String details, Supplier<T> change) {
         CallerAccess caller = CallerAccess.current();
-        return audited(
+        return auditAndUnwrap(
                 operation,
                 details,
                 !restores.hasStore() || caller.enforcement() == AccessPolicy.Enforcement.NONE || caller.isSuperUser()
                         ? attempt(change)
-                        : Outcome.refused(Fault.FORBIDDEN, "Only a super user can restore from a store."));
+                        : Outcome.rejected(Fault.FORBIDDEN, "Only a super user can restore from a store."));
     }
 
-    private <T> T audited(String operation, String details, Outcome<T> outcome) {
+    private <T> T auditAndUnwrap(String operation, String details, Outcome<T> outcome) {
         return valueOrThrow(audit.report(
                         operation, "cluster", details, CompletableFuture.completedFuture(outcome), ChangeAudit::fault)
                 .join());
@@ -161,9 +161,9 @@ public final class BackupsResource {
         try {
             return new Outcome.Ok<>(ConnectionGuard.withoutTimeLimit(CurrentRequest.get(), call));
         } catch (ProblemException e) {
-            return Outcome.refused(e.problem().fault(), e.problem().detail());
+            return Outcome.rejected(e.problem().fault(), e.problem().detail());
         } catch (CompletionException e) {
-            return Outcome.refused(
+            return Outcome.rejected(
                     Fault.REMOTE_UNAVAILABLE,
                     "The store failed, and the request can be repeated: "
                             + Throwables.getRootCause(e).getMessage());

@@ -50,7 +50,7 @@ final class StoreJobs implements AutoCloseable {
             int failed = 0;
             while (isOpenAfter(Math.min(MAX_RETRY_MS, TICK_MS * (1 + (long) failed * failed)))) {
                 try {
-                    if (isInCharge()) {
+                    if (isResponsibleBroker()) {
                         job.run();
                     }
                     storeProblems.remove(name);
@@ -64,15 +64,15 @@ final class StoreJobs implements AutoCloseable {
 
     private void report(String name, int failed, Throwable cause) {
         failures.increment();
-        String sentence =
+        String message =
                 "The " + name + " job keeps failing, so a restore may be outdated or impossible: " + cause.getMessage();
         if (failed >= REPORTED_FAILURES && cause instanceof IOException) {
-            storeProblems.put(name, sentence);
+            storeProblems.put(name, message);
         }
         // a single failure is normal while the cluster starts
         LOG.log(
                 failed == REPORTED_FAILURES ? System.Logger.Level.WARNING : System.Logger.Level.DEBUG,
-                sentence,
+                message,
                 cause instanceof IOException || cause instanceof ProblemException ? null : cause);
     }
 
@@ -85,7 +85,7 @@ final class StoreJobs implements AutoCloseable {
         }
     }
 
-    private boolean isInCharge() {
+    private boolean isResponsibleBroker() {
         return store.isReady()
                 && platform.images().current().nodes().stream()
                         .filter(node -> node.broker() && !node.fenced())

@@ -15,17 +15,17 @@ import io.jofka.node.server.FeatureType;
 import io.jofka.node.server.NodeFeature;
 import io.jofka.node.server.Platform;
 import io.jofka.node.settings.Settings;
+import io.jofka.node.tier.backup.BackupContext;
 import io.jofka.node.tier.backup.Backups;
 import io.jofka.node.tier.backup.ClientCuts;
 import io.jofka.node.tier.backup.Cuts;
-import io.jofka.node.tier.backup.OwnCluster;
 import io.jofka.node.tier.backup.RetainingStore;
 import io.jofka.node.tier.read.RebuiltManifests;
 import io.jofka.node.tier.read.StoreReads;
+import io.jofka.node.tier.restore.RestoreSources;
 import io.jofka.node.tier.restore.Restores;
-import io.jofka.node.tier.restore.SnapshotFolder;
+import io.jofka.node.tier.restore.SnapshotDirectory;
 import io.jofka.node.tier.restore.SourceCopies;
-import io.jofka.node.tier.restore.Sources;
 import io.jofka.node.tier.store.CheckedStore;
 import io.jofka.node.tier.store.LeasedStore;
 import io.jofka.node.tier.store.ObjectStore;
@@ -57,7 +57,7 @@ public final class Tier implements NodeFeature {
             new FeatureType(TierSettings.ALL, List.of(BackupsResource.class, TierResource.class), Tier::new);
 
     private static final System.Logger LOGGER = System.getLogger(Tier.class.getName());
-    private static final Duration CALL_LIMIT = Duration.ofMinutes(1);
+    private static final Duration CALL_TIMEOUT = Duration.ofMinutes(1);
     private static final int TICK_MS = 500;
     private static final int BACKUP_THREADS = 16;
     private static final long MIN_LEASE_PERIOD_MS = 1_000;
@@ -88,14 +88,14 @@ public final class Tier implements NodeFeature {
         platform = context.platform();
         settings = TierSettings.of(context.settings());
         NodeContext node = platform.node();
-        ObjectStore unchecked = new PooledStore(settings.store(), CALL_LIMIT, node.metrics());
+        ObjectStore unchecked = new PooledStore(settings.store(), CALL_TIMEOUT, node.metrics());
         store = new CheckedStore(
                 unchecked,
-                settings.isFolder(),
+                settings.isDirectory(),
                 node,
                 platform.images(),
                 platform.metadata().tables(),
-                (same, generation) -> new SnapshotFolder(same, generation).revision());
+                (same, generation) -> new SnapshotDirectory(same, generation).revision());
         leased = new LeasedStore(
                 store,
                 node,
@@ -105,13 +105,13 @@ public final class Tier implements NodeFeature {
             store.check();
             leased.check();
         });
-        OwnCluster cluster = new OwnCluster(
+        BackupContext cluster = new BackupContext(
                 platform,
                 context.feature(Groups.class).coordinators(),
                 context.feature(Queues.class).backups(),
                 context.feature(Records.class).idempotency()::restore,
                 BACKUP_THREADS);
-        Sources sources = sources(context.settings(), unchecked);
+        RestoreSources sources = sources(context.settings(), unchecked);
         copies = new SourceCopies(leased, cluster, sources);
         Executor readers = work -> Thread.ofVirtual().name("jofka-tier-read").start(work);
         reads = new StoreReads(
@@ -122,35 +122,35 @@ public final class Tier implements NodeFeature {
                         settings.cacheBytes(),
                         node.memory().account(MemoryBudget.Part.REMOTE_CACHE).maxBytes()));
         reads.rebuildWith(new RebuiltManifests(unchecked, readers));
-        context.broker().tiering(reads, platform.metadata().remoteCommits());
+        context.broker().setRemoteStorage(reads, platform.metadata().remoteCommits());
         Uploader uploader = uploader(context, new RetainingStore(copies, cluster, readers));
         repeat("jofka-tier-tick", uploader::tick);
         Cuts cuts = new Cuts(cluster, context.feature(Transactions.class).holds());
         backups = new Backups(cuts, leased, reads::manifest, settings.schedule(context.settings()));
         Restores restores = new Restores(cluster, leased, sources);
-        context.broker().checkAppends(restores::refusal);
+        context.broker().addAppendCheck(restores::rejection);
         jobs = new StoreJobs(platform, leased);
         TierMetrics.register(platform, leased, jobs, uploader, settings.intervalMs());
         TierMetrics.register(node.metrics(), backups);
         serve(context.extensions(), new TierReport(platform, settings.url(), leased, jobs, uploader), cuts, restores);
     }
 
-    private Sources sources(Settings all, ObjectStore own) {
+    private RestoreSources sources(Settings all, ObjectStore own) {
         SequencedMap<String, ObjectStore> stores = new LinkedHashMap<>(Map.of(settings.url(), own));
         if (!all.text(TierSettings.RESTORE_URL).isEmpty()) {
             stores.put(
                     all.text(TierSettings.RESTORE_URL),
-                    new PooledStore(TierSettings.restoreSource(all), CALL_LIMIT, new SimpleMeterRegistry()));
+                    new PooledStore(TierSettings.restoreSource(all), CALL_TIMEOUT, new SimpleMeterRegistry()));
         }
         stores.remove("");
-        return new Sources(stores);
+        return new RestoreSources(stores);
     }
 
     private void saveRevision() {
         ClusterImage image = platform.images().current();
         long revision = image.table(TierTables.POINTERS).revision();
         if (revision != savedRevision.get()) {
-            new SnapshotFolder(leased, TierTables.generation(image).orElseThrow()).saveRevision(revision);
+            new SnapshotDirectory(leased, TierTables.generation(image).orElseThrow()).saveRevision(revision);
             savedRevision.set(revision);
         }
     }
@@ -186,7 +186,8 @@ public final class Tier implements NodeFeature {
         platform.net()
                 .serve(
                         TierReport.CALL,
-                        (_, _) -> CompletableFuture.completedFuture(report.own().toByteArray()));
+                        (_, _) -> CompletableFuture.completedFuture(
+                                report.localReport().toByteArray()));
         extensions.storeReadiness(report::isReady);
         extensions
                 .provide(ClientCuts.class, new ClientCuts(cuts))

@@ -27,7 +27,7 @@ record TierReport(Platform platform, String url, LeasedStore store, StoreJobs jo
     private static final int WAIT_MS = 3_000;
     private static final int MAX_PREFIXES = 1_000;
 
-    StoreReport own() {
+    StoreReport localReport() {
         Optional<String> problem = store.problem().or(jobs::problem).or(uploader.status()::problem);
         String state = problem.isPresent() ? "failing" : store.isReady() ? "ready" : "checking";
         StoreReport.Builder report = StoreReport.newBuilder()
@@ -40,7 +40,7 @@ record TierReport(Platform platform, String url, LeasedStore store, StoreJobs jo
     TierStatus status() {
         ClusterImage image = platform.images().current();
         List<CompletableFuture<TierNode>> nodes =
-                platform.nodeIds().stream().map(this::ask).toList();
+                platform.nodeIds().stream().map(this::fetchNodeStatus).toList();
         Optional<String> generation = TierTables.generation(image);
         Optional<List<String>> unknown =
                 generation.filter(_ -> store.isReady()).flatMap(own -> unknownPrefixes(image, own));
@@ -54,16 +54,16 @@ record TierReport(Platform platform, String url, LeasedStore store, StoreJobs jo
     }
 
     CompletableFuture<Boolean> isReady(int node) {
-        return ask(node).thenApply(report -> report.state().equals("ready"));
+        return fetchNodeStatus(node).thenApply(report -> report.state().equals("ready"));
     }
 
-    private CompletableFuture<TierNode> ask(int node) {
-        CompletableFuture<StoreReport> answer = node == platform.nodeId()
-                ? CompletableFuture.completedFuture(own())
+    private CompletableFuture<TierNode> fetchNodeStatus(int node) {
+        CompletableFuture<StoreReport> response = node == platform.nodeId()
+                ? CompletableFuture.completedFuture(localReport())
                 : platform.net()
                         .call(node, CALL, new byte[0], WAIT_MS)
                         .thenApply(bytes -> PeerRequests.parse(StoreReport.parser(), bytes, "unreadable report"));
-        return answer.thenApply(report -> new TierNode(
+        return response.thenApply(report -> new TierNode(
                         node,
                         report.getState(),
                         report.hasProblem() ? report.getProblem() : null,
@@ -73,8 +73,8 @@ record TierReport(Platform platform, String url, LeasedStore store, StoreJobs jo
     }
 
     private Optional<List<String>> unknownPrefixes(ClusterImage before, String generation) {
-        return store.folders("")
-                .thenCombine(store.folders(generation + "/"), (top, own) -> {
+        return store.directories("")
+                .thenCombine(store.directories(generation + "/"), (top, own) -> {
                     Set<String> known = new HashSet<>(List.of(
                             generation + "/",
                             generation + "/cluster/",
@@ -88,7 +88,7 @@ record TierReport(Platform platform, String url, LeasedStore store, StoreJobs jo
                         known.addAll(TierTables.keys(image, TierTables.RETIRED));
                         image.topics()
                                 .forEach(topic ->
-                                        TierTables.folder(image, topic.id()).ifPresent(known::add));
+                                        TierTables.directory(image, topic.id()).ifPresent(known::add));
                     }
                     return Optional.of(Stream.concat(own.stream().map(name -> generation + "/" + name), top.stream())
                             .map(name -> name + "/")

@@ -58,7 +58,7 @@ public final class TierResource {
     @POST
     @Path("/adopt")
     public Response adopt(@QueryParam("force") @DefaultValue("false") boolean force) {
-        var _ = backups.asSuperUser("adoptGenerations", "", restores::requireIndependence);
+        var _ = backups.asSuperUser("adoptGenerations", "", restores::requireSourceUnneeded);
         return Response.noContent().build();
     }
 }

@@ -6,7 +6,7 @@ import io.jofka.node.settings.Settings;
 import io.jofka.node.tier.backup.Backups;
 import io.jofka.node.tier.store.BlockingStore;
 import io.jofka.node.tier.store.Bucket;
-import io.jofka.node.tier.store.FolderStore;
+import io.jofka.node.tier.store.DirectoryStore;
 import io.jofka.node.tier.store.S3Store;
 import io.jofka.node.tls.BadKeys;
 import io.jofka.node.tls.KeyFiles;
@@ -65,7 +65,7 @@ public record TierSettings(
     private static final String BACKUP_EXCLUDE = "jofka.backup.exclude";
     static final String RESTORE_URL = "jofka.restore.url";
     private static final long MIN_BACKUP_INTERVAL_MS = 1_000;
-    private static final Duration SILENCE = Duration.ofSeconds(15);
+    private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(15);
 
     static final List<Setting> ALL = List.of(
             Setting.text(
@@ -141,10 +141,10 @@ public record TierSettings(
                     RESTORE_URL,
                     "",
                     "A further store from which to restore; it is only read. Its other settings default to those of `jofka.tier`."),
-            Setting.text(ofSource(ENDPOINT), "", "URL of the server of that store."),
-            Setting.text(ofSource(REGION), "", "Region of that store."),
-            Setting.secret(ofSource(ACCESS_KEY), "Access key for that store."),
-            Setting.secret(ofSource(SECRET_KEY), "Secret key for that store."));
+            Setting.text(restoreKey(ENDPOINT), "", "URL of the server of that store."),
+            Setting.text(restoreKey(REGION), "", "Region of that store."),
+            Setting.secret(restoreKey(ACCESS_KEY), "Access key for that store."),
+            Setting.secret(restoreKey(SECRET_KEY), "Secret key for that store."));
 
     /** @throws Settings.BadSettings if they do not describe a store */
     public static TierSettings of(Settings settings) {
@@ -169,20 +169,20 @@ public record TierSettings(
                         .toList());
     }
 
-    private static String ofSource(String key) {
+    private static String restoreKey(String key) {
         return key.replace("jofka.tier.", "jofka.restore.");
     }
 
     static Supplier<BlockingStore> restoreSource(Settings settings) {
         Map<String, String> replaced = new HashMap<>();
         Stream.of(URL, ENDPOINT, REGION, ACCESS_KEY, SECRET_KEY)
-                .filter(key -> settings.isSet(ofSource(key)))
-                .forEach(key -> replaced.put(key, settings.text(ofSource(key))));
+                .filter(key -> settings.isSet(restoreKey(key)))
+                .forEach(key -> replaced.put(key, settings.text(restoreKey(key))));
         if (replaced.containsKey(ACCESS_KEY)) {
             replaced.putAll(Map.of(CREDENTIALS, "keys", SESSION_TOKEN, ""));
         }
         try {
-            return store(settings.replacing(replaced));
+            return store(settings.withOverrides(replaced));
         } catch (Settings.BadSettings e) {
             throw new Settings.BadSettings(e.faults().stream()
                     .map(fault -> fault.replaceAll(
@@ -198,7 +198,7 @@ public record TierSettings(
             var _ = restoreSource(settings);
             return List.of();
         }
-        if (tier.isFolder()) {
+        if (tier.isDirectory()) {
             return Stream.of(
                             ENDPOINT,
                             CA,
@@ -231,7 +231,7 @@ public record TierSettings(
                 : Map.of();
     }
 
-    boolean isFolder() {
+    boolean isDirectory() {
         return url.startsWith("file:");
     }
 
@@ -244,15 +244,15 @@ public record TierSettings(
             };
         }
         if (url.matches("file:(//)?/[^/].*")) {
-            Path folder = folder(url);
-            require(!folder.startsWith(settings.path("jofka.data-dir")), URL + " must not be inside jofka.data-dir");
-            return () -> new FolderStore(folder);
+            Path directory = directory(url);
+            require(!directory.startsWith(settings.path("jofka.data-dir")), URL + " must not be inside jofka.data-dir");
+            return () -> new DirectoryStore(directory);
         }
         Bucket bucket = bucket(settings);
-        return () -> new S3Store(bucket, SILENCE);
+        return () -> new S3Store(bucket, IDLE_TIMEOUT);
     }
 
-    private static Path folder(String url) {
+    private static Path directory(String url) {
         try {
             return Path.of(URLDecoder.decode(
                             url.substring("file:".length()).replace("+", "%2B"), StandardCharsets.UTF_8))

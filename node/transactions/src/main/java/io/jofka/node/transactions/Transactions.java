@@ -46,7 +46,7 @@ public final class Transactions implements NodeFeature {
             List.of(TransactionsResource.class, TransactionResource.class),
             Transactions::new);
 
-    /** Of transactional ids in FindCoordinator. */
+    /** The FindCoordinator key type for transactional ids. */
     private static final int KEY_TYPE = 1;
 
     private final TransactionCoordination coordination;
@@ -68,7 +68,7 @@ public final class Transactions implements NodeFeature {
         return coordination.holds();
     }
 
-    /** Kafka's clients connect to the coordinator. */
+    /** Registers the Kafka APIs, whose clients connect directly to the coordinator. */
     public static void serveKafka(
             Platform platform, Extensions extensions, TransactionalProducers here, ConsumerGroups groups) {
         extensions.kafkaApis(TransactionApis.of(
@@ -79,7 +79,7 @@ public final class Transactions implements NodeFeature {
                 KEY_TYPE, new CoordinatorKeyType(ResourceType.TRANSACTIONAL_ID, here::coordinator));
     }
 
-    /** REST's clients connect to any node. */
+    /** Registers the REST API. Any node accepts its requests and routes them to the coordinator. */
     public static void serveRest(
             Platform platform, Extensions extensions, ClusterCoordinators coordinators, Records records) {
         ClusterTransactions audited = new AuditedTransactions(

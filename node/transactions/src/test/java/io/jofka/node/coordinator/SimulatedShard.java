@@ -91,12 +91,12 @@ public final class SimulatedShard<Q, R> {
         CompletableFuture<Outcome<?>> ask(Q request) {
             PendingRequest<Q> pending = new PendingRequest<>(request, new CompletableFuture<>());
             if (over || (this != leadership && kind.mustBeCurrent(request))) {
-                pending.refuse(Fault.NOT_COORDINATOR, "over");
+                pending.reject(Fault.NOT_COORDINATOR, "over");
             } else {
                 loaded.decide(pending);
                 loaded.flush();
             }
-            return pending.answer();
+            return pending.response();
         }
 
         @Override

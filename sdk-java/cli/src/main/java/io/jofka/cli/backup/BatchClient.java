@@ -149,10 +149,10 @@ final class BatchClient {
 
     /** Appends a batch with a producer id. Returns the offset of its first record. */
     long append(String topic, int partition, ByteBuffer batch, boolean hasGaps) {
-        return number("baseOffset", appending(topic, partition, batch, hasGaps));
+        return number("baseOffset", appendRequest(topic, partition, batch, hasGaps));
     }
 
-    static HttpRequest appending(String topic, int partition, ByteBuffer batch, boolean hasGaps) {
+    static HttpRequest appendRequest(String topic, int partition, ByteBuffer batch, boolean hasGaps) {
         String path = "/api/v1/topics/" + HttpRequest.encoded(topic) + "/partitions/" + partition + "/batches";
         return HttpRequest.of("POST", hasGaps ? path + "?gaps=true" : path)
                 .body("application/vnd.jofka.record-batches", batch)

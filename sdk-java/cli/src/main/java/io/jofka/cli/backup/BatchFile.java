@@ -13,7 +13,7 @@ import java.util.Optional;
 /** The growing file of one partition in a backup, with its checksum. Open only during a call. Not thread-safe. */
 final class BatchFile {
     private final Path path;
-    private MessageDigest digest = BackupFolder.sha256();
+    private MessageDigest digest = BackupDirectory.sha256();
     private long size;
 
     /** A length to which the file can be cut back. */

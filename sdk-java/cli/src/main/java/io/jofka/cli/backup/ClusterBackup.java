@@ -45,9 +45,9 @@ public final class ClusterBackup {
     }
 
     /** Writes the backup to a new or empty folder. Throws if it cannot be complete. */
-    public BackupResult write(Path folder, TopicSelection selection, boolean withAccess) throws IOException {
+    public BackupResult write(Path directory, TopicSelection selection, boolean withAccess) throws IOException {
         if (batches.probe(HttpRequest.get("/api/v1/backups/status"))
-                .filter(refusal -> refusal.is(Fault.NOT_FOUND))
+                .filter(rejection -> rejection.is(Fault.NOT_FOUND))
                 .isPresent()) {
             throw new IOException("The cluster runs an earlier version. Back it up with the jofka of that version.");
         }
@@ -56,7 +56,7 @@ public final class ClusterBackup {
         List<Topic> listed = admin.topics().list();
         List<Topic> all = listed.stream().filter(topic -> !topic.internal()).toList();
         selection.check(all.stream().map(Topic::name).toList(), "The cluster");
-        BackupFolder files = BackupFolder.create(folder);
+        BackupDirectory files = BackupDirectory.create(directory);
         List<TopicBackup> topics = all.stream()
                 .filter(topic -> selection.test(topic.name()))
                 .map(topic -> new TopicBackup(admin, topic, files))
@@ -85,8 +85,8 @@ public final class ClusterBackup {
         }
         Manifest manifest = new Manifest(
                         hasOpenRecords
-                                ? BackupFolder.FORMAT
-                                : hasSchemas ? BackupFolder.WITH_SCHEMAS : BackupFolder.WITHOUT_SCHEMAS,
+                                ? BackupDirectory.FORMAT
+                                : hasSchemas ? BackupDirectory.WITH_SCHEMAS : BackupDirectory.WITHOUT_SCHEMAS,
                         cut.createdAt().truncatedTo(ChronoUnit.SECONDS).toString(),
                         copied,
                         groups(cut),
@@ -96,7 +96,7 @@ public final class ClusterBackup {
         return new BackupResult(manifest, notes, false);
     }
 
-    private Stream<TopicBackup> keys(List<Topic> listed, BackupFolder files) {
+    private Stream<TopicBackup> keys(List<Topic> listed, BackupDirectory files) {
         return listed.stream()
                 .filter(topic -> topic.name().equals(BackupKeys.TOPIC))
                 .flatMap(topic -> {
@@ -113,7 +113,7 @@ public final class ClusterBackup {
     }
 
     /** Returns whether there are schemas or schema settings. */
-    private boolean saveSchemas(BackupFolder files, TopicSelection selection, List<Manifest.SavedTopic> topics)
+    private boolean saveSchemas(BackupDirectory files, TopicSelection selection, List<Manifest.SavedTopic> topics)
             throws IOException {
         boolean hasSettings = topics.stream()
                 .flatMap(topic -> topic.configs().keySet().stream())
@@ -149,16 +149,17 @@ public final class ClusterBackup {
 
     private void checkVisibility(TopicSelection selection) throws IOException {
         for (String list : selection.isAll() ? List.of("topics", "groups", "queues") : List.of("groups")) {
-            ProblemException refusal = batches.probe(HttpRequest.get("/api/v1/" + list + "?limit=1&complete=true"))
+            ProblemException rejection = batches.probe(HttpRequest.get("/api/v1/" + list + "?limit=1&complete=true"))
                     .orElse(null);
-            if (refusal == null) {
+            if (rejection == null) {
                 continue;
             }
             if (selection.isAll()) {
                 throw new IOException(
-                        "The backup may lack " + list + ": " + refusal.problem().detail()
+                        "The backup may lack " + list + ": "
+                                + rejection.problem().detail()
                                 + " Use a user with the right to all of them, or select topics with --topic.",
-                        refusal);
+                        rejection);
             }
             notes.add("Only the offsets of groups that this user may describe are saved.");
         }
@@ -185,7 +186,7 @@ public final class ClusterBackup {
                 .toList();
     }
 
-    /** If records of a cut are deleted before they are read, it continues up to a later one, which takes far less time. */
+    /** Copies up to a consistent set of end offsets (a cut). If records are deleted before they are read, continues to a newer cut. */
     private BackupCut copy(List<TopicBackup> topics) throws IOException {
         Map<String, TopicBackup> byName = new TreeMap<>();
         topics.forEach(topic -> byName.put(topic.topic().name(), topic));

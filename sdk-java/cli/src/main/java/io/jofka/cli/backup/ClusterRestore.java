@@ -62,7 +62,7 @@ public final class ClusterRestore {
      *
      * @param progress gets the number of records to restore
      */
-    public BackupResult restore(BackupFolder files, RestoreOptions options, LongFunction<ProgressListener> progress)
+    public BackupResult restore(BackupDirectory files, RestoreOptions options, LongFunction<ProgressListener> progress)
             throws IOException, InterruptedException {
         Manifest all = files.manifest();
         options.topics().check(all.topics().stream().map(SavedTopic::name).toList(), "The backup");
@@ -71,27 +71,26 @@ public final class ClusterRestore {
         List<SavedGroup> possible = wanted.stream()
                 .filter(group -> isRestorable(options.prefix() + group.name()))
                 .toList();
-        Obstacles obstacles = new Obstacles();
-        Optional<RegistryImport> schemas = checkSchemas(files, backup, options, obstacles);
+        PreflightErrors errors = new PreflightErrors();
+        Optional<RegistryImport> schemas = checkSchemas(files, backup, options, errors);
         ActiveSchemas active = new ActiveSchemas(
                 new RegistryReader(nodes), schemas.map(RegistryImport::versions).orElse(List.of()));
-        List<TopicRestore> topics = checkTopics(files, backup, options, active, obstacles);
+        List<TopicRestore> topics = checkTopics(files, backup, options, active, errors);
         Set<String> written = topics.stream()
                 .filter(TopicRestore::isWritten)
                 .map(TopicRestore::name)
                 .collect(Collectors.toSet());
         List<GroupRestore> groups = possible.stream()
-                .map(group -> GroupRestore.check(admin, group, options.prefix(), written, obstacles))
+                .map(group -> GroupRestore.check(admin, group, options.prefix(), written, errors))
                 .toList();
         List<QueueRestore> queues =
-                options.withGroups() ? checkQueues(backup, options.prefix(), written, obstacles) : List.of();
-        Optional<SavedAccess> access = checkAccess(files, options, obstacles);
+                options.withGroups() ? checkQueues(backup, options.prefix(), written, errors) : List.of();
+        Optional<SavedAccess> access = checkAccess(files, options, errors);
         if (isInRecoveryMode()) {
-            obstacles.add(
-                    "The cluster is in recovery mode, in which new topics skip offsets. Finish the recovery first.");
+            errors.add("The cluster is in recovery mode, in which new topics skip offsets. Finish the recovery first.");
         }
-        DetailsRestore details = DetailsRestore.check(admin.backups(), files, options, obstacles, notes);
-        obstacles.throwIfAny();
+        DetailsRestore details = DetailsRestore.check(admin.backups(), files, options, errors, notes);
+        errors.throwIfAny();
         gap = topics.stream().anyMatch(TopicRestore::getsGap) ? details.gap() : 0;
         changed = !options.isDryRun();
         if (schemas.isPresent()) {
@@ -115,10 +114,11 @@ public final class ClusterRestore {
                 possible.size() < wanted.size());
     }
 
-    private List<QueueRestore> checkQueues(Manifest backup, String prefix, Set<String> written, Obstacles obstacles) {
+    private List<QueueRestore> checkQueues(
+            Manifest backup, String prefix, Set<String> written, PreflightErrors errors) {
         List<QueueRestore> queues = Stream.ofNullable(backup.queues())
                 .flatMap(List::stream)
-                .map(queue -> QueueRestore.check(admin, queue, prefix, written, obstacles))
+                .map(queue -> QueueRestore.check(admin, queue, prefix, written, errors))
                 .toList();
         for (QueueInfo other : existingQueues()) {
             if (!other.paused()
@@ -127,7 +127,7 @@ public final class ClusterRestore {
                             .map(QueueRestore::queue)
                             .noneMatch(saved -> saved.name().equals(other.name())
                                     && !saved.offsets().isEmpty())) {
-                obstacles.add(
+                errors.add(
                         "Queue " + other.name()
                                 + " gets no saved state, and would deliver all restored records. Pause it, or add --no-groups if it should.");
             }
@@ -154,7 +154,7 @@ public final class ClusterRestore {
                 .toList();
     }
 
-    /** The keys come before the records, since a topic that existed before does not reject repeated requests meanwhile. */
+    /** Restores idempotency keys before the records, because an existing topic would otherwise accept duplicates meanwhile. */
     private void create(List<TopicRestore> topics, DetailsRestore details) throws IOException {
         OptionalLong restore = details.begin(notes);
         topics.forEach(TopicRestore::create);
@@ -163,7 +163,7 @@ public final class ClusterRestore {
         }
     }
 
-    /** The topics are finished late: until then, a repeated restore can tell that it has created them. */
+    /** Applies the final topic configurations late, because the interim ones let a repeated restore recognize its topics. */
     private void finish(List<TopicRestore> topics, List<QueueRestore> queues, DetailsRestore details)
             throws IOException {
         details.restoreGaps(written(topics));
@@ -178,7 +178,7 @@ public final class ClusterRestore {
     }
 
     private Optional<RegistryImport> checkSchemas(
-            BackupFolder files, Manifest backup, RestoreOptions options, Obstacles obstacles) throws IOException {
+            BackupDirectory files, Manifest backup, RestoreOptions options, PreflightErrors errors) throws IOException {
         SavedRegistry saved = options.withSchemas() ? files.schemas() : SavedRegistry.EMPTY;
         if (!options.topics().isAll() || !options.prefix().isEmpty()) {
             saved = SchemaSelection.of(saved, backup.topics(), options.prefix(), files);
@@ -187,7 +187,7 @@ public final class ClusterRestore {
             return Optional.empty();
         }
         RegistryImport schemas = new RegistryImport(nodes, saved, false);
-        obstacles.check("Schemas", () -> schemas.check().forEach(obstacles::add));
+        errors.check("Schemas", () -> schemas.check().forEach(errors::add));
         return Optional.of(schemas);
     }
 
@@ -208,17 +208,21 @@ public final class ClusterRestore {
     }
 
     private List<TopicRestore> checkTopics(
-            BackupFolder files, Manifest backup, RestoreOptions options, ActiveSchemas schemas, Obstacles obstacles)
+            BackupDirectory files,
+            Manifest backup,
+            RestoreOptions options,
+            ActiveSchemas schemas,
+            PreflightErrors errors)
             throws IOException, InterruptedException {
         Map<String, Topic> existing = admin.topics().list(options.prefix()).stream()
                 .collect(Collectors.toMap(Topic::name, Function.identity()));
         int brokers = brokers();
         List<TopicRestore> topics = new ArrayList<>();
         for (SavedTopic saved : backup.topics()) {
-            TopicSpec wanted = wanted(saved, options, brokers);
+            TopicSpec wanted = targetSpec(saved, options, brokers);
             TopicRestore topic = new TopicRestore(admin.topics(), batches, saved, wanted, existing.get(wanted.name()));
-            topic.check(files, schemas, obstacles);
-            if (!topic.isOurs() && !options.configs().isEmpty()) {
+            topic.check(files, schemas, errors);
+            if (!topic.isOwnedByRestore() && !options.configs().isEmpty()) {
                 notes.add("Topic " + topic.name() + " exists and keeps its configurations, whatever --config says.");
             }
             topic.differences()
@@ -228,21 +232,21 @@ public final class ClusterRestore {
         }
         topics.stream()
                 .max(Comparator.comparingInt(TopicRestore::largestBatch))
-                .ifPresent(topic -> checkBodyLimit(topic, obstacles));
+                .ifPresent(topic -> checkBodyLimit(topic, errors));
         return topics;
     }
 
     /** Sends an invalid body of the largest size. */
-    private void checkBodyLimit(TopicRestore topic, Obstacles obstacles) {
+    private void checkBodyLimit(TopicRestore topic, PreflightErrors errors) {
         int bytes = Math.max(topic.largestBatch(), TopicRestore.BATCH_BYTES);
         batches.probe(HttpRequest.of("POST", "/api/v1/transactions")
                         .body("application/json", ByteBuffer.allocate(bytes)))
-                .filter(refusal -> refusal.is(Fault.BODY_TOO_LARGE))
-                .ifPresent(refusal -> obstacles.add("Topic " + topic.name() + " needs requests of " + bytes
+                .filter(rejection -> rejection.is(Fault.BODY_TOO_LARGE))
+                .ifPresent(rejection -> errors.add("Topic " + topic.name() + " needs requests of " + bytes
                         + " bytes. Raise jofka.rest.max-body on the nodes."));
     }
 
-    private Optional<SavedAccess> checkAccess(BackupFolder files, RestoreOptions options, Obstacles obstacles)
+    private Optional<SavedAccess> checkAccess(BackupDirectory files, RestoreOptions options, PreflightErrors errors)
             throws IOException {
         Optional<SavedAccess> saved = files.access();
         if (!options.withAccess()) {
@@ -254,23 +258,23 @@ public final class ClusterRestore {
             return Optional.empty();
         }
         if (saved.isEmpty()) {
-            obstacles.add("The backup has no users, ACLs and quotas. Leave out --access.");
+            errors.add("The backup has no users, ACLs and quotas. Leave out --access.");
             return saved;
         }
         try {
             SavedAccess missing = saved.get().missingIn(admin);
             missing.users()
-                    .forEach(user -> obstacles.checkRight(() -> admin.users().credentials(user.name())));
+                    .forEach(user -> errors.checkPermission(() -> admin.users().credentials(user.name())));
             if (!missing.acls().isEmpty()) {
-                obstacles.checkRight(() -> admin.acls().create(List.of()));
+                errors.checkPermission(() -> admin.acls().create(List.of()));
             }
             if (!missing.quotas().isEmpty()) {
-                obstacles.checkRight(() -> admin.quotas().alter(new Quota(null, null, null, Map.of())));
+                errors.checkPermission(() -> admin.quotas().alter(new Quota(null, null, null, Map.of())));
             }
             notes.add((options.isDryRun() ? "Would add " : "Added ") + missing.summary() + ".");
             return Optional.of(missing);
         } catch (ProblemException e) {
-            obstacles.add(e.problem().detail());
+            errors.add(e.problem().detail());
             return Optional.empty();
         }
     }
@@ -280,7 +284,7 @@ public final class ClusterRestore {
         long producer = batches.producer();
         for (TopicRestore topic : topics) {
             try {
-                topic.records(producer, gap, count -> {
+                topic.restoreRecords(producer, gap, count -> {
                     records += count;
                     progress.copied(topic.name(), records);
                 });
@@ -291,7 +295,7 @@ public final class ClusterRestore {
         }
     }
 
-    /** False for a user who may not know. The first batch then fails, because it does not get its offset. */
+    /** Returns false if the user lacks permission to check. In recovery mode, the first batch then fails with a wrong offset. */
     private boolean isInRecoveryMode() {
         try {
             return admin.nodes().commonConfigs().stream()
@@ -310,7 +314,7 @@ public final class ClusterRestore {
                 .count();
     }
 
-    private static TopicSpec wanted(SavedTopic saved, RestoreOptions options, int brokers) {
+    private static TopicSpec targetSpec(SavedTopic saved, RestoreOptions options, int brokers) {
         Integer replicas = options.replicas();
         Map<String, @Nullable Object> configs = new HashMap<>(saved.configs());
         configs.putAll(options.configs());

@@ -10,7 +10,7 @@ import java.util.UUID;
 /** Keeps newer records from replacing those of the cut while they are copied. Not thread-safe. */
 final class CompactionPin implements AutoCloseable {
     private static final long RENEWAL_MS = 20_000;
-    /** The cluster keeps it for two minutes. */
+    /** The longest safe interval between renewals: the cluster expires a pin after two minutes. */
     private static final long SAFE_MS = 100_000;
 
     private final BackupAdmin admin;

@@ -27,13 +27,18 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Restores gaps of offsets, idempotency keys and the settings of groups. */
-record DetailsRestore(BackupAdmin backups, BackupFolder files, SavedDetails saved, RestoreOptions options, long gap) {
+record DetailsRestore(
+        BackupAdmin backups, BackupDirectory files, SavedDetails saved, RestoreOptions options, long gap) {
     private static final int ITEMS_AT_ONCE = 100;
     private static final long DEFAULT_GAP = 1_000_000_000;
     private static final int KEY_BYTES_AT_ONCE = 256 << 10;
 
     static DetailsRestore check(
-            BackupAdmin backups, BackupFolder files, RestoreOptions options, Obstacles obstacles, List<String> notes)
+            BackupAdmin backups,
+            BackupDirectory files,
+            RestoreOptions options,
+            PreflightErrors errors,
+            List<String> notes)
             throws IOException {
         try {
             backups.restoreDetails(SavedDetails.NONE.details());
@@ -44,7 +49,7 @@ record DetailsRestore(BackupAdmin backups, BackupFolder files, SavedDetails save
             notes.add(
                     "The cluster runs an earlier version. It gets no idempotency keys, settings of groups or gaps of offsets.");
             if (Objects.requireNonNullElse(options.offsetGap(), 0L) > 0) {
-                obstacles.add("The cluster runs a version without --offset-gap. Upgrade it first.");
+                errors.add("The cluster runs a version without --offset-gap. Upgrade it first.");
             }
             return new DetailsRestore(backups, files, SavedDetails.NONE, options, 0);
         }
@@ -56,7 +61,7 @@ record DetailsRestore(BackupAdmin backups, BackupFolder files, SavedDetails save
         return new DetailsRestore(backups, files, saved, options, Objects.requireNonNullElse(options.offsetGap(), gap));
     }
 
-    /** Also passes the gaps of earlier restores in this cluster, if the user may know them. */
+    /** Returns a gap that also skips the offsets of earlier restores in this cluster, if the user may read them. */
     private static long defaultGap(BackupAdmin backups, SavedDetails saved, Manifest backup) {
         Map<String, Long> used = new HashMap<>();
         try {
@@ -127,7 +132,7 @@ record DetailsRestore(BackupAdmin backups, BackupFolder files, SavedDetails save
                 });
     }
 
-    /** If the user could not save the keys, the topics continue none: a repeated request is then rejected by a cluster that knows it. */
+    /** Restores the idempotency keys and links the topics to their old ids. If the keys could not be saved, no topic is linked. */
     void restoreKeys(long restore, List<SavedTopic> topics) throws IOException {
         for (CutPartition partition : saved.keys()) {
             restoreKeys(restore, partition);
@@ -165,7 +170,7 @@ record DetailsRestore(BackupAdmin backups, BackupFolder files, SavedDetails save
         }
     }
 
-    /** Throws the problem if a repeated restore could succeed. */
+    /** Returns a note about what was not restored. Rethrows server errors and retriable ones. */
     static String omission(String what, ProblemException e) {
         if (e.problem().status() >= 500 || e.problem().retriable()) {
             throw e;

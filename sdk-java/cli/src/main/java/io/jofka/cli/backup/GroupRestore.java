@@ -21,7 +21,8 @@ record GroupRestore(Admin admin, String name, List<FetchPosition> missing) {
     static final int MAX_NAME = 249;
 
     /** Finds what would stop the restore. Changes nothing. */
-    static GroupRestore check(Admin admin, SavedGroup saved, String prefix, Set<String> written, Obstacles obstacles) {
+    static GroupRestore check(
+            Admin admin, SavedGroup saved, String prefix, Set<String> written, PreflightErrors errors) {
         String name = prefix + saved.name();
         Set<String> known = new HashSet<>();
         boolean hasMembers = false;
@@ -30,7 +31,7 @@ record GroupRestore(Admin admin, String name, List<FetchPosition> missing) {
             hasMembers = !admin.groups().members(name).isEmpty();
         } catch (ProblemException e) {
             if (!e.is(Fault.GROUP_ID_NOT_FOUND)) {
-                obstacles.add("Group " + name + ": " + e.problem().detail());
+                errors.add("Group " + name + ": " + e.problem().detail());
             }
         }
         List<FetchPosition> missing = saved.offsets().stream()
@@ -39,13 +40,13 @@ record GroupRestore(Admin admin, String name, List<FetchPosition> missing) {
                 .toList();
         if (!missing.isEmpty()) {
             if (hasMembers) {
-                obstacles.add(
+                errors.add(
                         "Group " + name + " has members, so its offsets cannot be set. Stop them, or add --no-groups.");
             }
             missing.stream()
                     .collect(Collectors.groupingBy(FetchPosition::topic))
                     .values()
-                    .forEach(ofTopic -> obstacles.checkRight(() ->
+                    .forEach(ofTopic -> errors.checkPermission(() ->
                             admin.groups().planReset(name, new OffsetReset(null, null, null, ofTopic.subList(0, 1)))));
         }
         return new GroupRestore(admin, name, missing);

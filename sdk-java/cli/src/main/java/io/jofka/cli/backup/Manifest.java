@@ -92,7 +92,7 @@ public record Manifest(
                 .toList();
         // earlier versions can restore a backup without queues
         return new Manifest(
-                selectedQueues.isEmpty() && format == BackupFolder.WITHOUT_SCHEMAS ? format - 1 : format,
+                selectedQueues.isEmpty() && format == BackupDirectory.WITHOUT_SCHEMAS ? format - 1 : format,
                 createdAt,
                 selected,
                 groups.stream()

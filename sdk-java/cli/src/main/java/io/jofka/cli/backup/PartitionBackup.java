@@ -22,7 +22,7 @@ final class PartitionBackup {
     private long end;
     private long records;
     private int largestBatch;
-    /** What later cuts have too. */
+    /** The checkpoint at the last stable offset, from which a copy up to a later cut resumes. */
     private Stable stable;
 
     private record Stable(BatchFile.Mark file, long offset, long records) {}

@@ -19,7 +19,7 @@ import java.util.function.LongConsumer;
 final class PartitionRestore {
 
     private final BatchClient client;
-    private final BackupFolder files;
+    private final BackupDirectory files;
     private final String savedTopic;
     private final String topic;
     private final int partition;
@@ -29,7 +29,7 @@ final class PartitionRestore {
 
     private long end;
 
-    PartitionRestore(BatchClient client, BackupFolder files, SavedTopic savedTopic, String topic, int partition) {
+    PartitionRestore(BatchClient client, BackupDirectory files, SavedTopic savedTopic, String topic, int partition) {
         this.client = client;
         this.files = files;
         this.savedTopic = savedTopic.name();

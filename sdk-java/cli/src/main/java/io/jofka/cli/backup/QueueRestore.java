@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Saves a queue, and creates it again with its positions and open records. */
 record QueueRestore(Admin admin, Manifest.SavedQueue queue, Optional<QueueInfo> existing) {
-    /** No worker gets records before the offsets are set. The odd time tells this pause from that of an operator. */
+    /** Pauses the queue until its offsets are set. The unusual lock duration distinguishes this from an operator's pause. */
     private static final Map<String, String> UNFINISHED =
             Map.of("queue.paused", "true", "share.record.lock.duration.ms", "1001");
 
@@ -86,11 +86,11 @@ record QueueRestore(Admin admin, Manifest.SavedQueue queue, Optional<QueueInfo> 
      * @param written the topics that the restore writes to. A queue that exists gets the saved offsets of only these.
      */
     static QueueRestore check(
-            Admin admin, Manifest.SavedQueue saved, String prefix, Set<String> written, Obstacles obstacles) {
+            Admin admin, Manifest.SavedQueue saved, String prefix, Set<String> written, PreflightErrors errors) {
         String name = prefix + saved.name();
         Map<String, String> configs = new HashMap<>(saved.configs());
         configs.computeIfPresent(DEAD_LETTER_TOPIC, (key, topic) -> topic.isEmpty() ? topic : prefix + topic);
-        Optional<QueueInfo> existing = existing(admin, name, obstacles);
+        Optional<QueueInfo> existing = existing(admin, name, errors);
         List<RecordAddress> offsets = saved.offsets().stream()
                 .map(one -> new RecordAddress(prefix + one.topic(), one.partition(), one.offset()))
                 .filter(one -> existing.isEmpty() || written.contains(one.topic()))
@@ -98,15 +98,15 @@ record QueueRestore(Admin admin, Manifest.SavedQueue queue, Optional<QueueInfo> 
         if (!offsets.isEmpty()
                 && existing.filter(queue -> !queue.paused() || queue.members() + queue.locked() > 0)
                         .isPresent()) {
-            obstacles.add(
+            errors.add(
                     "Queue " + name + " exists and needs the saved offsets, or it would repeat finished jobs. Pause it"
                             + " and stop its workers. To leave it as it is, add --no-groups.");
         }
         if (!offsets.isEmpty()) {
-            checkRights(admin, name, offsets, obstacles);
+            checkRights(admin, name, offsets, errors);
         }
         if (existing.isEmpty() && isConsumerGroup(admin, name)) {
-            obstacles.add("Queue " + name + " has the name of a consumer group. Delete that, or add --no-groups.");
+            errors.add("Queue " + name + " has the name of a consumer group. Delete that, or add --no-groups.");
         }
         List<OpenRecordsPage> open = Stream.ofNullable(saved.open())
                 .flatMap(List::stream)
@@ -131,12 +131,12 @@ record QueueRestore(Admin admin, Manifest.SavedQueue queue, Optional<QueueInfo> 
                 existing);
     }
 
-    /** Sends invalid requests, whose rights are checked first. */
-    private static void checkRights(Admin admin, String name, List<RecordAddress> offsets, Obstacles obstacles) {
+    /** Tests permissions with invalid requests, which change nothing: nodes authorize before they validate. */
+    private static void checkRights(Admin admin, String name, List<RecordAddress> offsets, PreflightErrors errors) {
         List<String> topics =
                 offsets.stream().map(RecordAddress::topic).distinct().toList();
-        obstacles.checkRight(() -> admin.queues().set(name, new QueueSpec(topics, Map.of("invalid", ""))));
-        obstacles.checkRight(() -> admin.queues().reset(name, new QueueReset(null, null)));
+        errors.checkPermission(() -> admin.queues().set(name, new QueueSpec(topics, Map.of("invalid", ""))));
+        errors.checkPermission(() -> admin.queues().reset(name, new QueueReset(null, null)));
     }
 
     private static boolean isConsumerGroup(Admin admin, String name) {
@@ -149,13 +149,13 @@ record QueueRestore(Admin admin, Manifest.SavedQueue queue, Optional<QueueInfo> 
     }
 
     /** A queue whose restore was interrupted does not count. */
-    private static Optional<QueueInfo> existing(Admin admin, String name, Obstacles obstacles) {
+    private static Optional<QueueInfo> existing(Admin admin, String name, PreflightErrors errors) {
         try {
             return Optional.of(admin.queues().get(name))
                     .filter(queue -> !queue.configs().entrySet().containsAll(UNFINISHED.entrySet()));
         } catch (ProblemException e) {
             if (!e.is(Fault.UNKNOWN_QUEUE)) {
-                obstacles.add("Queue " + name + ": " + e.problem().detail() + " To restore the rest, add --no-groups.");
+                errors.add("Queue " + name + ": " + e.problem().detail() + " To restore the rest, add --no-groups.");
             }
             return Optional.empty();
         }
@@ -189,7 +189,7 @@ record QueueRestore(Admin admin, Manifest.SavedQueue queue, Optional<QueueInfo> 
         }
     }
 
-    /** Those of a queue that exists, whose records since the backup are lost with their topics. */
+    /** Returns the schedules of an existing queue that write to restored topics. */
     private List<ScheduleInfo> survivingSchedules(List<String> notes) {
         try {
             return admin.queues().schedules(queue.name()).stream()

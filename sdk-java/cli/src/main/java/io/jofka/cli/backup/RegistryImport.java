@@ -1,8 +1,8 @@
 package io.jofka.cli.backup;
 
 import io.jofka.api.model.RegisteredSchema;
-import io.jofka.cli.backup.SavedRegistry.Place;
 import io.jofka.cli.backup.SavedRegistry.Settings;
+import io.jofka.cli.backup.SavedRegistry.SubjectVersion;
 import io.jofka.sdk.error.ProblemException;
 import io.jofka.sdk.http.HttpRequest;
 import io.jofka.sdk.http.Nodes;
@@ -50,39 +50,39 @@ public final class RegistryImport {
         if (here == null) {
             return List.of("The cluster has no schema registry at this address. Upgrade it first.");
         }
-        List<String> obstacles = new ArrayList<>();
-        Map<Place, RegisteredSchema> existing =
-                here.versions().stream().collect(Collectors.toMap(Place::of, Function.identity()));
+        List<String> errors = new ArrayList<>();
+        Map<SubjectVersion, RegisteredSchema> existing =
+                here.versions().stream().collect(Collectors.toMap(SubjectVersion::of, Function.identity()));
         Set<String> live = here.versions().stream()
                 .filter(one -> !one.deleted())
                 .map(RegisteredSchema::subject)
                 .collect(Collectors.toSet());
-        Set<Place> available = new HashSet<>(existing.keySet());
+        Set<SubjectVersion> available = new HashSet<>(existing.keySet());
         for (RegisteredSchema schema : referencesFirst()) {
-            Place place = Place.of(schema);
-            RegisteredSchema present = existing.get(place);
+            SubjectVersion subjectVersion = SubjectVersion.of(schema);
+            RegisteredSchema present = existing.get(subjectVersion);
             boolean revives = !schema.deleted() && !live.contains(schema.subject());
             boolean isSame = present != null
                     && present.id() == schema.id()
                     && present.spec().equals(schema.spec())
                     && (schema.guid() == null || schema.guid().equals(present.guid()));
-            if ((!isSame || revives) && !isAccepted(schema, available, obstacles)) {
+            if ((!isSame || revives) && !isAccepted(schema, available, errors)) {
                 continue;
             }
             if (present == null || revives) {
                 versions.add(schema);
             } else if (present.deleted() != schema.deleted()) {
-                notes.add("Unchanged: " + place + " is "
+                notes.add("Unchanged: " + subjectVersion + " is "
                         + (present.deleted() ? "soft-deleted here, but live" : "live here, but soft-deleted")
                         + " in the source.");
             }
         }
         planSettings(here);
-        planReservations(here, obstacles);
-        return obstacles;
+        planReservations(here, errors);
+        return errors;
     }
 
-    private void planReservations(SavedRegistry here, List<String> obstacles) {
+    private void planReservations(SavedRegistry here, List<String> errors) {
         Set<String> known = Set.copyOf(here.deletedIds());
         List<String> deleted =
                 source.deletedIds().stream().filter(one -> !known.contains(one)).toList();
@@ -98,55 +98,56 @@ public final class RegistryImport {
                 if (!e.problem().code().startsWith("REGISTRY_")) {
                     throw e;
                 }
-                obstacles.add(e.problem().detail());
+                errors.add(e.problem().detail());
             }
         }
     }
 
     /** Versions with circular references come last. */
     private List<RegisteredSchema> referencesFirst() {
-        Map<Place, RegisteredSchema> waiting = new LinkedHashMap<>();
-        source.versions().forEach(schema -> waiting.put(Place.of(schema), schema));
+        Map<SubjectVersion, RegisteredSchema> waiting = new LinkedHashMap<>();
+        source.versions().forEach(schema -> waiting.put(SubjectVersion.of(schema), schema));
         List<RegisteredSchema> ordered = new ArrayList<>();
         List<RegisteredSchema> ready;
         do {
             ready = waiting.values().stream()
-                    .filter(schema -> Place.referencedBy(schema).stream().noneMatch(waiting::containsKey))
+                    .filter(schema ->
+                            SubjectVersion.referencedBy(schema).stream().noneMatch(waiting::containsKey))
                     .toList();
-            ready.forEach(schema -> waiting.remove(Place.of(schema)));
+            ready.forEach(schema -> waiting.remove(SubjectVersion.of(schema)));
         } while (ordered.addAll(ready));
         ordered.addAll(waiting.values());
         return ordered;
     }
 
-    private boolean isAccepted(RegisteredSchema schema, Set<Place> available, List<String> obstacles) {
-        Optional<Place> missing = Place.referencedBy(schema).stream()
-                .filter(place -> !available.contains(place))
+    private boolean isAccepted(RegisteredSchema schema, Set<SubjectVersion> available, List<String> errors) {
+        Optional<SubjectVersion> missing = SubjectVersion.referencedBy(schema).stream()
+                .filter(subjectVersion -> !available.contains(subjectVersion))
                 .findFirst();
         if (missing.isPresent()) {
-            (skipsUnsupported ? notes : obstacles)
+            (skipsUnsupported ? notes : errors)
                     .add(rejection(schema, "It references " + missing.get() + ", which is missing."));
             return false;
         }
         try {
             send(schema, true);
-            available.add(Place.of(schema));
+            available.add(SubjectVersion.of(schema));
             return true;
         } catch (ProblemException e) {
             if (!e.problem().code().startsWith("REGISTRY_")) {
                 throw e;
             }
-            (isSkipped(e) ? notes : obstacles).add(rejection(schema, e.problem().detail()));
+            (isSkipped(e) ? notes : errors).add(rejection(schema, e.problem().detail()));
             return false;
         }
     }
 
-    private boolean isSkipped(ProblemException refusal) {
-        return skipsUnsupported && NOT_ACCEPTED.contains(refusal.problem().code());
+    private boolean isSkipped(ProblemException rejection) {
+        return skipsUnsupported && NOT_ACCEPTED.contains(rejection.problem().code());
     }
 
     private static String rejection(RegisteredSchema schema, String reason) {
-        return "Cannot import " + Place.of(schema) + " with id " + schema.id() + ": " + reason;
+        return "Cannot import " + SubjectVersion.of(schema) + " with id " + schema.id() + ": " + reason;
     }
 
     private void planSettings(SavedRegistry here) {

@@ -82,10 +82,10 @@ public final class RegistryReader {
     /** A user may read what a visible schema references, even in subjects that lists leave out. */
     private List<RegisteredSchema> withReferences(List<RegisteredSchema> listed) {
         List<RegisteredSchema> all = new ArrayList<>(listed);
-        Set<SavedRegistry.Place> known =
-                listed.stream().map(SavedRegistry.Place::of).collect(Collectors.toCollection(HashSet::new));
+        Set<SavedRegistry.SubjectVersion> known =
+                listed.stream().map(SavedRegistry.SubjectVersion::of).collect(Collectors.toCollection(HashSet::new));
         for (int i = 0; i < all.size(); i++) {
-            for (SavedRegistry.Place place : SavedRegistry.Place.referencedBy(all.get(i))) {
+            for (SavedRegistry.SubjectVersion place : SavedRegistry.SubjectVersion.referencedBy(all.get(i))) {
                 if (known.add(place)) {
                     all.add(get(path("/subjects", place.subject()) + "/versions/" + place.version() + "?deleted=true")
                             .as(RegisteredSchema.class));
@@ -204,8 +204,8 @@ public final class RegistryReader {
         return subject.isEmpty() ? kind : kind + "/" + HttpRequest.encoded(subject);
     }
 
-    private static int maxId(HttpResponse answer) {
-        return Json.members(answer.body()).get("maxId") instanceof Long id ? id.intValue() : 0;
+    private static int maxId(HttpResponse response) {
+        return Json.members(response.body()).get("maxId") instanceof Long id ? id.intValue() : 0;
     }
 
     private static List<String> names(HttpResponse list) {

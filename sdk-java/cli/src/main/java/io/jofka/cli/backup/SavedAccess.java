@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 
 /** The users, ACLs and quotas of a cluster, stored as {@code access.json}. */
 public record SavedAccess(List<SavedUser> users, List<Acl> acls, List<Quota> quotas) {
-    /** Of one request. */
+    /** The maximum number of ACLs per request. */
     private static final int MAX_ACLS = 500;
 
     /** A user with the hashes of the password. */

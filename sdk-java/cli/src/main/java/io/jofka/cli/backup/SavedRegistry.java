@@ -24,14 +24,14 @@ public record SavedRegistry(
     public record Settings(String subject, Map<String, Object> values) {}
 
     /** Names a version. */
-    record Place(String subject, int version) {
-        static Place of(RegisteredSchema schema) {
-            return new Place(schema.subject(), schema.version());
+    record SubjectVersion(String subject, int version) {
+        static SubjectVersion of(RegisteredSchema schema) {
+            return new SubjectVersion(schema.subject(), schema.version());
         }
 
-        static List<Place> referencedBy(RegisteredSchema schema) {
+        static List<SubjectVersion> referencedBy(RegisteredSchema schema) {
             return schema.references().stream()
-                    .map(to -> new Place(to.subject(), to.version()))
+                    .map(to -> new SubjectVersion(to.subject(), to.version()))
                     .toList();
         }
 

@@ -52,7 +52,7 @@ final class SchemaSelection {
     }
 
     /** Subjects that are named after a topic get its prefix. Others keep their names, since references are part of a schema. */
-    static SavedRegistry of(SavedRegistry all, List<SavedTopic> topics, String prefix, BackupFolder files)
+    static SavedRegistry of(SavedRegistry all, List<SavedTopic> topics, String prefix, BackupDirectory files)
             throws IOException {
         SchemaSelection selection = new SchemaSelection(all);
         for (SavedTopic topic : topics) {
@@ -61,7 +61,7 @@ final class SchemaSelection {
         return selection.result();
     }
 
-    private void addTopic(SavedTopic topic, String prefix, BackupFolder files) throws IOException {
+    private void addTopic(SavedTopic topic, String prefix, BackupDirectory files) throws IOException {
         String strategy = topic.configs().getOrDefault("schema.subjects", "topic");
         Set<String> own = bySubject.keySet().stream()
                 .filter(subject -> isOwn(subject, topic.name(), strategy))
@@ -102,7 +102,7 @@ final class SchemaSelection {
         return subject;
     }
 
-    private Set<Use> uses(SavedTopic topic, BackupFolder files) throws IOException {
+    private Set<Use> uses(SavedTopic topic, BackupDirectory files) throws IOException {
         Set<Use> uses = new HashSet<>();
         for (int partition = 0; partition < topic.partitions().size(); partition++) {
             try (SavedLog log = files.readLog(topic.name(), partition)) {

@@ -12,7 +12,7 @@ import java.util.TreeMap;
 /** Copies one topic. Not thread-safe. */
 final class TopicBackup {
     /** The configurations that decide which records a topic takes and keeps. */
-    static final List<String> RETAINING = List.of(
+    static final List<String> RETENTION_CONFIGS = List.of(
             "cleanup.policy",
             "retention.ms",
             "retention.bytes",
@@ -22,15 +22,15 @@ final class TopicBackup {
             "message.timestamp.type");
 
     private final Topic topic;
-    private final BackupFolder files;
+    private final BackupDirectory files;
     private final Map<String, String> effective;
     private final List<PartitionBackup> partitions = new ArrayList<>();
 
-    TopicBackup(Admin admin, Topic topic, BackupFolder files) {
+    TopicBackup(Admin admin, Topic topic, BackupDirectory files) {
         this.topic = topic;
         this.files = files;
         this.effective = effectiveConfigs(admin.topics(), topic.name());
-        effective.keySet().retainAll(RETAINING);
+        effective.keySet().retainAll(RETENTION_CONFIGS);
     }
 
     static Map<String, String> effectiveConfigs(TopicAdmin topics, String name) {

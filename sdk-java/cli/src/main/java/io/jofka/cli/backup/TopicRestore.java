@@ -68,7 +68,7 @@ final class TopicRestore {
     private final Map<String, String> pinned;
 
     private int largestBatch;
-    /** Whether it exists as a client creates it by using its name: without records and configurations. */
+    /** Whether the existing topic looks auto-created (no records or configurations), so the restore treats it as new. */
     private boolean isAdopted;
 
     private boolean lacksRecords;
@@ -107,16 +107,16 @@ final class TopicRestore {
     }
 
     /** Whether the topic is new, or comes from an interrupted restore. Other topics keep their configurations. */
-    boolean isOurs() {
-        return existing == null || isAdopted || sharedDefaults(existing) >>> TopicBackup.RETAINING.size() == 0;
+    boolean isOwnedByRestore() {
+        return existing == null || isAdopted || sharedDefaults(existing) >>> TopicBackup.RETENTION_CONFIGS.size() == 0;
     }
 
     /** Whether the restore creates the topic or adds records to it. */
     boolean isWritten() {
-        return isOurs() || lacksRecords;
+        return isOwnedByRestore() || lacksRecords;
     }
 
-    /** Also a topic that exists and is empty, or has a part of its gap. */
+    /** Whether an offset gap is appended. This includes existing topics that are empty or have an incomplete gap. */
     boolean getsGap() {
         return isWritten() || mayLackGap;
     }
@@ -126,7 +126,7 @@ final class TopicRestore {
     }
 
     /** Finds what would stop the restore. Changes nothing. */
-    void check(BackupFolder files, ActiveSchemas schemas, Obstacles obstacles)
+    void check(BackupDirectory files, ActiveSchemas schemas, PreflightErrors errors)
             throws IOException, InterruptedException {
         for (int i = 0; i < saved.partitions().size(); i++) {
             partitions.add(new PartitionRestore(client, files, saved, name, i));
@@ -134,37 +134,38 @@ final class TopicRestore {
         if (existing == null) {
             Map<String, @Nullable Object> all = new HashMap<>(configs());
             all.putAll(pinned);
-            obstacles.check("Topic " + name, () -> topics.planCreate(spec(all)));
+            errors.check("Topic " + name, () -> topics.planCreate(spec(all)));
         } else if (existing.partitions() != partitions.size()) {
-            obstacles.add("Topic " + name + " exists with " + existing.partitions() + " partitions; the backup has "
+            errors.add("Topic " + name + " exists with " + existing.partitions() + " partitions; the backup has "
                     + partitions.size() + ". Delete it, or restore with --prefix.");
             return;
         } else if (!isContinuable()) {
-            obstacles.add(
+            errors.add(
                     "Topic " + name
                             + " exists and has other records than the backup. Delete it, leave it out with --topic, or restore with --prefix.");
             return;
         }
-        checkRights(obstacles);
-        Map<String, String> limits = isOurs() ? INTERIM : TopicBackup.effectiveConfigs(topics, name);
-        if (!isOurs() && lacksRecords) {
-            checkCleanup(limits, obstacles);
+        checkRights(errors);
+        Map<String, String> limits = isOwnedByRestore() ? INTERIM : TopicBackup.effectiveConfigs(topics, name);
+        if (!isOwnedByRestore() && lacksRecords) {
+            checkCleanup(limits, errors);
         }
         Integer known = saved.largestBatch();
         largestBatch = known == null ? 0 : known;
-        for (PartitionRestore partition : known == null || !isOurs() ? partitions : List.<PartitionRestore>of()) {
+        for (PartitionRestore partition :
+                known == null || !isOwnedByRestore() ? partitions : List.<PartitionRestore>of()) {
             partition
                     .find(batch -> {
                         largestBatch = Math.max(largestBatch, batch.header().sizeBytes());
-                        return isOurs() ? Optional.empty() : rejection(limits, schemas, batch);
+                        return isOwnedByRestore() ? Optional.empty() : rejection(limits, schemas, batch);
                     })
-                    .ifPresent(reason -> obstacles.add(
+                    .ifPresent(reason -> errors.add(
                             "Topic " + name + " exists, and its " + reason + ". Change that, or delete the topic."));
         }
     }
 
-    /** A topic that exists must not delete restored records only because nobody has set what the saved topic had. */
-    private void checkCleanup(Map<String, String> effective, Obstacles obstacles) {
+    /** Reports an existing topic whose default cleanup settings would delete records that the saved settings kept. */
+    private void checkCleanup(Map<String, String> effective, PreflightErrors errors) {
         Map<String, String> before = new HashMap<>(Objects.requireNonNullElse(saved.inherited(), Map.of()));
         before.putAll(saved.configs());
         before.keySet().removeAll(Objects.requireNonNull(existing).configs().keySet());
@@ -179,7 +180,7 @@ final class TopicRestore {
                 default -> false;
             };
             if (deletesMore) {
-                obstacles.add("Topic " + name + " exists, and its default " + key + "=" + effective.get(key)
+                errors.add("Topic " + name + " exists, and its default " + key + "=" + effective.get(key)
                         + " would delete records that the saved " + key + "=" + value
                         + " kept. Set that configuration, or delete the topic.");
             }
@@ -217,31 +218,31 @@ final class TopicRestore {
         }
     }
 
-    /** The saved configurations that a topic will lack which gets records and keeps its own. */
+    /** Lists the saved configurations that differ in an existing topic, which gets records but is not reconfigured. */
     Optional<String> differences() {
-        Map<String, String> lacking = new TreeMap<>((isOurs() || !lacksRecords) ? Map.of() : saved.configs());
+        Map<String, String> lacking = new TreeMap<>((isOwnedByRestore() || !lacksRecords) ? Map.of() : saved.configs());
         if (existing != null) {
             existing.configs().forEach(lacking::remove);
         }
         return lacking.entrySet().stream().map(Object::toString).reduce((a, b) -> a + ", " + b);
     }
 
-    private void checkRights(Obstacles obstacles) {
+    private void checkRights(PreflightErrors errors) {
         boolean hasGaps = partitions.stream().anyMatch(PartitionRestore::hasGaps);
-        client.probe(BatchClient.appending(name, 0, ByteBuffer.allocate(0), hasGaps))
-                .ifPresent(refusal -> {
-                    obstacles.addIfDenied(refusal);
-                    if (refusal.is(Fault.INVALID_PARAMETER)) {
-                        obstacles.add(
+        client.probe(BatchClient.appendRequest(name, 0, ByteBuffer.allocate(0), hasGaps))
+                .ifPresent(rejection -> {
+                    errors.addIfDenied(rejection);
+                    if (rejection.is(Fault.INVALID_PARAMETER)) {
+                        errors.add(
                                 "The cluster runs a version that cannot keep the offsets of this backup. Upgrade it first.");
                     }
                 });
-        obstacles.checkRight(() -> topics.configs(name));
+        errors.checkPermission(() -> topics.configs(name));
         if (existing == null) {
-            obstacles.checkRight(() -> topics.updateConfigs(name, Map.of()));
+            errors.checkPermission(() -> topics.updateConfigs(name, Map.of()));
         }
         if (partitions.stream().anyMatch(PartitionRestore::needsTruncation)) {
-            obstacles.checkRight(() -> topics.planTruncate(name, 0, 0));
+            errors.checkPermission(() -> topics.planTruncate(name, 0, 0));
         }
     }
 
@@ -288,10 +289,10 @@ final class TopicRestore {
     }
 
     void create() {
-        if (!isOurs()) {
+        if (!isOwnedByRestore()) {
             return;
         }
-        List<String> keys = TopicBackup.RETAINING;
+        List<String> keys = TopicBackup.RETENTION_CONFIGS;
         long shared = (existing == null || isAdopted) ? 0 : sharedDefaults(existing);
         if (existing == null || isAdopted) {
             Map<String, @Nullable Object> marked = new HashMap<>(configs());
@@ -332,10 +333,11 @@ final class TopicRestore {
         return all;
     }
 
-    void records(long producer, long gap, LongConsumer copied) throws IOException {
+    void restoreRecords(long producer, long gap, LongConsumer copied) throws IOException {
         // later copies of a batch, as by compaction, must fit the final limit too
         int batchBytes = (int) Math.min(
-                BATCH_BYTES, limit(isOurs() ? saved.configs() : TopicBackup.effectiveConfigs(topics, name), MAX_BYTES));
+                BATCH_BYTES,
+                limit(isOwnedByRestore() ? saved.configs() : TopicBackup.effectiveConfigs(topics, name), MAX_BYTES));
         for (int i = 0; i < partitions.size(); i++) {
             PartitionRestore partition = partitions.get(i);
             int number = i;
@@ -350,12 +352,12 @@ final class TopicRestore {
 
     /** Sets the final configurations, after which records may expire. Returns whether they include defaults of the old cluster. */
     boolean finish() {
-        if (isOurs()) {
+        if (isOwnedByRestore()) {
             Map<String, @Nullable Object> changes = new HashMap<>();
             interim().keySet().forEach(key -> changes.put(key, configs().get(key)));
             changes.putAll(pinned);
             topics.updateConfigs(name, changes);
         }
-        return isOurs() && !pinned.isEmpty();
+        return isOwnedByRestore() && !pinned.isEmpty();
     }
 }

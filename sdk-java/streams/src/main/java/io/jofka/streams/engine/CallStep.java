@@ -9,10 +9,14 @@ import org.jspecify.annotations.Nullable;
  * @param number differs from that of other calls of the topology
  */
 record CallStep<K, V, R>(
-        int number, int atOnce, ErrorPolicy errors, Function<V, R> function, StepOutput<K, CallStep.Answer<R>> output)
+        int number,
+        int concurrency,
+        ErrorPolicy errors,
+        Function<V, R> function,
+        StepOutput<K, CallStep.CallResult<R>> output)
         implements Step<K, V> {
     /** What a function returned, or why it did not. */
-    record Answer<R>(@Nullable R value, @Nullable RuntimeException failure) {
+    record CallResult<R>(@Nullable R value, @Nullable RuntimeException failure) {
         @Nullable
         R get() {
             if (failure != null) {
@@ -24,7 +28,11 @@ record CallStep<K, V, R>(
 
     @Override
     public void accept(Event<K, V> event, Task task) {
-        Cause cause = task.cause();
-        task.calls().ask(this, event, cause == null ? null : new Cause(cause.record(), 31 * cause.path() + number + 1));
+        SourceRecord cause = task.sourceRecord();
+        task.calls()
+                .submit(
+                        this,
+                        event,
+                        cause == null ? null : new SourceRecord(cause.record(), 31 * cause.path() + number + 1));
     }
 }

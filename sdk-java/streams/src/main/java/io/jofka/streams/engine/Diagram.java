@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** A topology as points and arrows, for people who watch it. A task counts what each point does. */
+/** The graph of a topology, for monitoring. A task counts the events of each point. */
 public final class Diagram {
     private final List<Point> points = new ArrayList<>();
     private final Set<Arrow> arrows = new LinkedHashSet<>();

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param keyBytes the key as it was read; null if there is none
  * @param value null for a deletion, which only tables get
- * @param origin the record that caused it; null if that was time
+ * @param origin the record that caused it; null if a timer did
  */
 public record Event<K, V>(
         @Nullable K key,
@@ -23,7 +23,7 @@ public record Event<K, V>(
     }
 
     /** Returns the value of an event that is no deletion. */
-    public V present() {
+    public V requireValue() {
         if (value == null) {
             throw new IllegalStateException("a deletion reached a step for values");
         }
@@ -31,7 +31,7 @@ public record Event<K, V>(
     }
 
     /** Returns the key's bytes for a step that needs a key. */
-    public Bytes row() {
+    public Bytes requireKey() {
         if (keyBytes == null) {
             throw new IllegalArgumentException("The record has no key, and this step needs one.");
         }

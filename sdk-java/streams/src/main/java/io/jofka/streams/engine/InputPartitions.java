@@ -11,9 +11,9 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The topics that a task reads: which record is next, and what time it is. */
+/** The input partitions of a task. Selects the next record and computes the watermark. */
 final class InputPartitions {
-    /** No state has an empty name, so these rows are the task's own. */
+    /** The key prefix of stored positions. It cannot collide with a state, whose name is never empty. */
     private static final Bytes POSITION = Bytes.of(new byte[] {0, 'p'});
 
     private final Map<String, RecordQueue> inputs = new LinkedHashMap<>();
@@ -27,7 +27,9 @@ final class InputPartitions {
                 inputs.put(
                         topic,
                         new RecordQueue(
-                                source, plan.own().containsKey(topic) ? tasks : 0, partitions.getOrDefault(topic, 0)));
+                                source,
+                                plan.internalTopics().containsKey(topic) ? tasks : 0,
+                                partitions.getOrDefault(topic, 0)));
             }
         });
         all = List.copyOf(inputs.values());
@@ -98,11 +100,11 @@ final class InputPartitions {
     /** An event of this time has been read. */
     void reached(RecordQueue queue, long eventMs, long nowMs) {
         if (eventMs <= nowMs + settings.aheadMs()) {
-            queue.reached(eventMs);
+            queue.advanceTime(eventMs);
         }
     }
 
-    /** The least time of these topics; the clock's if the task reads none of them. */
+    /** The lowest watermark of these topics; the clock time if the task reads none of them. */
     long time(Set<String> topics, long nowMs) {
         long least = nowMs;
         for (String topic : topics) {

@@ -24,7 +24,7 @@ final class Node<K, V, R> implements Step<K, V>, TimerCallback {
         this.operation = operation;
     }
 
-    /** What came out of the operation: one event in most cases, and many at most for some. */
+    /** Collects the events that the operation emits. Allocates no list for a single event. */
     private static final class Result<K, R> implements Consumer<Event<K, R>> {
         private @Nullable Event<K, R> first;
         private @Nullable List<Event<K, R>> others;
@@ -53,10 +53,10 @@ final class Node<K, V, R> implements Step<K, V>, TimerCallback {
                 return;
             }
             task.counts().out(number, more == null ? 1 : 1 + more.size());
-            to.pass(one, task);
+            to.forward(one, task);
             if (more != null) {
                 for (int i = 0; i < more.size(); i++) {
-                    to.pass(more.get(i), task);
+                    to.forward(more.get(i), task);
                 }
             }
         }
@@ -143,7 +143,7 @@ final class Node<K, V, R> implements Step<K, V>, TimerCallback {
         }
         throwIfFatal(why);
         task.counts().failed(number);
-        task.errors().failed(name, errors, origin, why);
+        task.errors().handleFailure(name, errors, origin, why);
         return false;
     }
 

@@ -19,7 +19,7 @@ public final class Plan {
     private final String application;
     private final Map<String, Source> sources = new LinkedHashMap<>();
     private final Map<String, State<?>> states = new LinkedHashMap<>();
-    private final Map<String, Lineage> own = new LinkedHashMap<>();
+    private final Map<String, Lineage> internalTopics = new LinkedHashMap<>();
     private final Set<String> written = new LinkedHashSet<>();
     private final List<Copartitioning> copartitionings = new ArrayList<>();
     private final Set<String> dropped = new LinkedHashSet<>();
@@ -41,7 +41,7 @@ public final class Plan {
         }
         this.application = application;
         sources.put(resentTopic(), new Source(resentTopic()));
-        own.put(resentTopic(), Lineage.NONE);
+        internalTopics.put(resentTopic(), Lineage.NONE);
     }
 
     public String application() {
@@ -95,16 +95,16 @@ public final class Plan {
     }
 
     /** Notes that records of these topics lead to records in another one. */
-    public void writes(String topic, boolean isOwn, Lineage from) {
+    public void addOutput(String topic, boolean isOwn, Lineage from) {
         written.add(topic);
         if (isOwn) {
-            own.merge(topic, from, Lineage::and);
+            internalTopics.merge(topic, from, Lineage::and);
         }
     }
 
     /** Topics that the application creates, each with the topics that its records come from. */
-    public Map<String, Lineage> own() {
-        return own;
+    public Map<String, Lineage> internalTopics() {
+        return internalTopics;
     }
 
     /** What determines the watermark of a repartition topic. In a loop, that is what enters the loop: the rest waits for this watermark. */
@@ -113,8 +113,8 @@ public final class Plan {
                 .filter(other -> sourcesOf(other).contains(topic))
                 .collect(Collectors.toSet());
         return loop.stream()
-                .map(own::get)
-                .reduce(own.getOrDefault(topic, Lineage.NONE), Lineage::and)
+                .map(internalTopics::get)
+                .reduce(internalTopics.getOrDefault(topic, Lineage.NONE), Lineage::and)
                 .without(loop);
     }
 
@@ -122,7 +122,7 @@ public final class Plan {
     private Set<String> sourcesOf(String topic) {
         Set<String> found = new HashSet<>();
         for (Deque<String> open = new ArrayDeque<>(List.of(topic)); !open.isEmpty(); ) {
-            own.getOrDefault(open.remove(), Lineage.NONE).topics().stream()
+            internalTopics.getOrDefault(open.remove(), Lineage.NONE).topics().stream()
                     .filter(found::add)
                     .forEach(open::add);
         }
@@ -141,7 +141,7 @@ public final class Plan {
     }
 
     /** Notes which records a topic accepts. */
-    public synchronized void limit(String topic, TopicLimits accepted) {
+    public synchronized void setLimits(String topic, TopicLimits accepted) {
         Map<String, TopicLimits> all = new LinkedHashMap<>(limits);
         all.put(topic, accepted);
         limits = all;

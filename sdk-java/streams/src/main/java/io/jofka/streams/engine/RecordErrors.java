@@ -50,8 +50,10 @@ public final class RecordErrors {
     }
 
     /** Handles an error as the policy of its step says. */
-    void failed(String step, ErrorPolicy policy, @Nullable ConsumerRecord<byte[], byte[]> record, Throwable why) {
-        String what = "Step '" + step + "' failed" + (record == null ? "" : " for " + place(record)) + ": " + text(why);
+    void handleFailure(
+            String step, ErrorPolicy policy, @Nullable ConsumerRecord<byte[], byte[]> record, Throwable why) {
+        String what =
+                "Step '" + step + "' failed" + (record == null ? "" : " for " + describe(record)) + ": " + text(why);
         if (policy.action() == ErrorPolicy.Action.STOP) {
             throw new TaskFailure(what, why);
         }
@@ -74,7 +76,7 @@ public final class RecordErrors {
     }
 
     /** Handles a record whose result is already final. It never stops the application. */
-    public void late(String step, ErrorPolicy policy, Event<?, ?> event, long timeMs) {
+    public void handleLate(String step, ErrorPolicy policy, Event<?, ?> event, long timeMs) {
         late++;
         String text = "The record is dated " + Instant.ofEpochMilli(event.timeMs()) + ", and results are final up to "
                 + Instant.ofEpochMilli(timeMs) + ".";
@@ -93,7 +95,7 @@ public final class RecordErrors {
     }
 
     /** Reports input that the task will never read. */
-    public void skipped(String input, String text) {
+    public void reportSkipped(String input, String text) {
         failed++;
         LOG.log(Level.WARNING, "{0}: {1}", application, text);
         deadLetter("read " + input, "skipped", text, null);
@@ -145,7 +147,7 @@ public final class RecordErrors {
         return text == null ? otherwise : Long.parseLong(text);
     }
 
-    private static String place(ConsumerRecord<?, ?> record) {
+    private static String describe(ConsumerRecord<?, ?> record) {
         return HeldRecords.state(record)
                 .map(state -> "an event of '" + state + "'")
                 .orElseGet(() -> "offset " + record.offset() + " of " + record.topicPartition());

@@ -17,12 +17,12 @@ final class RecordQueue {
     private static final long RECORD_BYTES = 100;
 
     private final Source source;
-    private final @Nullable RepartitionTopic own;
+    private final @Nullable RepartitionTopic repartition;
     private final int hash;
     private final ArrayDeque<ConsumerRecord<byte[], byte[]>> waiting = new ArrayDeque<>();
     private long waitingBytes;
     private long position = -1;
-    /** See {@link Processed}. */
+    /** See {@link InputFingerprint}. */
     private long newestMs = UNKNOWN;
 
     private int lastHash;
@@ -44,7 +44,7 @@ final class RecordQueue {
     private long receivedMs;
     /** When the partition last had no records beyond those that were added. */
     private long caughtUpMs = UNKNOWN;
-    /** Whether a record was taken and has not passed. Its time must not be over before that. */
+    /** Whether a record is being processed. Meanwhile, the watermark must not follow the clock. */
     private boolean isHandling;
 
     private boolean isChanged;
@@ -53,13 +53,13 @@ final class RecordQueue {
     RecordQueue(Source source, int writers, int partitions) {
         this.partitions = partitions;
         this.source = source;
-        this.own = writers == 0 ? null : new RepartitionTopic(writers);
+        this.repartition = writers == 0 ? null : new RepartitionTopic(writers);
         this.hash = RepartitionTopic.hash(source.topic());
     }
 
-    /** Says for a record of a repartition topic which one of this topic it was made from. */
-    Header from(int task, Cause cause, int index) {
-        return RepartitionTopic.from(task, hash, restarts, cause, index);
+    /** Builds the header that identifies the source record of a record in a repartition topic. */
+    Header sourceHeader(int task, SourceRecord cause, int index) {
+        return RepartitionTopic.sourceHeader(task, hash, restarts, cause, index);
     }
 
     Source source() {
@@ -132,13 +132,13 @@ final class RecordQueue {
         if (record.offset() < position) {
             String change = record.topicPartition()
                     + " no longer has the records that the application has processed up to offset " + position;
-            if (own == null && !processed().isBefore(record)) {
+            if (repartition == null && !fingerprint().isBefore(record)) {
                 throw new TaskFailure(
                         change
                                 + ", and those that it has are not newer, so they could count twice. Restore all topics of the application from one backup, or start it under another name.",
                         null);
             }
-            errors.skipped(
+            errors.reportSkipped(
                     record.topic(),
                     change + ": the topic was created again. The task continues at " + record.offset()
                             + (record.offset() == 0
@@ -151,20 +151,20 @@ final class RecordQueue {
 
     /** Whether the record has to go through the steps: it is no watermark, and was not seen before. */
     boolean isNew(ConsumerRecord<byte[], byte[]> record) {
-        return own == null || own.isNew(record);
+        return repartition == null || repartition.isNew(record);
     }
 
-    /** Moves the time; the repartition topics have watermarks for that. */
-    void reached(long eventMs) {
-        if (own == null && eventMs > timeMs) {
+    /** Advances the event time, except in repartition topics, which use the watermarks of their writers. */
+    void advanceTime(long eventMs) {
+        if (repartition == null && eventMs > timeMs) {
             timeMs = eventMs;
         }
     }
 
     /** A record is handled, or was a duplicate. */
-    void passed(ConsumerRecord<byte[], byte[]> record, boolean wasNew) {
-        if (own != null && wasNew) {
-            own.passed(record);
+    void markProcessed(ConsumerRecord<byte[], byte[]> record, boolean wasNew) {
+        if (repartition != null && wasNew) {
+            repartition.markProcessed(record);
         }
         isHandling = false;
         position = record.offset() + 1;
@@ -178,8 +178,8 @@ final class RecordQueue {
 
     /** The watermark of the partition. After {@code idleMs} without records it follows the clock, as far as the partition is known to be empty. */
     long time(long idleMs) {
-        if (own != null) {
-            timeMs = Math.max(timeMs, own.time());
+        if (repartition != null) {
+            timeMs = Math.max(timeMs, repartition.time());
         } else if (waiting.isEmpty() && !isHandling && caughtUpMs != UNKNOWN && caughtUpMs - receivedMs >= idleMs) {
             return Math.max(timeMs, caughtUpMs - idleMs);
         }
@@ -195,11 +195,11 @@ final class RecordQueue {
     }
 
     byte[] toBytes() {
-        Map<Long, long[]> lastSeen = own == null ? new HashMap<>() : own.lastSeen();
-        Map<Integer, Long> watermarks = own == null ? Map.of() : own.watermarks();
+        Map<Long, long[]> lastSeen = repartition == null ? new HashMap<>() : repartition.lastSeen();
+        Map<Integer, Long> watermarks = repartition == null ? Map.of() : repartition.watermarks();
         UUID id = topicId;
         ByteBuffer bytes = ByteBuffer.allocate(
-                (own == null && id != null ? 65 : 41) + lastSeen.size() * 20 + watermarks.size() * 12);
+                (repartition == null && id != null ? 65 : 41) + lastSeen.size() * 20 + watermarks.size() * 12);
         bytes.put((byte) VERSION)
                 .putLong(position)
                 .putInt(restarts)
@@ -208,25 +208,25 @@ final class RecordQueue {
         lastSeen.forEach(
                 (writer, place) -> bytes.putLong(writer).putLong(place[0]).putInt((int) place[1]));
         // earlier versions ignore what follows
-        bytes.putLong(newestMs).putInt(processed().lastHash()).putInt(partitions);
+        bytes.putLong(newestMs).putInt(fingerprint().lastHash()).putInt(partitions);
         watermarks.forEach((writer, watermark) -> bytes.putInt(writer).putLong(watermark));
-        if (own == null && id != null) {
+        if (repartition == null && id != null) {
             bytes.putLong(lastOffset).putLong(id.getMostSignificantBits()).putLong(id.getLeastSignificantBits());
         }
         return bytes.array();
     }
 
-    Processed open(UUID id) {
+    InputFingerprint open(UUID id) {
         openId = id;
-        return processed();
+        return fingerprint();
     }
 
-    private Processed processed() {
+    private InputFingerprint fingerprint() {
         if (last != null) {
-            lastHash = Processed.hash(last);
+            lastHash = InputFingerprint.hash(last);
             last = null;
         }
-        return new Processed(newestMs, lastHash, lastOffset, topicId);
+        return new InputFingerprint(newestMs, lastHash, lastOffset, topicId);
     }
 
     /** @param hasKeysInState whether the number of partitions must still be the same */
@@ -243,7 +243,7 @@ final class RecordQueue {
         restarts = bytes.getInt();
         timeMs = bytes.getLong();
         int lastSeen = bytes.getInt();
-        Map<Long, long[]> seen = own == null ? new HashMap<>() : own.lastSeen();
+        Map<Long, long[]> seen = repartition == null ? new HashMap<>() : repartition.lastSeen();
         for (int i = 0; i < lastSeen; i++) {
             seen.put(bytes.getLong(), new long[] {bytes.getLong(), bytes.getInt()});
         }
@@ -252,15 +252,15 @@ final class RecordQueue {
             newestMs = bytes.getLong();
             lastHash = bytes.getInt();
             int before = bytes.getInt();
-            if (own == null && bytes.hasRemaining()) {
+            if (repartition == null && bytes.hasRemaining()) {
                 lastOffset = bytes.getLong();
                 topicId = new UUID(bytes.getLong(), bytes.getLong());
             }
             if (hasKeysInState && lastOffset >= 0 && before != partitions) {
                 throw TaskFailure.keysHaveMoved(source.topic(), partitions, before);
             }
-            while (own != null && bytes.hasRemaining()) {
-                own.watermarks().put(bytes.getInt(), bytes.getLong());
+            while (repartition != null && bytes.hasRemaining()) {
+                repartition.watermarks().put(bytes.getInt(), bytes.getLong());
             }
         }
     }

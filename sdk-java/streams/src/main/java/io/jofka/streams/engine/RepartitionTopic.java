@@ -16,7 +16,7 @@ import java.util.Map;
 /**
  * What a task knows about the writers of a partition of one of the repartition topics. Each record says which
  * record it was made from, so that those that a writer repeats after a crash are skipped. Watermarks say how far a
- * writer is, so that a slow one makes nobody late.
+ * writer is, so that the records of a slow writer are not treated as late.
  */
 final class RepartitionTopic {
     /** In every record: where it comes from, or, in a watermark, the writer's time. */
@@ -46,7 +46,7 @@ final class RepartitionTopic {
      * @param restarts how often the offsets of its topic began again
      * @param index number of the new one among those that were made from it
      */
-    static Header from(int task, int topic, int restarts, Cause cause, int index) {
+    static Header sourceHeader(int task, int topic, int restarts, SourceRecord cause, int index) {
         // events that went through a call are behind others of the same topic
         int place = 31 * topic + restarts + PATH_STEP * cause.path();
         byte[] from = new byte[FROM_BYTES];
@@ -57,7 +57,7 @@ final class RepartitionTopic {
         return new Header(HEADER, from);
     }
 
-    /** What {@link #from} needs to know of a topic's name. */
+    /** What {@link #sourceHeader} needs to know of a topic's name. */
     static int hash(String topic) {
         return Arrays.hashCode(topic.getBytes(StandardCharsets.UTF_8));
     }
@@ -96,7 +96,7 @@ final class RepartitionTopic {
     }
 
     /** A record that was new has been handled. */
-    void passed(ConsumerRecord<byte[], byte[]> record) {
+    void markProcessed(ConsumerRecord<byte[], byte[]> record) {
         byte[] from = Source.header(record, HEADER);
         if (from != null) {
             long[] place = lastSeen.computeIfAbsent((long) LONGS.get(from, 0), writer -> new long[2]);
@@ -105,7 +105,7 @@ final class RepartitionTopic {
         }
     }
 
-    /** The least time of all writers; unknown until each has told its own. */
+    /** The lowest watermark of all writers; unknown until each has sent one. */
     long time() {
         return leastTime;
     }

@@ -16,24 +16,24 @@ import org.jspecify.annotations.Nullable;
  * and not read again.
  */
 public final class Rows<V> {
-    private static final int MAX_USED = 20_000;
-    private static final long MAX_USED_BYTES = 4 << 20;
+    private static final int MAX_CACHED = 20_000;
+    private static final long MAX_CACHED_BYTES = 4 << 20;
     private static final Bytes NO_KEY = Bytes.of(new byte[0]);
 
-    /** The time of a row that needs none. */
+    /** The wake-up time of a row without a timer. */
     public static final long NEVER = Long.MAX_VALUE;
 
     private final State<V> state;
     private final RowStore store;
     private final Timers timers;
-    private final Map<Bytes, Entry<V>> used = new HashMap<>();
+    private final Map<Bytes, Entry<V>> cache = new HashMap<>();
     private final List<Entry<V>> changed = new ArrayList<>();
     /** The last row used: most steps read a row and then change it. */
     private @Nullable Entry<V> last;
 
     private Bytes lastKey = NO_KEY;
     private long readBytes;
-    private long usedBytes;
+    private long cachedBytes;
     /** See {@link #notBeforeMs}. */
     private long notBeforeMs = RecordQueue.UNKNOWN;
 
@@ -96,7 +96,7 @@ public final class Rows<V> {
         return completeMs < RecordQueue.UNKNOWN + state.delayMs() ? RecordQueue.UNKNOWN : completeMs - state.delayMs();
     }
 
-    /** Wakes the step of the next row whose time has come. Returns whether there was a time. */
+    /** Fires the next timer that is due. Returns whether there was one. */
     boolean wakeNext(Task task) {
         Timers.Timer timer = timers.next();
         if (timer == null) {
@@ -104,7 +104,7 @@ public final class Rows<V> {
         }
         TimerCallback callback = state.callback();
         Entry<V> entry = entry(timer.row());
-        if (!timers.follow(timer, entry.wakeAt) && callback != null && entry.wakeAt == timer.atMs()) {
+        if (!timers.rescheduleIfPostponed(timer, entry.wakeAt) && callback != null && entry.wakeAt == timer.atMs()) {
             // the step may ask for the same time again
             entry.wakeAt = NEVER;
             callback.wake(timer.row(), timer.atMs(), task);
@@ -135,7 +135,7 @@ public final class Rows<V> {
         if (before != null && key.equals(lastKey)) {
             return before;
         }
-        Entry<V> known = used.get(key);
+        Entry<V> known = cache.get(key);
         Entry<V> entry = known == null ? load(key) : known;
         last = entry;
         lastKey = key;
@@ -156,13 +156,13 @@ public final class Rows<V> {
         }
         if (bytes != null) {
             readBytes += bytes.length;
-            usedBytes += bytes.length;
+            cachedBytes += bytes.length;
             ByteBuffer buffer = ByteBuffer.wrap(bytes);
             entry.isStored = true;
             entry.wakeAt = state.callback() == null ? NEVER : buffer.getLong();
             entry.value = read(buffer.slice());
         }
-        used.put(key, entry);
+        cache.put(key, entry);
         return entry;
     }
 
@@ -224,7 +224,7 @@ public final class Rows<V> {
             V value = entry.value;
             if (value != null || entry.isStored) {
                 byte[] bytes = value == null ? null : write(value, entry.wakeAt);
-                usedBytes += bytes == null ? 0 : bytes.length;
+                cachedBytes += bytes == null ? 0 : bytes.length;
                 rows.add(new Row(entry.row, bytes));
             }
         }
@@ -237,7 +237,7 @@ public final class Rows<V> {
         }
     }
 
-    /** No state has an empty name, so this row is the task's own. */
+    /** The key of the stored watermark. It cannot collide with a state, whose name is never empty. */
     Bytes timeRow() {
         return timeRow(state.prefix());
     }
@@ -270,9 +270,9 @@ public final class Rows<V> {
         }
         changed.clear();
         readBytes = 0;
-        if (used.size() > MAX_USED || usedBytes > MAX_USED_BYTES) {
-            used.clear();
-            usedBytes = 0;
+        if (cache.size() > MAX_CACHED || cachedBytes > MAX_CACHED_BYTES) {
+            cache.clear();
+            cachedBytes = 0;
             last = null;
             lastKey = NO_KEY;
         }

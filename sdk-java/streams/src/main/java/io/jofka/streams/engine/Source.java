@@ -16,7 +16,7 @@ public final class Source {
     private final String topic;
     private final List<Reader<?, ?>> readers = new ArrayList<>(1);
     private boolean isTable;
-    private int number = Counts.NOWHERE;
+    private int number = StepCounters.NOWHERE;
 
     public Source(String topic) {
         this.topic = topic;
@@ -92,14 +92,14 @@ public final class Source {
                         timeMs,
                         record);
             } catch (RuntimeException | StackOverflowError e) {
-                task.errors().failed("read " + record.topic(), errors, record, e);
+                task.errors().handleFailure("read " + record.topic(), errors, record, e);
                 return null;
             }
         }
 
         /** Lets the event go through the steps. */
         void pass(Event<K, V> event, Task task) {
-            output.pass(event, task);
+            output.forward(event, task);
         }
     }
 

@@ -80,7 +80,7 @@ final class StateList {
         }
         isComplete = changed.size() < most;
         if (isComplete) {
-            // a new state of this name begins at any time
+            // a new state of this name must not inherit the old watermark
             dropped.stream()
                     .map(name -> Rows.timeRow(State.prefix(name)))
                     .filter(row -> store.get(row) != null)

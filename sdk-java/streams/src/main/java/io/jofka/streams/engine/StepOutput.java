@@ -20,7 +20,7 @@ public final class StepOutput<K, V> {
             if (isAtCommit) {
                 task.atCommit(output, event);
             } else {
-                output.pass(event, task);
+                output.forward(event, task);
             }
         }
     }
@@ -37,7 +37,7 @@ public final class StepOutput<K, V> {
         Node<K, V, R> node = new Node<>(state.name(), errors, operation);
         steps.add(node);
         state.onTimer(node);
-        return node.output().keeping(state);
+        return node.output().setState(state);
     }
 
     /**
@@ -46,10 +46,10 @@ public final class StepOutput<K, V> {
      * @param number differs from that of other calls of the topology
      */
     public <R> StepOutput<K, R> thenCall(int number, int atOnce, ErrorPolicy errors, Function<V, R> function) {
-        StepOutput<K, CallStep.Answer<R>> answers = new StepOutput<>();
-        steps.add(new CallStep<>(number, atOnce, errors, function, answers));
-        return answers.then("call", errors.withoutRetries(), (event, task, out) -> {
-            R value = event.present().get();
+        StepOutput<K, CallStep.CallResult<R>> responses = new StepOutput<>();
+        steps.add(new CallStep<>(number, atOnce, errors, function, responses));
+        return responses.then("call", errors.withoutRetries(), (event, task, out) -> {
+            R value = event.requireValue().get();
             if (value != null) {
                 out.accept(event.with(value));
             }
@@ -69,30 +69,30 @@ public final class StepOutput<K, V> {
     }
 
     /** Notes for the {@link Diagram} that the step before this writes a topic. */
-    public StepOutput<K, V> writing(String name) {
+    public StepOutput<K, V> setOutputTopic(String name) {
         topic = name;
         return this;
     }
 
     /** Notes for the {@link Diagram} that the step before this keeps the rows of a state. */
-    public StepOutput<K, V> keeping(State<?> rows) {
+    public StepOutput<K, V> setState(State<?> rows) {
         state = rows;
         return this;
     }
 
     /** Notes for the {@link Diagram} that the step before this looks up rows of a global table. */
-    public StepOutput<K, V> readingTopic(String name) {
+    public StepOutput<K, V> addGlobalLookup(String name) {
         globals.add(name);
         return this;
     }
 
     /** Notes for the {@link Diagram} that the step before this looks up rows whose changes come out there. */
-    public StepOutput<K, V> reading(StepOutput<?, ?> table) {
+    public StepOutput<K, V> addTableLookup(StepOutput<?, ?> table) {
         tables.add(table);
         return this;
     }
 
-    void pass(Event<K, V> event, Task task) {
+    void forward(Event<K, V> event, Task task) {
         for (int i = 0; i < steps.size(); i++) {
             steps.get(i).accept(event, task);
         }

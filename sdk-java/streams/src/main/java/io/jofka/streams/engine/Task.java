@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * Runs a whole topology on the partitions of one number. Records and time are given to it; it gives back records to
  * send, and at a commit the changed rows with the positions that they belong to. Not thread-safe.
  *
- * <p>A commit begins when {@link #settle} returns true. It has three steps: {@link #prepare}, then the records of {@link #takeOutputs} and the rows are stored in
+ * <p>A commit begins when {@link #drainCalls} returns true. It has three steps: {@link #prepare}, then the records of {@link #takeOutputs} and the rows are stored in
  * that order, then {@link #committed}. After a failure in between, a new task continues from the stored rows.
  */
 public final class Task {
@@ -39,11 +39,11 @@ public final class Task {
     private final RowStore store;
     private final InputPartitions inputs;
     private final RecordErrors errors;
-    private final Counts counts;
+    private final StepCounters counts;
     private final Map<State<?>, Rows<?>> states = new LinkedHashMap<>();
     private final List<Rows<?>> timed;
     private Map<Deferral, Event<?, ?>> deferred = new LinkedHashMap<>();
-    /** Takes turns with the other one, so that each keeps the size that a commit needs. */
+    /** Swapped with {@link #deferred} at each commit, so that both maps keep their capacity. */
     private Map<Deferral, Event<?, ?>> due = new LinkedHashMap<>();
 
     private final WatermarkSender watermarks;
@@ -51,13 +51,13 @@ public final class Task {
     private List<ProducerRecord<byte[], byte[]>> outputs = new ArrayList<>();
     private @Nullable Arrival arrival;
     private final TaskEnvironment environment;
-    private final Calls calls;
+    private final AsyncCalls calls;
     /** How many records were made from the last record of each path. */
-    private final Map<Integer, Made> madeOnPaths = new HashMap<>();
+    private final Map<Integer, OutputCount> outputCounts = new HashMap<>();
 
-    private @Nullable Cause cause;
+    private @Nullable SourceRecord sourceRecord;
     private @Nullable Node<?, ?, ?> step;
-    private int made;
+    private int outputIndex;
     private long nowMs;
 
     private long handledBytes;
@@ -67,9 +67,9 @@ public final class Task {
 
     private record Deferral(StepOutput<?, ?> place, Bytes key) {}
 
-    private record Made(ConsumerRecord<byte[], byte[]> record, int number) {}
+    private record OutputCount(ConsumerRecord<byte[], byte[]> record, int number) {}
 
-    /** A record that has moved time and is handled after everything that was due before it. */
+    /** A record that has advanced the watermark. It is processed after the timers that became due. */
     private record Arrival(
             RecordQueue queue, ConsumerRecord<byte[], byte[]> record, boolean isNew, List<Runnable> events) {}
 
@@ -93,9 +93,9 @@ public final class Task {
         this.watermarks = new WatermarkSender(plan, number, tasks);
         this.store = store;
         this.environment = environment;
-        this.calls = new Calls(environment.workers());
+        this.calls = new AsyncCalls(environment.workers());
         this.errors = new RecordErrors(plan, output -> outputs.add(output));
-        this.counts = new Counts(plan.diagram().points().size());
+        this.counts = new StepCounters(plan.diagram().points().size());
         this.inputs = new InputPartitions(plan, number, tasks, partitions, time);
         plan.states().values().forEach(state -> states.put(state, new Rows<>(state, store)));
         this.timed = states.values().stream()
@@ -115,7 +115,7 @@ public final class Task {
     }
 
     /** Says which topic has this name now, and returns what the task remembers of its records. */
-    public Processed open(String topic, UUID id) {
+    public InputFingerprint open(String topic, UUID id) {
         return inputs.of(topic).open(id);
     }
 
@@ -186,11 +186,11 @@ public final class Task {
         Arrival next = arrival;
         if (next != null) {
             arrival = null;
-            cause = new Cause(next.record(), 0);
-            made = 0;
+            sourceRecord = new SourceRecord(next.record(), 0);
+            outputIndex = 0;
             next.events().forEach(Runnable::run);
-            cause = null;
-            next.queue().passed(next.record(), next.isNew());
+            sourceRecord = null;
+            next.queue().markProcessed(next.record(), next.isNew());
             return true;
         }
         RecordQueue queue = inputs.next();
@@ -222,7 +222,7 @@ public final class Task {
 
     /** The watermark of a stream. Events that are still in a call or in an earlier step hold it back. */
     private long time(Lineage lineage) {
-        long least = calls.time(inputs.time(lineage.topics(), nowMs));
+        long least = calls.oldestEventTime(inputs.time(lineage.topics(), nowMs));
         for (int i = 0; i < lineage.timedStates().size(); i++) {
             least = Math.min(least, rows(lineage.timedStates().get(i)).outputTimeMs());
         }
@@ -230,17 +230,17 @@ public final class Task {
     }
 
     /** Lets an event continue whose function has returned. */
-    void resume(@Nullable Cause after, Runnable work) {
-        cause = after;
+    void resume(@Nullable SourceRecord after, Runnable work) {
+        sourceRecord = after;
         if (after == null) {
             work.run();
             return;
         }
-        Made before = madeOnPaths.get(after.path());
-        made = before != null && before.record().equals(after.record()) ? before.number() : 0;
+        OutputCount before = outputCounts.get(after.path());
+        outputIndex = before != null && before.record().equals(after.record()) ? before.number() : 0;
         work.run();
-        madeOnPaths.put(after.path(), new Made(after.record(), made));
-        cause = null;
+        outputCounts.put(after.path(), new OutputCount(after.record(), outputIndex));
+        sourceRecord = null;
     }
 
     private Arrival arrival(RecordQueue queue, ConsumerRecord<byte[], byte[]> record) {
@@ -275,7 +275,7 @@ public final class Task {
             }
             read(source, queue, original, events);
         } catch (IllegalArgumentException e) {
-            errors.failed("resend", ErrorPolicy.DEFAULT, record, e);
+            errors.handleFailure("resend", ErrorPolicy.DEFAULT, record, e);
         }
     }
 
@@ -313,7 +313,7 @@ public final class Task {
 
     /** Whether the current event comes from a dead letter. */
     public boolean isResending() {
-        return cause != null && cause.record().topic().equals(plan.resentTopic());
+        return sourceRecord != null && sourceRecord.record().topic().equals(plan.resentTopic());
     }
 
     int number() {
@@ -339,14 +339,14 @@ public final class Task {
         }
     }
 
-    Calls calls() {
+    AsyncCalls calls() {
         return calls;
     }
 
-    /** The record that is handled; null if time is. */
+    /** The record being processed; null while a timer fires. */
     @Nullable
-    Cause cause() {
-        return cause;
+    SourceRecord sourceRecord() {
+        return sourceRecord;
     }
 
     /** The newest value of a key in a topic that every member reads whole; null if there is none. */
@@ -359,7 +359,7 @@ public final class Task {
         environment.workers().pause(ms);
     }
 
-    public Counts counts() {
+    public StepCounters counts() {
         return counts;
     }
 
@@ -375,7 +375,7 @@ public final class Task {
     /** The time that the events have reached; empty before the first one. */
     public OptionalLong eventTime() {
         Set<String> external = new HashSet<>(plan.sources().keySet());
-        external.removeAll(plan.own().keySet());
+        external.removeAll(plan.internalTopics().keySet());
         long time = inputs.time(external, nowMs);
         return time == RecordQueue.UNKNOWN ? OptionalLong.empty() : OptionalLong.of(time);
     }
@@ -393,9 +393,9 @@ public final class Task {
     /** Sends a record. The headers of the one that it was made from go along. */
     public void send(String topic, byte @Nullable [] key, byte @Nullable [] value, Event<?, ?> event) {
         List<Header> headers = RepartitionTopic.headers(event);
-        Cause from = cause;
-        if (from != null && plan.own().containsKey(topic)) {
-            Header made = inputs.of(from.record().topic()).from(number, from, this.made++);
+        SourceRecord from = sourceRecord;
+        if (from != null && plan.internalTopics().containsKey(topic)) {
+            Header made = inputs.of(from.record().topic()).sourceHeader(number, from, this.outputIndex++);
             headers = headers.isEmpty() ? List.of(made) : RepartitionTopic.with(headers, made);
         }
         output(topic, key, value, event, headers);
@@ -417,12 +417,12 @@ public final class Task {
 
     /** Lets an event come out of an output at the next commit, unless that has another one for its key by then. */
     <K, V> void atCommit(StepOutput<K, V> place, Event<K, V> event) {
-        deferred.put(new Deferral(place, event.row()), event);
+        deferred.put(new Deferral(place, event.requireKey()), event);
     }
 
     @SuppressWarnings("unchecked")
     private <K, V> void pass(StepOutput<K, V> place, Event<?, ?> event) {
-        place.pass((Event<K, V>) event, this);
+        place.forward((Event<K, V>) event, this);
     }
 
     /** Returns the records to send since the last call. */
@@ -445,13 +445,13 @@ public final class Task {
     }
 
     /** Whether events wait for functions that were called elsewhere. */
-    public boolean isCalling() {
+    public boolean hasPendingCalls() {
         return !calls.isEmpty();
     }
 
     /** Lets all events continue whose functions have returned. Returns whether none is left, as a commit needs it. */
-    public boolean settle() {
-        while (isCalling() && (wakeNext() || calls.resume(this))) {
+    public boolean drainCalls() {
+        while (hasPendingCalls() && (wakeNext() || calls.resume(this))) {
             advanceTime();
         }
         return calls.isEmpty();

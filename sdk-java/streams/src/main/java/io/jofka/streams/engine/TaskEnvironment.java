@@ -8,12 +8,12 @@ public record TaskEnvironment(Workers workers, GlobalRows globals) {
     public static final TaskEnvironment NONE = new TaskEnvironment(
             new Workers() {
                 @Override
-                public void begin(Runnable work) {
+                public void submit(Runnable work) {
                     throw new IllegalStateException("nobody works for this task");
                 }
 
                 @Override
-                public @Nullable Runnable ended() {
+                public @Nullable Runnable pollCompleted() {
                     return null;
                 }
 

@@ -17,7 +17,7 @@ final class Timers {
     private static final long ENTRY_BYTES = 80;
 
     private final PriorityQueue<Timer> queue = new PriorityQueue<>();
-    /** The entries of rows that have a later time by now. */
+    /** The queued times of timers that have been postponed since. */
     private final Map<Bytes, Long> early = new HashMap<>();
 
     private final RowStore store;
@@ -42,7 +42,7 @@ final class Timers {
     }
 
     void add(long atMs, Bytes row) {
-        store.use(size(row));
+        store.chargeMemory(size(row));
         queue.add(new Timer(atMs, row));
     }
 
@@ -53,25 +53,25 @@ final class Timers {
         }
         Long known = early.remove(row);
         if (known != null) {
-            store.use(-ENTRY_BYTES);
+            store.chargeMemory(-ENTRY_BYTES);
         }
         long entryMs = known == null ? beforeMs : known;
         if (atMs < entryMs) {
             add(atMs, row);
         } else if (atMs > entryMs && atMs != Rows.NEVER) {
-            store.use(ENTRY_BYTES);
+            store.chargeMemory(ENTRY_BYTES);
             early.put(row, entryMs);
         }
     }
 
-    /** Lets the entry of a row that has a later time follow it. Returns false if it is no such entry. */
-    boolean follow(Timer due, long atMs) {
+    /** Requeues a due timer whose row has postponed it. Returns false if it was not postponed. */
+    boolean rescheduleIfPostponed(Timer due, long atMs) {
         Long known = early.get(due.row());
         if (known == null || known != due.atMs()) {
             return false;
         }
         early.remove(due.row());
-        store.use(-ENTRY_BYTES);
+        store.chargeMemory(-ENTRY_BYTES);
         add(atMs, due.row());
         return true;
     }
@@ -101,7 +101,7 @@ final class Timers {
     Timer next() {
         Timer next = isDue() ? queue.poll() : null;
         if (next != null) {
-            store.use(-size(next.row()));
+            store.chargeMemory(-size(next.row()));
         }
         return next;
     }

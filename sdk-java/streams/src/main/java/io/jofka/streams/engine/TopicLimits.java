@@ -20,7 +20,7 @@ public record TopicLimits(long aheadMs, int maxBytes, boolean needsKey) {
 
     static final TopicLimits UNKNOWN = new TopicLimits(Long.MAX_VALUE, MAX_BATCH_BYTES, false);
 
-    /** Between a member and a node. */
+    /** The assumed maximum clock difference between a member and a node. */
     private static final long CLOCK_SKEW_MS = 60_000;
 
     /** The time of an event, or the closest one that the topic accepts: events may be dated in any year. */

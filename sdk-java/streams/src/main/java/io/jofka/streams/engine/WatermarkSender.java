@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.ToLongFunction;
 
-/** Tells the readers of the repartition topics how far the time of a task is. */
+/** Sends the watermark of a task to all partitions of the repartition topics. */
 final class WatermarkSender {
     private static final long MIN_INTERVAL_MS = 1000;
     private static final long MAX_INTERVAL_MS = 10_000;
@@ -21,7 +21,7 @@ final class WatermarkSender {
     private long sentMs;
 
     WatermarkSender(Plan plan, int number, int tasks) {
-        plan.own().keySet().forEach(topic -> upstreams.put(topic, plan.upstream(topic)));
+        plan.internalTopics().keySet().forEach(topic -> upstreams.put(topic, plan.upstream(topic)));
         this.number = number;
         this.tasks = tasks;
         // each task sends to all others, so many tasks send less often

@@ -2,15 +2,15 @@ package io.jofka.streams.engine;
 
 import org.jspecify.annotations.Nullable;
 
-/** Does what may take long outside of the task, which asks for what has ended. */
+/** Runs blocking functions outside of the task, which polls for completed ones. */
 public interface Workers {
     /** Runs the work elsewhere. */
-    void begin(Runnable work);
+    void submit(Runnable work);
 
     /** Returns a work that has ended since the last call, null if there is none. */
     @Nullable
-    Runnable ended();
+    Runnable pollCompleted();
 
-    /** Lets whoever calls it wait. */
+    /** Makes the calling thread sleep. */
     void pause(long ms);
 }

@@ -33,12 +33,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Application implements AutoCloseable {
     private static final Logger LOG = System.getLogger("io.jofka.streams");
-    private static final Duration TURN = Duration.ofMillis(500);
+    private static final Duration POLL_TIMEOUT = Duration.ofMillis(500);
     private static final Duration REPORT_INTERVAL = Duration.ofSeconds(2);
     private static final Duration CHECK_EVERY = Duration.ofSeconds(10);
-    private static final Duration TASK_END = Duration.ofSeconds(30);
+    private static final Duration TASK_STOP_TIMEOUT = Duration.ofSeconds(30);
     /** A record that is given up could not be told from one that was sent, so it is tried for as long as possible. */
-    private static final Duration DELIVERY = Duration.ofDays(1);
+    private static final Duration DELIVERY_TIMEOUT = Duration.ofDays(1);
 
     private static final long MAX_UNSENT_BYTES = 64L << 20;
 
@@ -63,8 +63,8 @@ public final class Application implements AutoCloseable {
         TopicSetup.Layout layout = setup.prepare();
         this.producer = client.producer(
                 new ProducerConfig()
-                        .deliveryTimeout(DELIVERY)
-                        .maxBlock(DELIVERY)
+                        .deliveryTimeout(DELIVERY_TIMEOUT)
+                        .maxBlock(DELIVERY_TIMEOUT)
                         .bufferBytes(
                                 Math.min(MAX_UNSENT_BYTES, Runtime.getRuntime().maxMemory() / 8)),
                 Serde.bytes(),
@@ -78,12 +78,12 @@ public final class Application implements AutoCloseable {
                         .sessionTimeout(settings.sessionTimeout()),
                 Serde.bytes(),
                 Serde.bytes());
-        StateFolders folders = new StateFolders(settings.dir(), plan.application(), layout.stateId());
-        folders.deleteOld();
-        Reports reports = new Reports(this::failed);
+        StateDirectories directories = new StateDirectories(settings.dir(), plan.application(), layout.stateId());
+        directories.deleteOld();
+        TaskReports reports = new TaskReports(this::failed);
         GlobalTables globals = new GlobalTables(client, plan.globals(), reports);
         this.context = new MemberContext(
-                client, producer, plan, layout, settings, new MemberContext.LocalRows(folders, globals), reports);
+                client, producer, plan, layout, settings, new MemberContext.LocalRows(directories, globals), reports);
         this.exchange = new MemberExchange(
                 client.admin().streams(), plan, context.reports().watch(), layout.tasks(), name);
         this.standbys = new StandbyTasks(context, name, tasks::containsKey);
@@ -118,7 +118,7 @@ public final class Application implements AutoCloseable {
 
     private void attempt() {
         try {
-            member.poll(TURN);
+            member.poll(POLL_TIMEOUT);
             if (System.nanoTime() - reportedNanos >= REPORT_INTERVAL.toNanos()) {
                 reportOffsets();
             }
@@ -134,7 +134,7 @@ public final class Application implements AutoCloseable {
         }
     }
 
-    /** Tells the group how far the tasks are. */
+    /** Commits the positions of the tasks to the group, so that it shows their lag. */
     private void reportOffsets() {
         reportedNanos = System.nanoTime();
         Map<TopicPartition, Long> offsets = context.reports().takeOffsets();
@@ -142,7 +142,7 @@ public final class Application implements AutoCloseable {
             try {
                 member.commit(offsets);
             } catch (JofkaException e) {
-                context.reports().notReported(offsets);
+                context.reports().requeueOffsets(offsets);
                 LOG.log(Level.DEBUG, "The lag is not up to date: {0}", e.getMessage());
             }
         }
@@ -201,8 +201,11 @@ public final class Application implements AutoCloseable {
         ending.forEach(TaskRunner::stop);
         try {
             for (TaskRunner runner : ending) {
-                if (!runner.awaitEnd(TASK_END)) {
-                    LOG.log(Level.WARNING, "A task did not end within {0}. It can commit nothing more.", TASK_END);
+                if (!runner.awaitEnd(TASK_STOP_TIMEOUT)) {
+                    LOG.log(
+                            Level.WARNING,
+                            "A task did not end within {0}. It can commit nothing more.",
+                            TASK_STOP_TIMEOUT);
                 }
             }
         } catch (InterruptedException e) {
@@ -212,7 +215,7 @@ public final class Application implements AutoCloseable {
         tasks.keySet().removeAll(numbers);
     }
 
-    /** Rows of all members, for one look. */
+    /** Returns a view of the rows of all members, for one query. */
     public ClusterRows allRows() {
         return new ClusterRows(
                 plan,

@@ -30,7 +30,7 @@ final class GlobalTables implements GlobalRows, AutoCloseable {
     /** The objects of a row, without its key and value. */
     private static final long ROW_BYTES = 120;
 
-    private final Reports reports;
+    private final TaskReports reports;
     private final Map<String, Map<Bytes, byte[]>> tables = new HashMap<>();
     private final long mostBytes = Runtime.getRuntime().maxMemory() / 4;
     private final CountDownLatch loaded = new CountDownLatch(1);
@@ -39,7 +39,7 @@ final class GlobalTables implements GlobalRows, AutoCloseable {
     private volatile boolean isClosed;
 
     /** Begins to read these topics. */
-    GlobalTables(JofkaClient client, Set<String> topics, Reports reports) {
+    GlobalTables(JofkaClient client, Set<String> topics, TaskReports reports) {
         this.reports = reports;
         topics.forEach(topic -> tables.put(topic, new ConcurrentHashMap<>()));
         if (topics.isEmpty()) {

@@ -13,12 +13,12 @@ record MemberContext(
         Layout layout,
         Settings settings,
         LocalRows rows,
-        Reports reports) {
+        TaskReports reports) {
     /** Where rows are kept on this machine. */
-    record LocalRows(StateFolders folders, GlobalTables globals) {}
+    record LocalRows(StateDirectories directories, GlobalTables globals) {}
 
-    StateFolders folders() {
-        return rows.folders();
+    StateDirectories directories() {
+        return rows.directories();
     }
 
     GlobalTables globals() {

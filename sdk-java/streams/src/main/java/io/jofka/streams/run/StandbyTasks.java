@@ -40,9 +40,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class StandbyTasks implements AutoCloseable {
     private static final Logger LOG = System.getLogger("io.jofka.streams");
-    private static final Duration TURN = Duration.ofMillis(200);
-    private static final long LOOK_EVERY_MS = 2000;
-    private static final int NEAR = 10_000;
+    private static final Duration POLL_TIMEOUT = Duration.ofMillis(200);
+    private static final long REFRESH_INTERVAL_MS = 2000;
+    private static final int ACCEPTABLE_LAG = 10_000;
     private static final long MAX_WAIT_NANOS = Duration.ofMinutes(10).toNanos();
     private static final long MAX_BUFFER_BYTES = 32L << 20;
     private static final long MIN_BUFFER_BYTES = 1L << 20;
@@ -51,7 +51,7 @@ final class StandbyTasks implements AutoCloseable {
     private final JofkaClient client;
     private final String application;
     private final String topic;
-    private final StateFolders folders;
+    private final StateDirectories directories;
     private final String member;
     private final int standby;
     private final IntPredicate isRunning;
@@ -64,7 +64,7 @@ final class StandbyTasks implements AutoCloseable {
     private final Map<Integer, RowStore> stores = new HashMap<>();
 
     private boolean isFull;
-    private long lookedMs;
+    private long lastRefreshMs;
 
     /**
      * @param member name of this member in the group
@@ -74,14 +74,14 @@ final class StandbyTasks implements AutoCloseable {
         this.client = context.client();
         this.application = context.plan().application();
         this.topic = context.plan().stateTopic();
-        this.folders = context.folders();
+        this.directories = context.directories();
         this.member = member;
         this.standby = context.settings().standby();
         this.isRunning = isRunning;
         long buffer = Math.clamp(Runtime.getRuntime().maxMemory() / 16, MIN_BUFFER_BYTES, MAX_BUFFER_BYTES);
         this.reader = client.consumer(
                 new ConsumerConfig()
-                        .maxRecords(NEAR)
+                        .maxRecords(ACCEPTABLE_LAG)
                         .from(ConsumerConfig.From.NONE)
                         .bufferBytes(buffer)
                         .fetchBytes((int) Math.min(buffer, MAX_FETCH_BYTES)),
@@ -98,8 +98,8 @@ final class StandbyTasks implements AutoCloseable {
             long end = System.nanoTime() + MAX_WAIT_NANOS;
             boolean isNear = false;
             while (!isNear && !isStopped() && System.nanoTime() < end) {
-                turn();
-                isNear = isNear();
+                pollOnce();
+                isNear = isCaughtUp();
             }
             if (standby > 0) {
                 follower = Thread.ofPlatform()
@@ -119,7 +119,7 @@ final class StandbyTasks implements AutoCloseable {
         try {
             while (!isStopped()) {
                 if (!attempt()) {
-                    stopped.await(LOOK_EVERY_MS, TimeUnit.MILLISECONDS);
+                    stopped.await(REFRESH_INTERVAL_MS, TimeUnit.MILLISECONDS);
                 }
             }
         } catch (InterruptedException | CancellationException e) {
@@ -134,30 +134,30 @@ final class StandbyTasks implements AutoCloseable {
 
     private boolean attempt() {
         try {
-            return turn();
+            return pollOnce();
         } catch (JofkaException e) {
             LOG.log(Level.DEBUG, "Standbys wait for the cluster: {0}", e.getMessage());
             return false;
         }
     }
 
-    private boolean isNear() {
+    private boolean isCaughtUp() {
         return reader.assignment().stream().allMatch(partition -> {
             long lag = reader.lag(partition);
-            return lag >= 0 && lag <= NEAR;
+            return lag >= 0 && lag <= ACCEPTABLE_LAG;
         });
     }
 
     /** Reads some rows, and now and then looks which ones are needed. Returns whether there are any copies. */
-    private boolean turn() {
-        if (System.currentTimeMillis() - looked() >= LOOK_EVERY_MS) {
-            look();
+    private boolean pollOnce() {
+        if (System.currentTimeMillis() - lastRefreshMs() >= REFRESH_INTERVAL_MS) {
+            refreshAssignment();
         }
         if (reader.assignment().isEmpty()) {
             return false;
         }
         try {
-            apply(reader.poll(TURN));
+            apply(reader.poll(POLL_TIMEOUT));
         } catch (ProblemException e) {
             if (!e.is(Fault.OFFSET_OUT_OF_RANGE)) {
                 throw e;
@@ -169,12 +169,12 @@ final class StandbyTasks implements AutoCloseable {
         return true;
     }
 
-    private synchronized long looked() {
-        return lookedMs;
+    private synchronized long lastRefreshMs() {
+        return lastRefreshMs;
     }
 
-    private void look() {
-        Set<Integer> wanted = wanted();
+    private void refreshAssignment() {
+        Set<Integer> wanted = desiredTasks();
         Map<TopicPartition, Long> positions = new HashMap<>();
         synchronized (this) {
             wanted.removeIf(isRunning::test);
@@ -184,8 +184,9 @@ final class StandbyTasks implements AutoCloseable {
             boolean isSame =
                     stores.keySet().equals(wanted) && reader.assignment().equals(partitions(wanted));
             // older copies may have rows whose deletion the topic no longer has
-            boolean isOld = lookedMs != 0 && System.currentTimeMillis() - lookedMs > StateFolders.MAX_AGE.toMillis();
-            lookedMs = System.currentTimeMillis();
+            boolean isOld = lastRefreshMs != 0
+                    && System.currentTimeMillis() - lastRefreshMs > StateDirectories.MAX_AGE.toMillis();
+            lastRefreshMs = System.currentTimeMillis();
             if (isSame && !isOld) {
                 return;
             }
@@ -194,7 +195,7 @@ final class StandbyTasks implements AutoCloseable {
                     .forEach(this::release);
             try {
                 for (int task : wanted) {
-                    RowStore store = stores.computeIfAbsent(task, folders::open);
+                    RowStore store = stores.computeIfAbsent(task, directories::open);
                     if (isOld) {
                         store.clear();
                     }
@@ -217,7 +218,7 @@ final class StandbyTasks implements AutoCloseable {
         return partitions.stream().map(TopicPartition::partition).collect(Collectors.toSet());
     }
 
-    private Set<Integer> wanted() {
+    private Set<Integer> desiredTasks() {
         Map<String, List<Integer>> members = new HashMap<>();
         for (Member one : members()) {
             List<TopicPartitions> target = one.target();
@@ -230,7 +231,7 @@ final class StandbyTasks implements AutoCloseable {
                                     .sorted()
                                     .toList());
         }
-        GroupForecast forecast = new GroupForecast(members);
+        AssignmentForecast forecast = new AssignmentForecast(members);
         if (members.isEmpty()) {
             // nobody runs the tasks, so nothing is gained by waiting
             return new HashSet<>();
@@ -251,7 +252,7 @@ final class StandbyTasks implements AutoCloseable {
     }
 
     private synchronized void apply(List<ConsumerRecord<byte[], byte[]>> records) {
-        if (System.currentTimeMillis() - lookedMs > StateFolders.MAX_AGE.toMillis()) {
+        if (System.currentTimeMillis() - lastRefreshMs > StateDirectories.MAX_AGE.toMillis()) {
             // the machine has slept: the next look begins again
             return;
         }

@@ -45,7 +45,7 @@ final class StateLog {
     private static final long FIRST_PRODUCER = 1L << 52;
 
     private static final short LAST_EPOCH = Short.MAX_VALUE;
-    private static final Duration TURN = Duration.ofMillis(500);
+    private static final Duration POLL_TIMEOUT = Duration.ofMillis(500);
 
     private final JofkaClient client;
     private final TopicPartition partition;
@@ -60,7 +60,7 @@ final class StateLog {
     }
 
     /** The part of the rows that has been read, from 0 to 1. */
-    double restored() {
+    double restoreProgress() {
         return restored;
     }
 
@@ -72,7 +72,7 @@ final class StateLog {
             reader.seek(partition, rows.nextOffset());
             while (!isStopped.getAsBoolean()) {
                 byte[] name = UUID.randomUUID().toString().getBytes(StandardCharsets.UTF_8);
-                own(name);
+                claimNextEpoch(name);
                 long opening = append(List.of(new Row(Task.OWNER, name))) - 1;
                 Optional<ConsumerRecord<byte[], byte[]>> last = read(reader, rows, opening, isStopped);
                 // another member may have become the owner with the same epoch: the cluster took ours for a repetition
@@ -84,8 +84,8 @@ final class StateLog {
         }
     }
 
-    /** Takes the epoch after the last one. The very last is not for work, but ends those of a producer id. */
-    private void own(byte[] name) {
+    /** Takes the next producer epoch. The highest one only fences the old producer id before a new one is used. */
+    private void claimNextEpoch(byte[] name) {
         Optional<PartitionProducer> last =
                 client.admin().topics().producers(partition.topic(), partition.partition()).stream()
                         .filter(one -> one.producerId() >= FIRST_PRODUCER)
@@ -132,7 +132,7 @@ final class StateLog {
 
     private List<ConsumerRecord<byte[], byte[]>> poll(Consumer<byte[], byte[]> reader, RowStore rows) {
         try {
-            return reader.poll(TURN);
+            return reader.poll(POLL_TIMEOUT);
         } catch (ProblemException e) {
             if (!e.is(Fault.OFFSET_OUT_OF_RANGE)) {
                 throw e;
@@ -145,7 +145,7 @@ final class StateLog {
         }
     }
 
-    /** Only compaction deletes records that nobody needs. Throws if these partitions have lost others. */
+    /** Throws if these partitions do not start at offset 0, because state has then been deleted. */
     static void checkBeginning(JofkaClient client, String topic, Set<Integer> partitions) {
         for (PartitionOffset first :
                 client.admin().topics().offsets(topic, "earliest").offsets()) {
@@ -154,7 +154,7 @@ final class StateLog {
                 throw new TaskFailure(
                         "The records of " + topic + "-" + first.partition() + " before offset " + offset
                                 + " were deleted, and this member does not have their rows. Start a member with the files"
-                                + " of the last one, or " + reset(topic.substring(0, topic.lastIndexOf('.'))),
+                                + " of the last one, or " + resetAdvice(topic.substring(0, topic.lastIndexOf('.'))),
                         null);
             }
         }
@@ -180,7 +180,7 @@ final class StateLog {
     }
 
     /** The advice for an application that cannot continue. */
-    static String reset(String application) {
+    static String resetAdvice(String application) {
         return "reset it: stop all members and delete the topics whose names begin with '" + application
                 + ".', including the dot.";
     }

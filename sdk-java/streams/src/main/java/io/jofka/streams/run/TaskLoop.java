@@ -50,7 +50,7 @@ final class TaskLoop implements AutoCloseable {
     private final int number;
     private final RowStore store;
     private final Outbox outbox;
-    private final MissingInput missing;
+    private final InputOffsetResolver missing;
     private final VirtualWorkers workers = new VirtualWorkers();
     private final Task task;
     private final Consumer<byte[], byte[]> reader;
@@ -74,7 +74,7 @@ final class TaskLoop implements AutoCloseable {
         // the first turn commits the positions at which a new task starts
         this.committedNanos =
                 System.nanoTime() - context.settings().commitEvery().toNanos();
-        this.missing = new MissingInput(context.client(), context.plan());
+        this.missing = new InputOffsetResolver(context.client(), context.plan());
         this.task = new Task(
                 context.plan(),
                 number,
@@ -130,7 +130,7 @@ final class TaskLoop implements AutoCloseable {
     }
 
     /** Handles some records, and commits when it is time. */
-    void turn() throws InterruptedException {
+    void runOnce() throws InterruptedException {
         if (!isBusy) {
             read();
         }
@@ -140,7 +140,7 @@ final class TaskLoop implements AutoCloseable {
                     partition.topic(),
                     isAtEnd(partition),
                     reader.caughtUpAt(partition).map(Instant::toEpochMilli).orElse(Task.NOT_CAUGHT_UP));
-            limit(partition);
+            applyBackpressure(partition);
         }
         int handled = 0;
         do {
@@ -153,7 +153,7 @@ final class TaskLoop implements AutoCloseable {
         } while (isBusy && handled < MAX_AT_ONCE && !isCommitDue());
         if (isCommitDue()) {
             commit();
-        } else if (!isBusy && task.isCalling()) {
+        } else if (!isBusy && task.hasPendingCalls()) {
             workers.await();
         }
     }
@@ -161,7 +161,7 @@ final class TaskLoop implements AutoCloseable {
     /** What is read ahead stays in its batches, which take a fraction of the memory of the records. */
     private void read() {
         try {
-            List<ConsumerRecord<byte[], byte[]>> records = reader.poll(task.isCalling() ? Duration.ZERO : IDLE);
+            List<ConsumerRecord<byte[], byte[]>> records = reader.poll(task.hasPendingCalls() ? Duration.ZERO : IDLE);
             long nowMs = System.currentTimeMillis();
             for (ConsumerRecord<byte[], byte[]> record : records) {
                 task.add(record);
@@ -185,12 +185,12 @@ final class TaskLoop implements AutoCloseable {
 
     private boolean isAtEnd(TopicPartition partition) {
         long lag = reader.lag(partition);
-        // before the first answer, the end is known from the beginning
+        // until the first fetch returns, use the end offset that was looked up at the start
         return lag == 0 || (lag < 0 && reader.position(partition) >= ends.getOrDefault(partition, Long.MAX_VALUE));
     }
 
-    /** Does not read a topic on while many of its records wait for those of others. */
-    private void limit(TopicPartition partition) {
+    /** Pauses a partition while too many of its records are buffered, waiting for other inputs. */
+    private void applyBackpressure(TopicPartition partition) {
         long waiting = task.waitingBytes(partition.topic());
         if (waiting > bufferBytes && paused.add(partition)) {
             reader.pause(List.of(partition));
@@ -204,9 +204,9 @@ final class TaskLoop implements AutoCloseable {
         reader.wakeUp();
     }
 
-    /** Lets others see the task. */
-    void show(TaskWatch watch) {
-        watch.turn(task, store, this::lags);
+    /** Publishes the statistics of the task and serves pending queries. */
+    void updateWatch(TaskWatch watch) {
+        watch.update(task, store, this::lags);
     }
 
     /** How many records of each topic the task has yet to handle. */
@@ -231,7 +231,7 @@ final class TaskLoop implements AutoCloseable {
 
     /** Stores what was sent, then the rows with the positions that they belong to. */
     void commit() throws InterruptedException {
-        while (!task.settle()) {
+        while (!task.drainCalls()) {
             workers.await();
         }
         long began = System.nanoTime();
@@ -255,7 +255,7 @@ final class TaskLoop implements AutoCloseable {
         purgedNanos = System.nanoTime();
         try {
             task.positions().forEach((topic, offset) -> {
-                if (offset > 0 && context.plan().own().containsKey(topic)) {
+                if (offset > 0 && context.plan().internalTopics().containsKey(topic)) {
                     context.client().admin().topics().truncate(topic, number, offset);
                 }
             });

@@ -41,8 +41,8 @@ final class TaskRunner implements Runnable {
     private final MemberContext context;
     private final int number;
     private final StandbyTasks standbys;
-    /** Rows that were followed before; null once they are in use. */
-    private @Nullable RowStore copy;
+    /** The store taken over from a standby; null if there is none, or once it is in use. */
+    private @Nullable RowStore standbyStore;
 
     private final CountDownLatch stopped = new CountDownLatch(1);
     private final CountDownLatch ended = new CountDownLatch(1);
@@ -55,7 +55,7 @@ final class TaskRunner implements Runnable {
     }
 
     void start() {
-        copy = standbys.take(number);
+        standbyStore = standbys.take(number);
         Thread.ofPlatform()
                 .name(context.plan().application() + "-" + number)
                 .daemon()
@@ -103,16 +103,16 @@ final class TaskRunner implements Runnable {
     }
 
     private void closeStandby() {
-        RowStore unused = copy;
+        RowStore unused = standbyStore;
         if (unused != null) {
             unused.close();
         }
     }
 
     private RowStore rows() {
-        RowStore followed = copy;
-        copy = null;
-        return followed == null ? context.folders().open(number) : followed;
+        RowStore followed = standbyStore;
+        standbyStore = null;
+        return followed == null ? context.directories().open(number) : followed;
     }
 
     /** Local rows, and whatever else was read before, belong to the topic that was there at the start. */
@@ -140,7 +140,7 @@ final class TaskRunner implements Runnable {
                         ? new TransactionalOutbox(
                                 context.client(), partition, context.plan().mayBlock())
                         : new PlainOutbox(context.producer(), log)) {
-            watch.restoring(log::restored);
+            watch.markRestoring(log::restoreProgress);
             checkStateTopic();
             boolean isOpen = log.open(rows, this::isStopped);
             if (isOpen) {
@@ -148,10 +148,10 @@ final class TaskRunner implements Runnable {
             }
             if (isOpen && context.globals().awaitLoaded(this::isStopped)) {
                 try (TaskLoop loop = new TaskLoop(context, number, rows, outbox)) {
-                    watch.running(loop::wakeUp);
+                    watch.markRunning(loop::wakeUp);
                     while (!isStopped()) {
-                        loop.turn();
-                        loop.show(watch);
+                        loop.runOnce();
+                        loop.updateWatch(watch);
                         isReady = loop.isReady();
                     }
                     loop.commit();
@@ -166,7 +166,7 @@ final class TaskRunner implements Runnable {
             throw new InterruptedException();
         } catch (JofkaException e) {
             isReady = false;
-            if (!isTransient(e) && !learnsLimits(e, limits)) {
+            if (!isTransient(e) && !refreshLimitsAfter(e, limits)) {
                 throw new TaskFailure("Task " + number + " cannot continue: " + e.getMessage(), e);
             }
             LOG.log(Level.INFO, "Task {0} restarts from its last commit: {1}", number, e.getMessage());
@@ -179,10 +179,10 @@ final class TaskRunner implements Runnable {
     }
 
     /** Whether the next attempt will find the rejected result itself, and treat it as an error of its record. */
-    private boolean learnsLimits(JofkaException why, List<TopicLimits> before) {
+    private boolean refreshLimitsAfter(JofkaException why, List<TopicLimits> before) {
         if (why instanceof ProblemException problem
                 && (problem.is(Fault.RECORD_TOO_LARGE) || problem.is(Fault.INVALID_RECORD))) {
-            new TopicSetup(context.client().admin().topics(), context.plan()).learnLimits();
+            new TopicSetup(context.client().admin().topics(), context.plan()).loadEffectiveLimits();
             return !limits().equals(before);
         }
         return false;

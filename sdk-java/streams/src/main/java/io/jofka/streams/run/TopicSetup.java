@@ -38,9 +38,9 @@ final class TopicSetup {
                     "cleanup.policy",
                     List.of("compact"),
                     "delete.retention.ms",
-                    StateFolders.MAX_AGE.multipliedBy(2).toMillis()));
+                    StateDirectories.MAX_AGE.multipliedBy(2).toMillis()));
 
-    private static final Map<String, @Nullable Object> OWN = with(
+    private static final Map<String, @Nullable Object> INTERNAL_CONFIGS = with(
             LARGE,
             Map.of(
                     "cleanup.policy",
@@ -51,12 +51,12 @@ final class TopicSetup {
                     Instant.parse("9999-12-31T00:00:00Z").toEpochMilli()));
 
     /** Settings that decide with the number of replicas how safe records are. */
-    private static final List<String> SAFETY = List.of("min.insync.replicas", "durability");
+    private static final List<String> DURABILITY_KEYS = List.of("min.insync.replicas", "durability");
 
     private final TopicAdmin topics;
     private final Plan plan;
     /** Of the topics that are read, the one with the most replicas. */
-    private @Nullable Topic safest;
+    private @Nullable Topic mostReplicated;
 
     private final Map<String, Integer> partitions = new HashMap<>();
     /** The topics that the application does not own, as they were last seen. */
@@ -95,8 +95,8 @@ final class TopicSetup {
             state = grow(state, largest);
         }
         int tasks = state.partitions();
-        for (String own : plan.own().keySet()) {
-            Topic topic = create(own, tasks, OWN);
+        for (String own : plan.internalTopics().keySet()) {
+            Topic topic = create(own, tasks, INTERNAL_CONFIGS);
             if (topic.partitions() < tasks) {
                 topic = topics.update(own, new TopicPatch(tasks, null));
             }
@@ -112,7 +112,7 @@ final class TopicSetup {
         Set<String> external = new TreeSet<>(plan.sources().keySet());
         external.addAll(plan.written());
         external.addAll(plan.globals());
-        external.removeAll(plan.own().keySet());
+        external.removeAll(plan.internalTopics().keySet());
         Set<String> missing = new TreeSet<>();
         for (String name : external) {
             Optional<Topic> topic = find(name);
@@ -124,8 +124,8 @@ final class TopicSetup {
             seen.put(name, topic.get());
             if (plan.sources().containsKey(name)) {
                 partitions.put(name, topic.get().partitions());
-                if (safest == null || topic.get().replicationFactor() > safest.replicationFactor()) {
-                    safest = topic.get();
+                if (mostReplicated == null || topic.get().replicationFactor() > mostReplicated.replicationFactor()) {
+                    mostReplicated = topic.get();
                 }
             }
         }
@@ -139,7 +139,7 @@ final class TopicSetup {
     }
 
     private void noteLimits(Topic topic) {
-        plan.limit(topic.name(), limits(topic.configs()));
+        plan.setLimits(topic.name(), limits(topic.configs()));
     }
 
     private static TopicLimits limits(Map<String, String> configs) {
@@ -155,7 +155,7 @@ final class TopicSetup {
      * After a topic has rejected a result: adds the cluster's defaults to the limits of all outputs. That is not done at
      * the start, since it needs a right that most applications do without.
      */
-    void learnLimits() {
+    void loadEffectiveLimits() {
         for (String name : plan.written()) {
             Map<String, String> configs = new HashMap<>(Map.of(MAX_BYTES, DEFAULT_MAX_BYTES));
             try {
@@ -163,7 +163,7 @@ final class TopicSetup {
             } catch (ProblemException e) {
                 find(name).ifPresent(topic -> configs.putAll(topic.configs()));
             }
-            plan.limit(name, limits(configs));
+            plan.setLimits(name, limits(configs));
         }
     }
 
@@ -226,10 +226,10 @@ final class TopicSetup {
             return known.get();
         }
         Map<String, @Nullable Object> all = new HashMap<>(configs);
-        Topic like = safest;
+        Topic like = mostReplicated;
         if (like != null) {
             all.putAll(like.configs());
-            all.keySet().removeIf(key -> !configs.containsKey(key) && !SAFETY.contains(key));
+            all.keySet().removeIf(key -> !configs.containsKey(key) && !DURABILITY_KEYS.contains(key));
             all.putAll(configs);
         }
         Integer replicas = like == null ? null : like.replicationFactor();
@@ -243,7 +243,7 @@ final class TopicSetup {
         }
     }
 
-    /** Without rows, more partitions mean only more tasks. With rows, keys would lose theirs. */
+    /** Adds partitions for a stateless topology. Throws for a stateful one, whose keys would move to other tasks. */
     private Topic grow(Topic state, int count) {
         if (!plan.states().isEmpty()) {
             throw TaskFailure.keysHaveMoved("A topic of " + plan.application(), count, state.partitions());

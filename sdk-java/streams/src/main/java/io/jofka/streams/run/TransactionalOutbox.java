@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Makes each commit one transaction. Whoever opens the outbox of a task ends what its last owner left open. */
 final class TransactionalOutbox implements Outbox {
-    /** Below what a cluster allows unless it is told otherwise. */
+    /** Below the default maximum transaction timeout of a cluster. */
     private static final Duration LONG = Duration.ofMinutes(10);
 
     private final JofkaClient client;

@@ -11,14 +11,14 @@ import org.jspecify.annotations.Nullable;
 
 /** Gives each work of a task a virtual thread. Tasks limit how many there are at the same time. */
 final class VirtualWorkers implements Workers, AutoCloseable {
-    private static final long LONGEST_WAIT_MS = 20;
+    private static final long MAX_WAIT_MS = 20;
 
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final LinkedBlockingQueue<Runnable> ended = new LinkedBlockingQueue<>();
     private @Nullable Runnable next;
 
     @Override
-    public void begin(Runnable work) {
+    public void submit(Runnable work) {
         threads.execute(() -> {
             try {
                 work.run();
@@ -29,7 +29,7 @@ final class VirtualWorkers implements Workers, AutoCloseable {
     }
 
     @Override
-    public @Nullable Runnable ended() {
+    public @Nullable Runnable pollCompleted() {
         Runnable first = next;
         next = null;
         return first == null ? ended.poll() : first;
@@ -38,7 +38,7 @@ final class VirtualWorkers implements Workers, AutoCloseable {
     /** Waits for the end of a work, but not long. */
     void await() throws InterruptedException {
         if (next == null) {
-            next = ended.poll(LONGEST_WAIT_MS, TimeUnit.MILLISECONDS);
+            next = ended.poll(MAX_WAIT_MS, TimeUnit.MILLISECONDS);
         }
     }
 

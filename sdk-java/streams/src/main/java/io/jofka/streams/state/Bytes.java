@@ -15,7 +15,7 @@ public final class Bytes implements Comparable<Bytes> {
     private final byte[] array;
     private final int hash;
     /** Where the row with this key was last; 0 if the store has not found or written it. */
-    private long place;
+    private long location;
 
     private Bytes(byte[] array) {
         this.array = array;
@@ -67,12 +67,12 @@ public final class Bytes implements Comparable<Bytes> {
         return array.length >= length && Arrays.equals(array, 0, length, prefix.array, 0, length);
     }
 
-    long place() {
-        return place;
+    long location() {
+        return location;
     }
 
-    void place(long known) {
-        place = known;
+    void location(long known) {
+        location = known;
     }
 
     public byte[] array() {

@@ -26,7 +26,7 @@ public final class FileStore implements RowStore, RowIndex.Keys {
     private static final int READ_BYTES = 1024;
     private static final int COPY_BYTES = 1 << 20;
 
-    private final Path folder;
+    private final Path directory;
     private final long segmentBytes;
     private final TreeMap<Integer, Segment> segments = new TreeMap<>();
     private final MemoryBudget budget;
@@ -34,8 +34,8 @@ public final class FileStore implements RowStore, RowIndex.Keys {
     private Segment last;
     private long nextOffset;
     private long otherBytes;
-    /** Whether the index is that of the files. */
-    private boolean isWhole;
+    /** Whether the index is consistent with the segment files. */
+    private boolean isIndexConsistent;
 
     /** The row that was read last. */
     private ByteBuffer read = ByteBuffer.allocate(READ_BYTES);
@@ -43,17 +43,17 @@ public final class FileStore implements RowStore, RowIndex.Keys {
     private long loaded = RowIndex.NOWHERE;
 
     /** Opens or creates the files of a task. Nothing else may use the folder. */
-    public FileStore(Path folder, MemoryBudget budget) {
-        this(folder, budget, SEGMENT_BYTES);
+    public FileStore(Path directory, MemoryBudget budget) {
+        this(directory, budget, SEGMENT_BYTES);
     }
 
-    FileStore(Path folder, MemoryBudget budget, long segmentBytes) {
-        this.folder = folder;
+    FileStore(Path directory, MemoryBudget budget, long segmentBytes) {
+        this.directory = directory;
         this.budget = budget;
         this.segmentBytes = segmentBytes;
         this.index = new RowIndex(this, budget);
         try {
-            Files.createDirectories(folder);
+            Files.createDirectories(directory);
             try {
                 replay();
             } catch (IOException damaged) {
@@ -61,7 +61,7 @@ public final class FileStore implements RowStore, RowIndex.Keys {
                 deleteUnopened();
             }
             last = segments.isEmpty() ? create(1) : segments.lastEntry().getValue();
-            isWhole = true;
+            isIndexConsistent = true;
         } catch (IOException e) {
             close();
             throw new UncheckedIOException(e);
@@ -72,40 +72,40 @@ public final class FileStore implements RowStore, RowIndex.Keys {
     }
 
     private Segment create(int number) throws IOException {
-        Segment segment = Segment.create(folder, number);
+        Segment segment = Segment.create(directory, number);
         segments.put(number, segment);
         return segment;
     }
 
     private void replay() throws IOException {
-        try (Stream<Path> files = Files.list(folder)) {
+        try (Stream<Path> files = Files.list(directory)) {
             for (Path file : files.filter(FileStore::hasRows).toList()) {
                 Segment segment = Segment.open(file);
                 segments.put(segment.number(), segment);
             }
         }
-        Optional<IndexFile.Content> saved = IndexFile.take(folder, segments.values(), this, budget);
+        Optional<IndexFile.Content> saved = IndexFile.take(directory, segments.values(), this, budget);
         if (saved.isPresent()) {
             index.close();
             index = saved.get().index();
             nextOffset = saved.get().nextOffset();
             return;
         }
-        segments.values().forEach(Segment::uncount);
+        segments.values().forEach(Segment::resetCounts);
         BlockReader blocks = new BlockReader();
         for (Segment segment : segments.values()) {
-            long next = segment.replay(segment == segments.lastEntry().getValue(), blocks, this::replayed);
+            long next = segment.replay(segment == segments.lastEntry().getValue(), blocks, this::indexRow);
             nextOffset = Math.max(nextOffset, next);
         }
     }
 
-    private void replayed(long place, Bytes key, int valueLength) {
+    private void indexRow(long location, Bytes key, int valueLength) {
         if (valueLength < 0) {
-            dead(index.remove(key));
+            markDead(index.remove(key));
         } else {
-            dead(index.put(key, place));
-            key.place(place);
-            segment(place).live(1);
+            markDead(index.put(key, location));
+            key.location(location);
+            segment(location).live(1);
         }
     }
 
@@ -121,11 +121,11 @@ public final class FileStore implements RowStore, RowIndex.Keys {
 
     @Override
     public void clear() {
-        isWhole = false;
+        isIndexConsistent = false;
         try {
             deleteAll();
             last = create(1);
-            isWhole = true;
+            isIndexConsistent = true;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -144,56 +144,56 @@ public final class FileStore implements RowStore, RowIndex.Keys {
 
     /** A file that could not be opened now would bring back its old rows at the next start. */
     private void deleteUnopened() throws IOException {
-        try (Stream<Path> files = Files.list(folder)) {
+        try (Stream<Path> files = Files.list(directory)) {
             for (Path file : files.filter(FileStore::hasRows).toList()) {
                 Files.delete(file);
             }
         }
     }
 
-    private Segment segment(long place) {
-        Segment segment = segments.get((int) (place >>> 32));
+    private Segment segment(long location) {
+        Segment segment = segments.get((int) (location >>> 32));
         if (segment == null) {
             throw new IllegalStateException("the index names a file that is not there");
         }
         return segment;
     }
 
-    private void dead(long place) {
-        if (place != RowIndex.NOWHERE) {
-            segment(place).live(-1);
+    private void markDead(long location) {
+        if (location != RowIndex.NOWHERE) {
+            segment(location).live(-1);
         }
     }
 
     @Override
-    public boolean isAt(long place, Bytes key) {
-        if (key.place() == place) {
+    public boolean isAt(long location, Bytes key) {
+        if (key.location() == location) {
             return true;
         }
-        load(place);
+        load(location);
         int length = read.getInt(0);
         boolean isSame = length == key.length()
                 && java.util.Arrays.equals(
                         read.array(), Segment.ROW_HEADER, Segment.ROW_HEADER + length, key.array(), 0, length);
         if (isSame) {
-            key.place(place);
+            key.location(location);
         }
         return isSame;
     }
 
-    private void load(long place) {
-        if (place == loaded) {
+    private void load(long location) {
+        if (location == loaded) {
             return;
         }
         loaded = RowIndex.NOWHERE;
         try {
-            segment(place).read(place, read.clear());
+            segment(location).read(location, read.clear());
             int length = Segment.ROW_HEADER + read.getInt(0) + Math.max(0, read.getInt(4));
             if (length > read.capacity()) {
                 read = ByteBuffer.allocate(length);
-                segment(place).read(place, read);
+                segment(location).read(location, read);
             }
-            loaded = place;
+            loaded = location;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -207,38 +207,38 @@ public final class FileStore implements RowStore, RowIndex.Keys {
 
     @Override
     public byte @Nullable [] get(Bytes key) {
-        long place = index.get(key);
-        if (place == RowIndex.NOWHERE) {
+        long location = index.get(key);
+        if (location == RowIndex.NOWHERE) {
             return null;
         }
-        load(place);
+        load(location);
         return loadedValue();
     }
 
     @Override
     public void apply(List<Row> rows, long next) {
-        isWhole = false;
+        isIndexConsistent = false;
         try {
             write(rows, next);
             if (last.size() >= segmentBytes) {
-                last.force();
+                last.flush();
                 last = create(last.number() + 1);
             }
             if (areMostlyDead()) {
-                copyOldest();
+                compactOldest();
             }
-            isWhole = true;
+            isIndexConsistent = true;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
     private void write(List<Row> rows, long next) throws IOException {
-        long place = last.append(rows, next);
+        long location = last.append(rows, next);
         for (Row row : rows) {
             byte[] value = row.value();
-            replayed(place, row.key(), value == null ? -1 : value.length);
-            place += Segment.ROW_HEADER + row.key().length() + (value == null ? 0 : value.length);
+            indexRow(location, row.key(), value == null ? -1 : value.length);
+            location += Segment.ROW_HEADER + row.key().length() + (value == null ? 0 : value.length);
         }
         nextOffset = next;
     }
@@ -260,11 +260,11 @@ public final class FileStore implements RowStore, RowIndex.Keys {
      * Copies what is left of the oldest file to the end, and deletes it. In any other, deletions would have to stay, since
      * they hide rows in older files.
      */
-    private void copyOldest() throws IOException {
+    private void compactOldest() throws IOException {
         Segment oldest = segments.firstEntry().getValue();
         List<Bytes> left = new ArrayList<>();
-        oldest.replay(false, new BlockReader(), (place, key, valueLength) -> {
-            if (index.get(key) == place) {
+        oldest.replay(false, new BlockReader(), (location, key, valueLength) -> {
+            if (index.get(key) == location) {
                 left.add(key);
             }
         });
@@ -283,7 +283,7 @@ public final class FileStore implements RowStore, RowIndex.Keys {
         if (!block.isEmpty()) {
             write(block, nextOffset);
         }
-        last.force();
+        last.flush();
         segments.remove(oldest.number());
         oldest.delete();
     }
@@ -295,8 +295,8 @@ public final class FileStore implements RowStore, RowIndex.Keys {
 
     @Override
     public void forEach(BiConsumer<Bytes, byte[]> each) {
-        for (long place : index.lastSeen()) {
-            load(place);
+        for (long location : index.locations()) {
+            load(location);
             each.accept(loadedKey(), loadedValue());
         }
     }
@@ -309,11 +309,11 @@ public final class FileStore implements RowStore, RowIndex.Keys {
 
     @Override
     public long scan(long from, int most, Visitor each) {
-        long to = RowIndex.after(from, most, index.size());
-        for (long place : index.lastSeen(from, to)) {
-            load(place);
+        long to = RowIndex.scanEnd(from, most, index.size());
+        for (long location : index.locations(from, to)) {
+            load(location);
             Bytes key = loadedKey();
-            each.row(RowIndex.number(key), key, loadedValue());
+            each.row(RowIndex.scanPosition(key), key, loadedValue());
         }
         return to;
     }
@@ -329,32 +329,32 @@ public final class FileStore implements RowStore, RowIndex.Keys {
     }
 
     @Override
-    public void use(long bytes) {
+    public void chargeMemory(long bytes) {
         if (bytes > 0) {
-            budget.take(bytes, index.size());
+            budget.reserve(bytes, index.size());
         } else {
-            budget.give(-bytes);
+            budget.release(-bytes);
         }
         otherBytes += bytes;
     }
 
     private void saveIndex() {
         try {
-            last.force();
-            IndexFile.write(folder, segments.values(), index, nextOffset);
+            last.flush();
+            IndexFile.write(directory, segments.values(), index, nextOffset);
         } catch (IOException e) {
             // what was written of it does not count: the next start reads the rows
-            LOG.log(Level.INFO, "The next start takes longer, without an index in {0}: {1}", folder, e.toString());
+            LOG.log(Level.INFO, "The next start takes longer, without an index in {0}: {1}", directory, e.toString());
         }
     }
 
     @Override
     public void close() {
-        if (isWhole) {
-            isWhole = false;
+        if (isIndexConsistent) {
+            isIndexConsistent = false;
             saveIndex();
         }
-        budget.give(otherBytes);
+        budget.release(otherBytes);
         otherBytes = 0;
         index.close();
         for (Segment segment : segments.values()) {

@@ -47,9 +47,9 @@ public final class HeapStore implements RowStore {
 
     @Override
     public long scan(long from, int most, Visitor each) {
-        long to = RowIndex.after(from, most, rows.size());
+        long to = RowIndex.scanEnd(from, most, rows.size());
         rows.forEach((key, value) -> {
-            long number = RowIndex.number(key);
+            long number = RowIndex.scanPosition(key);
             if (number >= from && number < to) {
                 each.row(number, key, value);
             }
@@ -72,7 +72,7 @@ public final class HeapStore implements RowStore {
     }
 
     @Override
-    public void use(long bytes) {
+    public void chargeMemory(long bytes) {
         // the rows themselves are in memory and not limited
     }
 

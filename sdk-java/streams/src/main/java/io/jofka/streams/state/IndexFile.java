@@ -41,9 +41,10 @@ final class IndexFile implements AutoCloseable {
     }
 
     /** Writes the index of files that are on the disk. */
-    static void write(Path folder, Collection<Segment> segments, RowIndex index, long nextOffset) throws IOException {
+    static void write(Path directory, Collection<Segment> segments, RowIndex index, long nextOffset)
+            throws IOException {
         FileChannel channel = FileChannel.open(
-                folder.resolve(NAME),
+                directory.resolve(NAME),
                 StandardOpenOption.CREATE,
                 StandardOpenOption.TRUNCATE_EXISTING,
                 StandardOpenOption.WRITE);
@@ -62,9 +63,9 @@ final class IndexFile implements AutoCloseable {
     }
 
     /** Reads the index of these files and deletes it, since they will change. Returns empty if it does not fit them. */
-    static Optional<Content> take(Path folder, Collection<Segment> segments, RowIndex.Keys keys, MemoryBudget budget)
+    static Optional<Content> take(Path directory, Collection<Segment> segments, RowIndex.Keys keys, MemoryBudget budget)
             throws IOException {
-        Path path = folder.resolve(NAME);
+        Path path = directory.resolve(NAME);
         if (!Files.exists(path)) {
             return Optional.empty();
         }

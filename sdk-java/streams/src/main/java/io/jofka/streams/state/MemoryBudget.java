@@ -12,7 +12,7 @@ public final class MemoryBudget {
     }
 
     /** Throws if there is not enough; {@code rows} is for the message. */
-    void take(long bytes, int rows) {
+    void reserve(long bytes, int rows) {
         if (used.addAndGet(bytes) > limit) {
             used.addAndGet(-bytes);
             throw new StoreFullException(
@@ -21,7 +21,7 @@ public final class MemoryBudget {
         }
     }
 
-    void give(long bytes) {
+    void release(long bytes) {
         used.addAndGet(-bytes);
     }
 

@@ -17,13 +17,13 @@ final class RowIndex {
 
     private final Keys keys;
     private final MemoryBudget budget;
-    private long[] lastSeen;
+    private long[] locations;
     private int[] hashes;
     private int size;
 
     /** Compares a key with that of the row at a place. */
     interface Keys {
-        boolean isAt(long place, Bytes key);
+        boolean isAt(long location, Bytes key);
     }
 
     RowIndex(Keys keys, MemoryBudget budget) {
@@ -34,8 +34,8 @@ final class RowIndex {
     RowIndex(Keys keys, MemoryBudget budget, int slots) {
         this.keys = keys;
         this.budget = budget;
-        budget.take(bytes(slots), 0);
-        this.lastSeen = new long[slots];
+        budget.reserve(bytes(slots), 0);
+        this.locations = new long[slots];
         this.hashes = new int[slots];
     }
 
@@ -45,17 +45,17 @@ final class RowIndex {
     }
 
     int slots() {
-        return lastSeen.length;
+        return locations.length;
     }
 
     void write(IndexFile file) throws IOException {
-        file.write(lastSeen);
+        file.write(locations);
         file.write(hashes);
     }
 
     /** Fills an empty index of the same number of slots. */
     void read(IndexFile file, int rows) throws IOException {
-        file.read(lastSeen);
+        file.read(locations);
         file.read(hashes);
         size = rows;
     }
@@ -65,67 +65,67 @@ final class RowIndex {
         return hash ^ hash >>> 16;
     }
 
-    /** A number from 0 to {@link RowStore#END} that a key always has. */
-    static long number(Bytes key) {
+    /** The fixed position of a key in scan order: its unsigned hash, below {@link RowStore#END}. */
+    static long scanPosition(Bytes key) {
         return Integer.toUnsignedLong(hash(key));
     }
 
-    /** Returns the end of the numbers from {@code from} that about {@code most} of {@code rows} rows have. */
-    static long after(long from, int most, int rows) {
+    /** Returns the end of a hash range that starts at {@code from} and holds about {@code most} rows. */
+    static long scanEnd(long from, int most, int rows) {
         long width = RowStore.END / Math.max(1, rows) * most;
         return rows <= most ? RowStore.END : Math.min(RowStore.END, from + width);
     }
 
     private int slot(Bytes key, int hash) {
-        int mask = lastSeen.length - 1;
+        int mask = locations.length - 1;
         int slot = hash & mask;
-        while (lastSeen[slot] != NOWHERE && !(hashes[slot] == hash && keys.isAt(lastSeen[slot], key))) {
+        while (locations[slot] != NOWHERE && !(hashes[slot] == hash && keys.isAt(locations[slot], key))) {
             slot = (slot + 1) & mask;
         }
         return slot;
     }
 
     long get(Bytes key) {
-        return lastSeen[slot(key, hash(key))];
+        return locations[slot(key, hash(key))];
     }
 
     /** Returns where the row was before. */
-    long put(Bytes key, long place) {
+    long put(Bytes key, long location) {
         int hash = hash(key);
         int slot = slot(key, hash);
-        long before = lastSeen[slot];
-        lastSeen[slot] = place;
+        long before = locations[slot];
+        locations[slot] = location;
         hashes[slot] = hash;
-        if (before == NOWHERE && ++size > lastSeen.length / 3 * 2) {
+        if (before == NOWHERE && ++size > locations.length / 3 * 2) {
             grow();
         }
         return before;
     }
 
     private void grow() {
-        long[] oldPlaces = lastSeen;
+        long[] oldPlaces = locations;
         int[] oldHashes = hashes;
-        budget.take(bytes(oldPlaces.length * 2), size);
-        lastSeen = new long[oldPlaces.length * 2];
+        budget.reserve(bytes(oldPlaces.length * 2), size);
+        locations = new long[oldPlaces.length * 2];
         hashes = new int[oldPlaces.length * 2];
-        int mask = lastSeen.length - 1;
+        int mask = locations.length - 1;
         for (int i = 0; i < oldPlaces.length; i++) {
             if (oldPlaces[i] != NOWHERE) {
                 int slot = oldHashes[i] & mask;
-                while (lastSeen[slot] != NOWHERE) {
+                while (locations[slot] != NOWHERE) {
                     slot = (slot + 1) & mask;
                 }
-                lastSeen[slot] = oldPlaces[i];
+                locations[slot] = oldPlaces[i];
                 hashes[slot] = oldHashes[i];
             }
         }
-        budget.give(bytes(oldPlaces.length));
+        budget.release(bytes(oldPlaces.length));
     }
 
     /** Returns where the row was. */
     long remove(Bytes key) {
         int slot = slot(key, hash(key));
-        long before = lastSeen[slot];
+        long before = locations[slot];
         if (before != NOWHERE) {
             size--;
             close(slot);
@@ -135,19 +135,19 @@ final class RowIndex {
 
     /** Moves rows that would no longer be found behind an empty slot. */
     private void close(int emptied) {
-        int mask = lastSeen.length - 1;
+        int mask = locations.length - 1;
         int gap = emptied;
         int slot = (gap + 1) & mask;
-        while (lastSeen[slot] != NOWHERE) {
+        while (locations[slot] != NOWHERE) {
             int wanted = hashes[slot] & mask;
             if (((slot - wanted) & mask) >= ((slot - gap) & mask)) {
-                lastSeen[gap] = lastSeen[slot];
+                locations[gap] = locations[slot];
                 hashes[gap] = hashes[slot];
                 gap = slot;
             }
             slot = (slot + 1) & mask;
         }
-        lastSeen[gap] = NOWHERE;
+        locations[gap] = NOWHERE;
     }
 
     int size() {
@@ -155,24 +155,24 @@ final class RowIndex {
     }
 
     /** Returns the places of the rows whose numbers are in a range. */
-    long[] lastSeen(long from, long to) {
-        return IntStream.range(0, lastSeen.length)
-                .filter(slot -> lastSeen[slot] != NOWHERE)
+    long[] locations(long from, long to) {
+        return IntStream.range(0, locations.length)
+                .filter(slot -> locations[slot] != NOWHERE)
                 .filter(slot -> {
                     long number = Integer.toUnsignedLong(hashes[slot]);
                     return number >= from && number < to;
                 })
-                .mapToLong(slot -> lastSeen[slot])
+                .mapToLong(slot -> locations[slot])
                 .toArray();
     }
 
     /** Returns all places, in the order of the files. */
-    long[] lastSeen() {
+    long[] locations() {
         long[] all = new long[size];
         int at = 0;
-        for (long place : lastSeen) {
-            if (place != NOWHERE) {
-                all[at++] = place;
+        for (long location : locations) {
+            if (location != NOWHERE) {
+                all[at++] = location;
             }
         }
         Arrays.sort(all);
@@ -180,6 +180,6 @@ final class RowIndex {
     }
 
     void close() {
-        budget.give(bytes(lastSeen.length));
+        budget.release(bytes(locations.length));
     }
 }

@@ -43,7 +43,7 @@ public interface RowStore extends AutoCloseable {
     long sizeBytes();
 
     /** Counts memory that is used beside the rows, such as their times; negative to give it back. */
-    void use(long bytes);
+    void chargeMemory(long bytes);
 
     @Override
     void close();

@@ -27,7 +27,7 @@ final class Segment {
 
     /** Called for each row that a file has. */
     interface RowReader {
-        void row(long place, Bytes key, int valueLength);
+        void row(long location, Bytes key, int valueLength);
     }
 
     private Segment(int number, Path file, FileChannel channel) throws IOException {
@@ -37,8 +37,8 @@ final class Segment {
         this.size = channel.size();
     }
 
-    static Segment create(Path folder, int number) throws IOException {
-        Path file = folder.resolve(number + ".rows");
+    static Segment create(Path directory, int number) throws IOException {
+        Path file = directory.resolve(number + ".rows");
         Segment segment = new Segment(
                 number,
                 file,
@@ -89,7 +89,7 @@ final class Segment {
     }
 
     /** Begins to count again. */
-    void uncount() {
+    void resetCounts() {
         rows = 0;
         live = 0;
     }
@@ -128,19 +128,19 @@ final class Segment {
         CRC32C crc = new CRC32C();
         crc.update(bytes.array(), BLOCK_HEADER, length);
         bytes.putInt(4, (int) crc.getValue()).flip();
-        long first = place(size + BLOCK_HEADER + Long.BYTES);
+        long first = location(size + BLOCK_HEADER + Long.BYTES);
         write(bytes);
         rows += block.size();
         return first;
     }
 
-    long place(long position) {
+    long location(long position) {
         return (long) number << 32 | position;
     }
 
     /** Fills the buffer from a place on, or up to the end of the file. */
-    void read(long place, ByteBuffer into) throws IOException {
-        long position = place & 0xffff_ffffL;
+    void read(long location, ByteBuffer into) throws IOException {
+        long position = location & 0xffff_ffffL;
         int read;
         do {
             read = channel.read(into, position);
@@ -181,18 +181,18 @@ final class Segment {
 
     private void rows(ByteBuffer body, long position, RowReader reader) {
         while (body.hasRemaining()) {
-            long place = place(position + body.position());
+            long location = location(position + body.position());
             byte[] key = new byte[body.getInt()];
             int valueLength = body.getInt();
             body.get(key);
             body.position(body.position() + Math.max(0, valueLength));
             rows++;
-            reader.row(place, Bytes.of(key), valueLength);
+            reader.row(location, Bytes.of(key), valueLength);
         }
     }
 
     /** Makes sure that the file survives a power cut. */
-    void force() throws IOException {
+    void flush() throws IOException {
         channel.force(true);
     }
 

@@ -95,7 +95,7 @@ final class SimulatedCluster {
             boolean isGiven = false;
             for (Map.Entry<String, Integer> at : given.entrySet()) {
                 List<ConsumerRecord<byte[], byte[]>> log = log(at.getKey()).get(number);
-                int end = at.getValue() + some(log.size() - at.getValue());
+                int end = at.getValue() + randomCount(log.size() - at.getValue());
                 log.subList(at.getValue(), end).forEach(task::add);
                 isGiven |= end > at.getValue();
                 at.setValue(end);
@@ -118,8 +118,8 @@ final class SimulatedCluster {
 
         /** Returns whether there was anything to commit. */
         boolean commit() {
-            boolean isCalling = task.isCalling();
-            while (!task.settle()) {
+            boolean isCalling = task.hasPendingCalls();
+            while (!task.drainCalls()) {
                 // the functions return at random moments
             }
             List<Row> rows = task.prepare();
@@ -134,21 +134,21 @@ final class SimulatedCluster {
     }
 
     /** A random part of what there is; all of it without random numbers. */
-    private int some(int available) {
+    private int randomCount(int available) {
         return random == null || available == 0 ? available : random.nextInt(available + 1);
     }
 
     void exactlyOnce(boolean isOn) {
-        settle();
+        runUntilIdle();
         isExactlyOnce = isOn;
     }
 
     /** Sets the clock, and runs until the watermarks have passed all repartition topics. */
     void advance(long timeMs) {
-        settle();
+        runUntilIdle();
         nowMs = timeMs;
         isAdvancing = true;
-        settle();
+        runUntilIdle();
         isAdvancing = false;
     }
 
@@ -159,13 +159,13 @@ final class SimulatedCluster {
     void send(String topic, byte @Nullable [] key, byte @Nullable [] value, long timeMs) {
         append(new ProducerRecord<>(topic, null, Instant.ofEpochMilli(timeMs), key, value, List.of()));
         if (random == null) {
-            settle();
+            runUntilIdle();
         } else {
-            disturb();
+            runRandomSteps();
         }
     }
 
-    private void disturb() {
+    private void runRandomSteps() {
         Random chance = random;
         while (chance != null && chance.nextInt(3) > 0) {
             Member member = members.get(chance.nextInt(partitions));
@@ -222,14 +222,14 @@ final class SimulatedCluster {
     }
 
     void resend() {
-        settle();
+        runUntilIdle();
         for (int partition = 0; partition < partitions; partition++) {
             List<ConsumerRecord<byte[], byte[]>> errors = log(plan.errorTopic()).get(partition);
             int from = resent.getOrDefault(partition, 0);
             resent.put(partition, errors.size());
             List.copyOf(errors.subList(from, errors.size())).forEach(this::resend);
         }
-        settle();
+        runUntilIdle();
     }
 
     private void resend(ConsumerRecord<byte[], byte[]> error) {
@@ -241,10 +241,10 @@ final class SimulatedCluster {
     }
 
     /** Lets all tasks handle and commit everything that there is. */
-    void settle() {
+    void runUntilIdle() {
         for (int turn = 0; turn < MAX_TURNS; turn++) {
             if (turn < DISTURBED_TURNS) {
-                disturb();
+                runRandomSteps();
             }
             boolean isBusy = false;
             for (Member member : members) {
@@ -255,14 +255,14 @@ final class SimulatedCluster {
                     isBusy |= member.commit();
                 }
             }
-            if (!isBusy && isGiven()) {
+            if (!isBusy && isAllInputDelivered()) {
                 return;
             }
         }
         throw new AssertionError("The topology does not finish. Does it write to a topic that it reads?");
     }
 
-    private boolean isGiven() {
+    private boolean isAllInputDelivered() {
         return members.stream()
                 .allMatch(member -> member.given.entrySet().stream()
                         .allMatch(at -> at.getValue()
@@ -270,7 +270,7 @@ final class SimulatedCluster {
     }
 
     List<ConsumerRecord<byte[], byte[]>> read(String topic) {
-        settle();
+        runUntilIdle();
         return log(topic).stream()
                 .flatMap(List::stream)
                 .filter(Objects::nonNull)
@@ -279,7 +279,7 @@ final class SimulatedCluster {
 
     /** Frees the memory of all records; offsets continue. Global tables keep theirs, since tasks look rows up in them. */
     void forget() {
-        settle();
+        runUntilIdle();
         topics.forEach((topic, logs) -> {
             if (!plan.globals().contains(topic)) {
                 logs.forEach(SimulatedCluster::forget);
@@ -294,7 +294,7 @@ final class SimulatedCluster {
     }
 
     Map<Object, Object> rows(String state) {
-        settle();
+        runUntilIdle();
         Map<Object, Object> all = new LinkedHashMap<>();
         members.forEach(member -> all.putAll(member.task.stored(state)));
         return all;

@@ -16,12 +16,12 @@ final class SimulatedWorkers implements Workers {
     }
 
     @Override
-    public void begin(Runnable work) {
+    public void submit(Runnable work) {
         begun.add(work);
     }
 
     @Override
-    public @Nullable Runnable ended() {
+    public @Nullable Runnable pollCompleted() {
         if (begun.isEmpty() || (random != null && random.nextBoolean())) {
             return null;
         }

@@ -118,7 +118,7 @@ public final class TopologyTest {
 
     /** Lets all tasks commit, fail, and continue from what they had stored. */
     public TopologyTest crash() {
-        cluster.settle();
+        cluster.runUntilIdle();
         cluster.crash();
         return this;
     }

@@ -34,8 +34,8 @@ public final class ClusterRows implements RowStore {
     private final Set<String> asked = new LinkedHashSet<>();
 
     /** What a task of this member has said about a row. */
-    private record Look(boolean isDone, byte @Nullable [] row) {
-        static final Look NONE = new Look(false, null);
+    private record LookupResult(boolean isDone, byte @Nullable [] row) {
+        static final LookupResult NONE = new LookupResult(false, null);
     }
 
     /**
@@ -50,12 +50,12 @@ public final class ClusterRows implements RowStore {
     }
 
     /** Adds a row, so that it is not fetched. */
-    public void know(State<?> state, byte[] key, byte[] row) {
+    public void cache(State<?> state, byte[] key, byte[] row) {
         known.put(new StoredRows(state).storedKey(key), new StoredRows(state).stored(row));
     }
 
     /** The states that were asked for rows, the first one first. */
-    public Set<String> asked() {
+    public Set<String> queriedStates() {
         return asked;
     }
 
@@ -78,15 +78,15 @@ public final class ClusterRows implements RowStore {
     }
 
     private byte @Nullable [] find(String state, StoredRows rows, Bytes storedKey, byte[] key) {
-        List<CompletableFuture<Look>> here = member.tasks().stream()
+        List<CompletableFuture<LookupResult>> here = member.tasks().stream()
                 .filter(TaskWatch::hasRows)
-                .map(task -> task.ask(store -> new Look(true, store.get(storedKey)))
-                        .completeOnTimeout(Look.NONE, WAIT_MS, TimeUnit.MILLISECONDS)
-                        .exceptionally(ended -> Look.NONE))
+                .map(task -> task.query(store -> new LookupResult(true, store.get(storedKey)))
+                        .completeOnTimeout(LookupResult.NONE, WAIT_MS, TimeUnit.MILLISECONDS)
+                        .exceptionally(ended -> LookupResult.NONE))
                 .toList();
         int looked = 0;
-        for (CompletableFuture<Look> task : here) {
-            Look look = task.join();
+        for (CompletableFuture<LookupResult> task : here) {
+            LookupResult look = task.join();
             if (look.row() != null) {
                 return look.row();
             }
@@ -139,8 +139,8 @@ public final class ClusterRows implements RowStore {
     }
 
     @Override
-    public void use(long bytes) {
-        // only for one look
+    public void chargeMemory(long bytes) {
+        // this view serves only one query, so its memory is not counted
     }
 
     @Override

@@ -25,7 +25,7 @@ public final class MemberExchange implements AutoCloseable {
 
     private static final Duration AFTER_FAILURE = Duration.ofSeconds(2);
     /** Older nodes do not have the operation, and the user may not have the right. */
-    private static final Duration AFTER_REFUSAL = Duration.ofMinutes(1);
+    private static final Duration AFTER_REJECTION = Duration.ofMinutes(1);
 
     private static final int HOLD_MS = 1_000;
     private static final int MAX_HOST = 60;
@@ -34,7 +34,7 @@ public final class MemberExchange implements AutoCloseable {
     private final String member;
     private final StreamsAdmin cluster;
     private final ReportWriter reports;
-    private final Answers answers;
+    private final RowQueries responses;
     private final CountDownLatch closed = new CountDownLatch(1);
     private final Thread thread;
 
@@ -47,7 +47,7 @@ public final class MemberExchange implements AutoCloseable {
         this.member = name;
         this.cluster = cluster;
         this.reports = new ReportWriter(plan, member, tasks);
-        this.answers = new Answers(plan, member);
+        this.responses = new RowQueries(plan, member);
         this.thread = Thread.ofVirtual().name(application + "-exchange").start(this::run);
     }
 
@@ -63,7 +63,7 @@ public final class MemberExchange implements AutoCloseable {
     }
 
     private void run() {
-        ReadyAnswers ready = new ReadyAnswers();
+        ReadyResponses ready = new ReadyResponses();
         try {
             while (closed.getCount() > 0) {
                 long began = System.nanoTime();
@@ -72,13 +72,13 @@ public final class MemberExchange implements AutoCloseable {
                     StreamsReport report = reports.write(ready.take());
                     StreamsQuestions questions =
                             cluster.exchange(application, member, report, ready.isEmpty() ? HOLD_MS : 0);
-                    ready.add(answers.answer(questions.items()));
+                    ready.add(responses.execute(questions.items()));
                     if (ready.isEmpty()) {
                         pause = Duration.ofNanos(Math.max(0, EVERY_NANOS - (System.nanoTime() - began)));
                     }
                 } catch (JofkaException e) {
                     ready.clear();
-                    pause = e.isRetriable() || e.isOutcomeUnknown() ? AFTER_FAILURE : AFTER_REFUSAL;
+                    pause = e.isRetriable() || e.isOutcomeUnknown() ? AFTER_FAILURE : AFTER_REJECTION;
                     LOG.log(Level.DEBUG, "{0} is not shown by the cluster: {1}", application, e.getMessage());
                 }
                 closed.await(pause.toMillis(), TimeUnit.MILLISECONDS);

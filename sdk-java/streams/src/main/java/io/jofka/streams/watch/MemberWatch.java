@@ -21,11 +21,11 @@ public final class MemberWatch {
 
     private synchronized void end(TaskWatch task) {
         if (tasks.remove(task.number(), task)) {
-            ended = add(ended, task.figures());
+            ended = add(ended, task.stats());
         }
     }
 
-    private static long[][] add(long[][] counts, @Nullable TaskFigures more) {
+    private static long[][] add(long[][] counts, @Nullable TaskStats more) {
         if (more == null) {
             return counts;
         }
@@ -49,7 +49,7 @@ public final class MemberWatch {
             counts[i] = ended[i].length == 0 ? counts[i] : ended[i];
         }
         for (TaskWatch task : tasks.values()) {
-            counts = add(counts, task.figures());
+            counts = add(counts, task.stats());
         }
         return counts;
     }

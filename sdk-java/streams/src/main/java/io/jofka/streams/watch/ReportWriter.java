@@ -31,32 +31,32 @@ final class ReportWriter {
         this.tasks = tasks;
     }
 
-    StreamsReport write(List<StreamsAnswer> answers) {
+    StreamsReport write(List<StreamsAnswer> responses) {
         List<TaskWatch> own = member.tasks();
         Map<String, Long> lags = new HashMap<>();
-        List<StreamsTask> figures = new ArrayList<>();
+        List<StreamsTask> stats = new ArrayList<>();
         for (TaskWatch task : own) {
-            TaskFigures now = task.figures();
+            TaskStats now = task.stats();
             if (now != null) {
                 now.lags().forEach((topic, lag) -> lags.merge(topic, lag, Long::sum));
             }
-            if (figures.size() < MAX_TASKS) {
-                figures.add(task(task, now));
+            if (stats.size() < MAX_TASKS) {
+                stats.add(task(task, now));
             }
         }
-        int shown = Math.min(MAX_STEPS, diagram.points().size());
+        int stepCount = Math.min(MAX_STEPS, diagram.points().size());
         return new StreamsReport(
                 tasks,
                 own.size(),
-                points(shown, lags),
+                points(stepCount, lags),
                 diagram.arrows().stream()
-                        .filter(arrow -> arrow.from() < shown && arrow.to() < shown)
+                        .filter(arrow -> arrow.from() < stepCount && arrow.to() < stepCount)
                         .limit(2 * MAX_STEPS)
                         .map(arrow -> new StreamsArrow(arrow.from(), arrow.to(), arrow.isLookup()))
                         .toList(),
-                figures,
-                leftOut(diagram.points().size() - shown, own.size() - figures.size()),
-                answers);
+                stats,
+                leftOut(diagram.points().size() - stepCount, own.size() - stats.size()),
+                responses);
     }
 
     private static @Nullable String leftOut(int steps, int tasks) {
@@ -67,17 +67,17 @@ final class ReportWriter {
                         + (tasks == 0 ? "" : tasks + " tasks of a member") + ".";
     }
 
-    private List<StreamsPoint> points(int shown, Map<String, Long> lags) {
+    private List<StreamsPoint> points(int stepCount, Map<String, Long> lags) {
         long[][] counts = member.counts(diagram.points().size());
         List<StreamsPoint> points = new ArrayList<>();
-        for (int i = 0; i < shown; i++) {
+        for (int i = 0; i < stepCount; i++) {
             Diagram.Point point = diagram.points().get(i);
             boolean isTable = point.kind() == Diagram.Kind.TABLE;
             points.add(new StreamsPoint(
                     point.kind().name().toLowerCase(Locale.ROOT),
                     // a table is asked for by its name, which is short anyway
-                    isTable ? point.name() : shortened(point.name()),
-                    isTable ? shortened(point.operation()) : null,
+                    isTable ? point.name() : truncate(point.name()),
+                    isTable ? truncate(point.operation()) : null,
                     counts[0][i],
                     counts[1][i],
                     counts[2][i],
@@ -86,12 +86,12 @@ final class ReportWriter {
         return points;
     }
 
-    private static String shortened(String text) {
+    private static String truncate(String text) {
         return text.length() <= MAX_NAME ? text : text.substring(0, MAX_NAME - 3) + "...";
     }
 
-    private static StreamsTask task(TaskWatch task, @Nullable TaskFigures now) {
-        int restored = (int) (100 * task.restored());
+    private static StreamsTask task(TaskWatch task, @Nullable TaskStats now) {
+        int restored = (int) (100 * task.restoreProgress());
         if (now == null) {
             String state = restored < 100 ? "restoring" : "loading";
             return new StreamsTask(task.number(), null, state, restored, 0, 0, 0, null, 0, 0);

@@ -1,6 +1,6 @@
 package io.jofka.streams.watch;
 
-import io.jofka.streams.engine.Counts;
+import io.jofka.streams.engine.StepCounters;
 import io.jofka.streams.engine.Task;
 import io.jofka.streams.state.RowStore;
 import java.time.Duration;
@@ -15,9 +15,9 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** One run of a task, as others see it. Thread-safe, except for {@link #turn} and {@link #close}. */
+/** One run of a task, as others see it. Thread-safe, except for {@link #update} and {@link #close}. */
 public final class TaskWatch implements AutoCloseable {
-    private static final long LOOK_NANOS = Duration.ofMillis(500).toNanos();
+    private static final long STATS_INTERVAL_NANOS = Duration.ofMillis(500).toNanos();
     private static final int MAX_QUESTIONS = 100;
 
     private final int number;
@@ -25,17 +25,17 @@ public final class TaskWatch implements AutoCloseable {
     private final Queue<Question<?>> questions = new ArrayBlockingQueue<>(MAX_QUESTIONS);
     private volatile DoubleSupplier restored = () -> 0;
     private volatile Runnable wakeUp = () -> {};
-    private volatile @Nullable TaskFigures figures;
+    private volatile @Nullable TaskStats stats;
     private volatile boolean isClosed;
-    private @Nullable Counts counts;
-    private long lookedNanos = System.nanoTime() - LOOK_NANOS;
+    private @Nullable StepCounters counts;
+    private long lastStatsNanos = System.nanoTime() - STATS_INTERVAL_NANOS;
 
-    private record Question<T>(Function<RowStore, T> question, CompletableFuture<T> answer) {
-        void answer(RowStore rows) {
+    private record Question<T>(Function<RowStore, T> question, CompletableFuture<T> response) {
+        void response(RowStore rows) {
             try {
-                answer.complete(question.apply(rows));
+                response.complete(question.apply(rows));
             } catch (RuntimeException e) {
-                answer.completeExceptionally(e);
+                response.completeExceptionally(e);
             }
         }
     }
@@ -50,67 +50,67 @@ public final class TaskWatch implements AutoCloseable {
     }
 
     /** The task reads its rows; {@code done} tells the part from 0 to 1. */
-    public void restoring(DoubleSupplier done) {
+    public void markRestoring(DoubleSupplier done) {
         restored = done;
     }
 
     /** The task has its rows. {@code waker} ends its wait for records, so that it answers questions at once. */
-    public void running(Runnable waker) {
+    public void markRunning(Runnable waker) {
         restored = () -> 1;
         wakeUp = waker;
     }
 
-    /** Answers questions and writes down figures. Called often, by the thread of the task. */
-    public void turn(Task task, RowStore rows, Supplier<Map<String, Long>> lags) {
+    /** Serves queries and updates the statistics. Called often, by the thread of the task. */
+    public void update(Task task, RowStore rows, Supplier<Map<String, Long>> lags) {
         for (Question<?> next = questions.poll(); next != null; next = questions.poll()) {
-            next.answer(rows);
+            next.response(rows);
         }
         long now = System.nanoTime();
-        if (now - lookedNanos >= LOOK_NANOS) {
-            lookedNanos = now;
+        if (now - lastStatsNanos >= STATS_INTERVAL_NANOS) {
+            lastStatsNanos = now;
             counts = task.counts();
-            figures = TaskFigures.of(task, rows, lags.get());
+            stats = TaskStats.of(task, rows, lags.get());
         }
     }
 
     /** Whether the task has read all its rows, and can answer. */
     boolean hasRows() {
-        return figures != null;
+        return stats != null;
     }
 
     /** The part of its rows that the task has read. */
-    double restored() {
+    double restoreProgress() {
         return restored.getAsDouble();
     }
 
     /** Null until the task runs. */
     @Nullable
-    TaskFigures figures() {
-        return figures;
+    TaskStats stats() {
+        return stats;
     }
 
     /** Asks the committed rows. The future is cancelled if the task ends or has too many questions. */
-    <T> CompletableFuture<T> ask(Function<RowStore, T> question) {
-        CompletableFuture<T> answer = new CompletableFuture<>();
-        if (!questions.offer(new Question<>(question, answer)) || isClosed) {
-            answer.cancel(false);
+    <T> CompletableFuture<T> query(Function<RowStore, T> question) {
+        CompletableFuture<T> response = new CompletableFuture<>();
+        if (!questions.offer(new Question<>(question, response)) || isClosed) {
+            response.cancel(false);
         }
         wakeUp.run();
-        return answer;
+        return response;
     }
 
     @Override
     public void close() {
         isClosed = true;
         wakeUp = () -> {};
-        TaskFigures last = figures;
+        TaskStats last = stats;
         if (last != null && counts != null) {
             // the member keeps the counts, and the task may have handled events since the last snapshot
-            figures = last.with(counts);
+            stats = last.with(counts);
         }
         atEnd.accept(this);
         for (Question<?> next = questions.poll(); next != null; next = questions.poll()) {
-            next.answer().completeExceptionally(new CancellationException());
+            next.response().completeExceptionally(new CancellationException());
         }
     }
 }

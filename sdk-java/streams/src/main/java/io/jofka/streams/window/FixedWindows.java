@@ -47,12 +47,12 @@ public record FixedWindows(long sizeMs, long everyMs) implements WindowRule {
     }
 
     @Override
-    public <A> List<Slice<A>> ending(List<Slice<A>> slices, long endMs, BinaryOperator<A> both) {
+    public <A> List<Slice<A>> windowsEndingAt(List<Slice<A>> slices, long endMs, BinaryOperator<A> both) {
         return WindowRule.fold(slices, endMs - sizeMs, endMs - 1, both);
     }
 
     @Override
-    public <A> List<Slice<A>> left(List<Slice<A>> slices, long endMs) {
+    public <A> List<Slice<A>> retainedSlices(List<Slice<A>> slices, long endMs) {
         long nextStart = endMs - sizeMs + everyMs;
         return slices.stream().filter(slice -> slice.firstMs() >= nextStart).toList();
     }

@@ -44,17 +44,17 @@ public record SessionWindows(long gapMs) implements WindowRule {
     }
 
     @Override
-    public <A> List<Slice<A>> ending(List<Slice<A>> slices, long endMs, BinaryOperator<A> both) {
+    public <A> List<Slice<A>> windowsEndingAt(List<Slice<A>> slices, long endMs, BinaryOperator<A> both) {
         return slices.stream().filter(session -> end(session) <= endMs).toList();
     }
 
     @Override
-    public <A> List<Slice<A>> open(List<Slice<A>> slices, long closedMs, BinaryOperator<A> both) {
+    public <A> List<Slice<A>> openWindows(List<Slice<A>> slices, long closedMs, BinaryOperator<A> both) {
         return slices;
     }
 
     @Override
-    public <A> List<Slice<A>> left(List<Slice<A>> slices, long endMs) {
+    public <A> List<Slice<A>> retainedSlices(List<Slice<A>> slices, long endMs) {
         return slices.stream().filter(session -> end(session) > endMs).toList();
     }
 

@@ -26,13 +26,13 @@ public record SlidingWindows(long sizeMs) implements WindowRule {
     }
 
     @Override
-    public <A> List<Slice<A>> ending(List<Slice<A>> slices, long endMs, BinaryOperator<A> both) {
+    public <A> List<Slice<A>> windowsEndingAt(List<Slice<A>> slices, long endMs, BinaryOperator<A> both) {
         boolean hasEvent = slices.stream().anyMatch(slice -> slice.lastMs() == endMs - 1);
         return hasEvent ? WindowRule.fold(slices, endMs - 1 - sizeMs, endMs - 1, both) : List.of();
     }
 
     @Override
-    public <A> List<Slice<A>> left(List<Slice<A>> slices, long endMs) {
+    public <A> List<Slice<A>> retainedSlices(List<Slice<A>> slices, long endMs) {
         return slices.stream()
                 .filter(slice -> slice.firstMs() >= endMs - sizeMs)
                 .toList();

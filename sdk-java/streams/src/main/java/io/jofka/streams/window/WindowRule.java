@@ -22,23 +22,23 @@ public sealed interface WindowRule permits FixedWindows, SlidingWindows, Session
     long nextEnd(List<? extends Slice<?>> slices, long closedMs);
 
     /** The windows that end exactly then. */
-    <A> List<Slice<A>> ending(List<Slice<A>> slices, long endMs, BinaryOperator<A> both);
+    <A> List<Slice<A>> windowsEndingAt(List<Slice<A>> slices, long endMs, BinaryOperator<A> both);
 
     /** All windows with events that end after {@code closedMs}, as they are now. */
-    default <A> List<Slice<A>> open(List<Slice<A>> slices, long closedMs, BinaryOperator<A> both) {
+    default <A> List<Slice<A>> openWindows(List<Slice<A>> slices, long closedMs, BinaryOperator<A> both) {
         List<Slice<A>> open = new ArrayList<>();
         List<Slice<A>> left = slices;
         long endMs = closedMs;
         while (!left.isEmpty()) {
             endMs = nextEnd(left, endMs);
-            open.addAll(ending(left, endMs, both));
-            left = left(left, endMs);
+            open.addAll(windowsEndingAt(left, endMs, both));
+            left = retainedSlices(left, endMs);
         }
         return open;
     }
 
     /** The slices that windows after this end may still need. */
-    <A> List<Slice<A>> left(List<Slice<A>> slices, long endMs);
+    <A> List<Slice<A>> retainedSlices(List<Slice<A>> slices, long endMs);
 
     /** Puts a value into the slice with exactly this time, which may be new. */
     static <A> List<Slice<A>> put(List<Slice<A>> slices, Slice<A> added, BinaryOperator<A> both) {

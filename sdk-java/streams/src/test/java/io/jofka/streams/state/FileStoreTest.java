@@ -29,7 +29,7 @@ class FileStoreTest {
 
     @TempDir
     @SuppressWarnings("NullAway.Init")
-    private Path folder;
+    private Path directory;
 
     private static Bytes key(int number) {
         return Bytes.of(("key" + number).getBytes(java.nio.charset.StandardCharsets.UTF_8));
@@ -42,9 +42,9 @@ class FileStoreTest {
     }
 
     /** Leaves a folder as a crash after its last commit does. */
-    private static void crashed(Path folder) {
+    private static void crashed(Path directory) {
         try {
-            Files.delete(folder.resolve("index"));
+            Files.delete(directory.resolve("index"));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -55,7 +55,7 @@ class FileStoreTest {
     void itHasWhatAMapHas() {
         for (int seed = 1; seed <= 6; seed++) {
             Random random = new Random(seed);
-            Path own = folder.resolve("s" + seed);
+            Path own = directory.resolve("s" + seed);
             HeapStore expected = new HeapStore();
             FileStore store = new FileStore(own, budget, 4000);
             for (int commit = 0; commit < 200; commit++) {
@@ -90,7 +90,7 @@ class FileStoreTest {
     void commitsOfAnySizeAreReadAfterACrash() {
         Random random = new Random(1);
         HeapStore expected = new HeapStore();
-        try (FileStore store = new FileStore(folder, budget, 4 << 20)) {
+        try (FileStore store = new FileStore(directory, budget, 4 << 20)) {
             for (int commit = 0; commit < 60; commit++) {
                 List<Row> rows = new ArrayList<>();
                 for (int i = 0; i <= commit % 3; i++) {
@@ -102,8 +102,8 @@ class FileStoreTest {
                 expected.apply(rows, commit + 1);
             }
         }
-        crashed(folder);
-        try (FileStore store = new FileStore(folder, budget)) {
+        crashed(directory);
+        try (FileStore store = new FileStore(directory, budget)) {
             assertThat(store.nextOffset(), is(60L));
             assertThat(content(store), is(content(expected)));
         }
@@ -112,16 +112,16 @@ class FileStoreTest {
     /** A crash may leave any beginning of the last block. */
     @Test
     void aTornCommitIsNotThere() throws IOException {
-        try (FileStore store = new FileStore(folder, budget)) {
+        try (FileStore store = new FileStore(directory, budget)) {
             store.apply(List.of(new Row(key(1), new byte[] {1})), 10);
             store.apply(List.of(new Row(key(1), new byte[] {2}), new Row(key(2), new byte[] {3})), 20);
         }
-        Path file = folder.resolve("1.rows");
+        Path file = directory.resolve("1.rows");
         byte[] whole = Files.readAllBytes(file);
         int first = 8 + 8 + 8 + 8 + 4 + 1;
         for (int length = whole.length - 1; length >= first; length--) {
             Files.write(file, Arrays.copyOf(whole, length));
-            try (FileStore store = new FileStore(folder, budget)) {
+            try (FileStore store = new FileStore(directory, budget)) {
                 assertThat(store.nextOffset(), is(10L));
                 assertThat(store.get(key(1)), is(new byte[] {1}));
                 assertThat(store.get(key(2)), nullValue());
@@ -131,17 +131,17 @@ class FileStoreTest {
 
     @Test
     void damagedFilesAreDeleted() throws IOException {
-        try (FileStore store = new FileStore(folder, budget, 100)) {
+        try (FileStore store = new FileStore(directory, budget, 100)) {
             for (int i = 0; i < 20; i++) {
                 store.apply(List.of(new Row(key(i), new byte[50])), i + 1);
             }
         }
-        Path file = folder.resolve("2.rows");
+        Path file = directory.resolve("2.rows");
         byte[] bytes = Files.readAllBytes(file);
         bytes[bytes.length - 1]++;
         Files.write(file, bytes);
-        crashed(folder);
-        try (FileStore store = new FileStore(folder, budget)) {
+        crashed(directory);
+        try (FileStore store = new FileStore(directory, budget)) {
             assertThat(store.nextOffset(), is(0L));
             assertThat(store.size(), is(0));
         }
@@ -149,12 +149,12 @@ class FileStoreTest {
 
     @Test
     void anIndexThatIsDamagedOrOfOtherFilesDoesNotCount() throws IOException {
-        try (FileStore store = new FileStore(folder, budget)) {
+        try (FileStore store = new FileStore(directory, budget)) {
             store.apply(List.of(new Row(key(1), new byte[] {1})), 10);
         }
-        Path file = folder.resolve("index");
+        Path file = directory.resolve("index");
         byte[] old = Files.readAllBytes(file);
-        try (FileStore store = new FileStore(folder, budget)) {
+        try (FileStore store = new FileStore(directory, budget)) {
             assertThat("it is gone before the rows change", Files.exists(file), is(false));
             store.apply(List.of(new Row(key(1), null), new Row(key(2), new byte[] {2})), 20);
         }
@@ -167,7 +167,7 @@ class FileStoreTest {
         }
         for (byte[] index : bad) {
             Files.write(file, index);
-            try (FileStore store = new FileStore(folder, budget)) {
+            try (FileStore store = new FileStore(directory, budget)) {
                 assertThat(store.nextOffset(), is(20L));
                 assertThat(store.get(key(1)), nullValue());
                 assertThat(store.get(key(2)), is(new byte[] {2}));
@@ -178,7 +178,7 @@ class FileStoreTest {
 
     @Test
     void aClearedStoreIsAsNew() {
-        try (FileStore store = new FileStore(folder, budget, 100)) {
+        try (FileStore store = new FileStore(directory, budget, 100)) {
             for (int i = 0; i < 20; i++) {
                 store.apply(List.of(new Row(key(i), new byte[50])), i + 1);
             }
@@ -187,7 +187,7 @@ class FileStoreTest {
             assertThat(store.get(key(1)), nullValue());
             store.apply(List.of(new Row(key(2), new byte[] {2})), 5);
         }
-        try (FileStore store = new FileStore(folder, budget)) {
+        try (FileStore store = new FileStore(directory, budget)) {
             assertThat(store.nextOffset(), is(5L));
             assertThat(store.size(), is(1));
         }
@@ -196,12 +196,12 @@ class FileStoreTest {
 
     @Test
     void filesWithoutLiveRowsGoAway() throws IOException {
-        try (FileStore store = new FileStore(folder, budget, 10_000)) {
+        try (FileStore store = new FileStore(directory, budget, 10_000)) {
             for (int i = 0; i < 5000; i++) {
                 store.apply(List.of(new Row(key(i % 10), new byte[100])), i + 1);
             }
         }
-        try (Stream<Path> files = Files.list(folder)) {
+        try (Stream<Path> files = Files.list(directory)) {
             assertThat(files.count(), lessThan(4L));
         }
     }
@@ -213,7 +213,7 @@ class FileStoreTest {
         for (int i = 0; i < 500; i++) {
             staying.add(new Row(key(i), new byte[20]));
         }
-        try (FileStore store = new FileStore(folder, budget, 10_000)) {
+        try (FileStore store = new FileStore(directory, budget, 10_000)) {
             store.apply(staying, 1);
             for (int i = 1_000; i < 51_000; i++) {
                 store.apply(List.of(new Row(key(i), new byte[20]), new Row(key(i - 10), null)), i);
@@ -221,7 +221,7 @@ class FileStoreTest {
             assertThat(store.size(), is(510));
         }
         long bytes = 0;
-        try (Stream<Path> files = Files.list(folder)) {
+        try (Stream<Path> files = Files.list(directory)) {
             for (Path file : files.toList()) {
                 bytes += Files.size(file);
             }
@@ -231,7 +231,7 @@ class FileStoreTest {
 
     @Test
     void anIndexThatIsFullSaysSo() {
-        try (FileStore store = new FileStore(folder, new MemoryBudget(40_000))) {
+        try (FileStore store = new FileStore(directory, new MemoryBudget(40_000))) {
             StoreFullException full = assertThrows(StoreFullException.class, () -> {
                 for (int i = 0; i < 10_000; i++) {
                     store.apply(List.of(new Row(key(i), new byte[1])), i + 1);
@@ -243,7 +243,7 @@ class FileStoreTest {
 
     @Test
     void scansSeeEachRowOnceWhileOthersChange() {
-        for (RowStore store : List.of(new HeapStore(), new FileStore(folder, budget))) {
+        for (RowStore store : List.of(new HeapStore(), new FileStore(directory, budget))) {
             List<Row> rows = new ArrayList<>();
             for (int i = 0; i < 5000; i++) {
                 rows.add(new Row(key(i), new byte[] {1}));
@@ -273,14 +273,14 @@ class FileStoreTest {
     /** Such as with too many open files: the others would bring back their rows at the next start. */
     @Test
     void ifAFileCannotBeOpenedNoneIsLeft() throws IOException {
-        try (FileStore store = new FileStore(folder, budget, 100)) {
+        try (FileStore store = new FileStore(directory, budget, 100)) {
             for (int i = 0; i < 20; i++) {
                 store.apply(List.of(new Row(key(i), new byte[100])), i + 1);
             }
         }
-        Files.createDirectory(folder.resolve("99.rows"));
-        new FileStore(folder, budget, 100).close();
-        try (Stream<Path> left = Files.list(folder)) {
+        Files.createDirectory(directory.resolve("99.rows"));
+        new FileStore(directory, budget, 100).close();
+        try (Stream<Path> left = Files.list(directory)) {
             assertThat(
                     left.map(file -> file.getFileName().toString()).sorted().toList(), is(List.of("1.rows", "index")));
         }

@@ -51,10 +51,10 @@ class ClusterRowsTest {
     void start() throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/", exchange -> {
-            byte[] answer = KNOWN.getBytes(StandardCharsets.UTF_8);
+            byte[] response = KNOWN.getBytes(StandardCharsets.UTF_8);
             exchange.getResponseHeaders().add("Content-Type", "application/json");
-            exchange.sendResponseHeaders(200, answer.length);
-            exchange.getResponseBody().write(answer);
+            exchange.sendResponseHeaders(200, response.length);
+            exchange.getResponseBody().write(response);
             exchange.close();
         });
         server.start();
@@ -69,7 +69,7 @@ class ClusterRowsTest {
 
     private void turn(TaskWatch watch) {
         Task task = new Task(plan, 0, 1, Map.of(), rows, new TimeSettings(0, 0), TaskEnvironment.NONE);
-        watch.turn(task, rows, Map::of);
+        watch.update(task, rows, Map::of);
     }
 
     private CompletableFuture<byte[]> find() {
@@ -83,7 +83,7 @@ class ClusterRowsTest {
     void aTaskThatHasNoRowSaysSo() throws Exception {
         try (TaskWatch watch = member.begin(0)) {
             turn(watch);
-            watch.running(() -> turn(watch));
+            watch.markRunning(() -> turn(watch));
             assertThat(find().get(), nullValue());
         }
     }
@@ -94,7 +94,7 @@ class ClusterRowsTest {
         try (TaskWatch watch = member.begin(0)) {
             turn(watch);
             CompletableFuture<Void> asked = new CompletableFuture<>();
-            watch.running(() -> asked.complete(null));
+            watch.markRunning(() -> asked.complete(null));
             found = find();
             asked.get(60, TimeUnit.SECONDS);
         }

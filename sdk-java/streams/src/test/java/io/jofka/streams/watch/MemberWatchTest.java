@@ -27,7 +27,7 @@ class MemberWatchTest {
                 topology.plan(), 0, 1, Map.of("clicks", 1), rows, new TimeSettings(0, 0), TaskEnvironment.NONE);
         MemberWatch member = new MemberWatch();
         try (TaskWatch watch = member.begin(0)) {
-            watch.turn(task, rows, Map::of);
+            watch.update(task, rows, Map::of);
             byte[] text = {'a'};
             task.add(new ConsumerRecord<>("clicks", 0, 0, 0, text, text, List.of()));
             task.run(0, 1_000);

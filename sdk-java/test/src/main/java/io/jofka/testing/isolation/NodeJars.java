@@ -20,14 +20,14 @@ import java.util.zip.ZipFile;
  * opened, so that nothing remains however the JVM ends. Immutable.
  */
 final class NodeJars {
-    private static final String FOLDER = "/META-INF/jofka-node/";
+    private static final String DIRECTORY = "/META-INF/jofka-node/";
     private static final String MAIN = "jofka-node.jar";
 
     /** The jars that have files in a folder, in the order of the class path. */
-    private final Map<String, List<JarFile>> byFolder = new HashMap<>();
+    private final Map<String, List<JarFile>> byDirectory = new HashMap<>();
 
     NodeJars() throws IOException {
-        URL resource = NodeJars.class.getResource(FOLDER + MAIN);
+        URL resource = NodeJars.class.getResource(DIRECTORY + MAIN);
         if (resource == null) {
             throw new FileNotFoundException("jofka-test was built without the node; build it with mvn package");
         }
@@ -36,7 +36,7 @@ final class NodeJars {
                 .getMainAttributes()
                 .getValue(Attributes.Name.CLASS_PATH)
                 .split(" ", -1)) {
-            URL library = NodeJars.class.getResource(FOLDER + name);
+            URL library = NodeJars.class.getResource(DIRECTORY + name);
             // the build leaves out the libraries that only the node's own process needs
             if (library != null) {
                 add(library);
@@ -47,9 +47,10 @@ final class NodeJars {
     private JarFile add(URL resource) throws IOException {
         JarFile jar = open(resource);
         jar.versionedStream()
-                .map(entry -> folder(entry.getName()))
+                .map(entry -> directory(entry.getName()))
                 .distinct()
-                .forEach(folder -> byFolder.computeIfAbsent(folder, key -> new ArrayList<>(1))
+                .forEach(directory -> byDirectory
+                        .computeIfAbsent(directory, key -> new ArrayList<>(1))
                         .add(jar));
         return jar;
     }
@@ -68,13 +69,13 @@ final class NodeJars {
         }
     }
 
-    private static String folder(String name) {
+    private static String directory(String name) {
         return name.substring(0, name.lastIndexOf('/') + 1);
     }
 
     /** The jars that have this file, in the order of the class path. */
     List<JarFile> containing(String name) {
-        return byFolder.getOrDefault(folder(name), List.of()).stream()
+        return byDirectory.getOrDefault(directory(name), List.of()).stream()
                 .filter(jar -> jar.getEntry(name) != null)
                 .toList();
     }

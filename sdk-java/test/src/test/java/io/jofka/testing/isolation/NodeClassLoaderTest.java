@@ -18,7 +18,7 @@ class NodeClassLoaderTest {
     }
 
     @Test
-    void anOldJavaIsRefused() {
+    void anOldJavaIsRejected() {
         assertThat(
                 assertThrows(IllegalStateException.class, () -> NodeClassLoader.requireJava(21))
                         .getMessage(),

@@ -144,11 +144,11 @@ record AclHandlers(AccessAdmin admin, MetadataImages images, KafkaLimits limits)
             }
         }
         return new HandlerReply.Later(admin.createAcls(acls, limits.adminTimeoutMs())
-                .thenApply(answer -> {
+                .thenApply(response -> {
                     for (int i = 0; i < asked.size(); i++) {
                         AclCreationResult result = asked.get(i);
                         AdminHandling.report(
-                                answer.outcomes().get(i),
+                                response.outcomes().get(i),
                                 _ -> {},
                                 (error, detail) ->
                                         result.setErrorCode(error.code()).setErrorMessage(detail));
@@ -197,14 +197,14 @@ record AclHandlers(AccessAdmin admin, MetadataImages images, KafkaLimits limits)
             }
         }
         return new HandlerReply.Later(admin.deleteAcls(filters, false, limits.adminTimeoutMs())
-                .thenApply(answer -> {
+                .thenApply(response -> {
                     // as in Kafka, an ACL is listed for each filter that matches it, not only for the first
                     List<AclRule> deleted = new ArrayList<>();
                     for (int i = 0; i < asked.size(); i++) {
                         DeleteAclsFilterResult result = asked.get(i);
                         AclFilter filter = filters.get(i);
                         AdminHandling.report(
-                                answer.outcomes().get(i),
+                                response.outcomes().get(i),
                                 acls -> {
                                     deleted.addAll(acls);
                                     deleted.stream()

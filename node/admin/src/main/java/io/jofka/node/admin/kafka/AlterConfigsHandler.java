@@ -28,10 +28,10 @@ record AlterConfigsHandler(IncrementalAlterConfigsHandler incremental, MetadataI
         ClusterImage image = images.current();
         IncrementalAlterConfigsRequestData changes =
                 new IncrementalAlterConfigsRequestData().setValidateOnly(request.validateOnly());
-        List<AlterConfigsResourceResponse> refused = new ArrayList<>();
+        List<AlterConfigsResourceResponse> rejected = new ArrayList<>();
         for (var resource : request.resources()) {
             if (resource.resourceType() == ConfigResource.Type.BROKER_LOGGER.id()) {
-                refused.add(new AlterConfigsResourceResponse()
+                rejected.add(new AlterConfigsResourceResponse()
                         .setResourceType(resource.resourceType())
                         .setResourceName(resource.resourceName())
                         .setErrorCode(Errors.INVALID_REQUEST.code())
@@ -41,7 +41,7 @@ record AlterConfigsHandler(IncrementalAlterConfigsHandler incremental, MetadataI
             AlterConfigsResource change = new AlterConfigsResource()
                     .setResourceType(resource.resourceType())
                     .setResourceName(resource.resourceName());
-            Set<String> rest = new HashSet<>(known(image, resource.resourceType(), resource.resourceName())
+            Set<String> rest = new HashSet<>(currentConfigs(image, resource.resourceType(), resource.resourceName())
                     .keySet());
             for (var config : resource.configs()) {
                 rest.remove(config.name());
@@ -51,7 +51,7 @@ record AlterConfigsHandler(IncrementalAlterConfigsHandler incremental, MetadataI
             changes.resources().add(change);
         }
         return new HandlerReply.Later(
-                incremental.alter(changes, call).thenApply(done -> new HandlerReply.Now(answer(done, refused))));
+                incremental.alter(changes, call).thenApply(done -> new HandlerReply.Now(response(done, rejected))));
     }
 
     private static AlterableConfig operation(OpType type, String name) {
@@ -59,7 +59,7 @@ record AlterConfigsHandler(IncrementalAlterConfigsHandler incremental, MetadataI
     }
 
     /** The current settings. */
-    private static Map<String, String> known(ClusterImage image, byte type, String name) {
+    private static Map<String, String> currentConfigs(ClusterImage image, byte type, String name) {
         return switch (ConfigResource.Type.forId(type)) {
             case TOPIC -> image.topic(name).map(TopicImage::configs).orElse(Map.of());
             case BROKER -> image.nodeConfigs(name);
@@ -69,10 +69,10 @@ record AlterConfigsHandler(IncrementalAlterConfigsHandler incremental, MetadataI
         };
     }
 
-    private static AlterConfigsResponseData answer(
-            IncrementalAlterConfigsResponseData done, List<AlterConfigsResourceResponse> refused) {
+    private static AlterConfigsResponseData response(
+            IncrementalAlterConfigsResponseData done, List<AlterConfigsResourceResponse> rejected) {
         AlterConfigsResponseData response = new AlterConfigsResponseData();
-        response.responses().addAll(refused);
+        response.responses().addAll(rejected);
         done.responses()
                 .forEach(one -> response.responses()
                         .add(new AlterConfigsResourceResponse()

@@ -3,7 +3,7 @@ package io.jofka.node.admin.kafka;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.controller.ClusterAdmin;
 import io.jofka.node.controller.ClusterAdmin.Move;
-import io.jofka.node.controller.ClusterAdmin.Place;
+import io.jofka.node.controller.ClusterAdmin.PartitionRef;
 import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.kafka.HandlerReply;
 import io.jofka.node.kafka.KafkaLimits;
@@ -41,10 +41,10 @@ record AlterPartitionReassignmentsHandler(ClusterAdmin cluster, MetadataImages i
                         .setErrorMessage(null);
                 results.partitions().add(result);
                 Move move = new Move(
-                        new Place(topic.name(), partition.partitionIndex()),
+                        new PartitionRef(topic.name(), partition.partitionIndex()),
                         Optional.ofNullable(partition.replicas()).map(List::copyOf));
                 if (!request.allowReplicationFactorChange() && changesFactor(move)) {
-                    refuse(move, result);
+                    reject(move, result);
                 } else {
                     moves.computeIfAbsent(move, _ -> new ArrayList<>()).add(result);
                 }
@@ -65,8 +65,8 @@ record AlterPartitionReassignmentsHandler(ClusterAdmin cluster, MetadataImages i
                 }));
     }
 
-    /** Kafka names an unknown node before the replication factor. */
-    private void refuse(Move move, ReassignablePartitionResponse result) {
+    /** As in Kafka, an unknown node is reported in preference to a changed replication factor. */
+    private void reject(Move move, ReassignablePartitionResponse result) {
         move.target().orElseThrow().stream()
                 .filter(node -> images.current().node(node).isEmpty())
                 .findFirst()
@@ -80,14 +80,14 @@ record AlterPartitionReassignmentsHandler(ClusterAdmin cluster, MetadataImages i
     private boolean changesFactor(Move move) {
         return move.target().isPresent()
                 && images.current()
-                        .topic(move.place().topic())
-                        .flatMap(topic -> topic.partition(move.place().partition()))
-                        .filter(partition ->
-                                settled(partition) != move.target().get().size())
+                        .topic(move.partitionRef().topic())
+                        .flatMap(topic -> topic.partition(move.partitionRef().partition()))
+                        .filter(partition -> originalReplicaCount(partition)
+                                != move.target().get().size())
                         .isPresent();
     }
 
-    private static int settled(PartitionImage partition) {
+    private static int originalReplicaCount(PartitionImage partition) {
         return partition.replicas().size() - partition.adding().size();
     }
 }

@@ -35,20 +35,20 @@ final class BrokerLoggers {
         for (String logger : Collections.list(LogManager.getLogManager().getLoggerNames())) {
             String name = logger;
             while (!name.isEmpty() && !levels.containsKey(name)) {
-                levels.put(name, word(level(name)));
-                name = above(name);
+                levels.put(name, kafkaLevelName(level(name)));
+                name = parentName(name);
             }
         }
-        levels.put(ROOT, word(level("")));
+        levels.put(ROOT, kafkaLevelName(level("")));
         return levels;
     }
 
-    private static String above(String name) {
+    private static String parentName(String name) {
         return name.substring(0, Math.max(0, name.lastIndexOf('.')));
     }
 
     private static Level level(String name) {
-        for (String one = name; ; one = above(one)) {
+        for (String one = name; ; one = parentName(one)) {
             Level own = Logger.getLogger(one).getLevel();
             if (own != null || one.isEmpty()) {
                 return own == null ? Level.INFO : own;
@@ -56,7 +56,7 @@ final class BrokerLoggers {
         }
     }
 
-    private static String word(Level level) {
+    private static String kafkaLevelName(Level level) {
         int value = level.intValue();
         if (value == Level.OFF.intValue()) {
             return "OFF";

@@ -15,7 +15,7 @@ final class ConfigAccess {
     private ConfigAccess() {}
 
     /** The error if the client may not; configurations of nodes and client metrics belong to the cluster. */
-    static Optional<Errors> refusal(RequestContext call, byte type, String name) {
+    static Optional<Errors> rejection(RequestContext call, byte type, String name) {
         ResourceType resource = switch (ConfigResource.Type.forId(type)) {
             case TOPIC -> ResourceType.TOPIC;
             case GROUP -> ResourceType.GROUP;
@@ -25,7 +25,7 @@ final class ConfigAccess {
         return permitted ? Optional.empty() : Optional.of(AccessDenied.error(resource));
     }
 
-    static boolean mayAll(RequestContext call, AclOperation operation, Stream<String> topics) {
+    static boolean permitsAll(RequestContext call, AclOperation operation, Stream<String> topics) {
         return topics.allMatch(
                 topic -> call.client().access().mayDo(operation, new Resource(ResourceType.TOPIC, topic)));
     }

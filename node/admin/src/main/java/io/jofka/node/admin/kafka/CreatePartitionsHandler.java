@@ -4,12 +4,12 @@ import io.jofka.node.access.ResourceType;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.controller.TopicAdmin;
-import io.jofka.node.controller.TopicAdmin.Grown;
+import io.jofka.node.controller.TopicAdmin.ExpandedTopic;
 import io.jofka.node.kafka.HandlerReply;
 import io.jofka.node.kafka.KafkaLimits;
 import io.jofka.node.kafka.RequestContext;
 import io.jofka.node.kafka.handler.AdminHandling;
-import io.jofka.node.metadata.MetadataCommand.Growth;
+import io.jofka.node.metadata.MetadataCommand.PartitionIncrease;
 import io.jofka.node.metadata.MetadataLimits;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 record CreatePartitionsHandler(TopicAdmin topics, MetadataImages images, KafkaLimits limits) {
     HandlerReply handle(CreatePartitionsRequestData request, RequestContext call) {
         CreatePartitionsResponseData response = new CreatePartitionsResponseData();
-        List<Growth> growths = new ArrayList<>();
+        List<PartitionIncrease> growths = new ArrayList<>();
         Set<String> names = new HashSet<>();
         Set<String> repeated = new HashSet<>();
         request.topics().stream()
@@ -51,7 +51,7 @@ record CreatePartitionsHandler(TopicAdmin topics, MetadataImages images, KafkaLi
             } else {
                 List<CreatePartitionsAssignment> assignments =
                         topic.assignments() == null ? List.of() : topic.assignments();
-                growths.add(new Growth(
+                growths.add(new PartitionIncrease(
                         topic.name(),
                         topic.count(),
                         assignments.stream()
@@ -69,15 +69,15 @@ record CreatePartitionsHandler(TopicAdmin topics, MetadataImages images, KafkaLi
         return new HandlerReply.Later(topics.createPartitions(growths, request.validateOnly(), timeoutMs)
                 .thenApply(grown -> {
                     for (int i = 0; i < growths.size() && !request.validateOnly(); i++) {
-                        if (grown.outcomes().get(i) instanceof Outcome.Ok<Grown>(Grown done)) {
+                        if (grown.outcomes().get(i) instanceof Outcome.Ok<ExpandedTopic>(ExpandedTopic done)) {
                             call.changedPartitions(done.totalPartitions() - before.get(i));
                         }
                     }
-                    return answer(response, growths, grown.outcomes());
+                    return response(response, growths, grown.outcomes());
                 }));
     }
 
-    /** The controller would take an empty list for none. */
+    /** Detects an empty assignment list, which the controller would treat as a request for automatic placement. */
     private boolean assignsNothing(CreatePartitionsTopic topic) {
         return topic.assignments() != null
                 && topic.assignments().isEmpty()
@@ -87,8 +87,10 @@ record CreatePartitionsHandler(TopicAdmin topics, MetadataImages images, KafkaLi
                         .isPresent();
     }
 
-    private static HandlerReply answer(
-            CreatePartitionsResponseData response, List<Growth> growths, List<Outcome<Grown>> outcomes) {
+    private static HandlerReply response(
+            CreatePartitionsResponseData response,
+            List<PartitionIncrease> growths,
+            List<Outcome<ExpandedTopic>> outcomes) {
         for (int i = 0; i < growths.size(); i++) {
             String name = growths.get(i).topic();
             boolean tooMany =

@@ -36,25 +36,25 @@ record CreateTopicsHandler(MetadataServices metadata, KafkaLimits limits, KafkaC
         CreateTopicsResponseData response = new CreateTopicsResponseData();
         List<TopicSpec> specs = new ArrayList<>();
         Set<String> names = new HashSet<>();
-        Set<String> refused = new HashSet<>();
+        Set<String> rejected = new HashSet<>();
         request.topics().stream()
                 .map(CreatableTopic::name)
                 .filter(name -> !names.add(name))
-                .forEach(refused::add);
-        refused.forEach(name -> refuse(response, name, Errors.INVALID_REQUEST, "the topic is named more than once"));
+                .forEach(rejected::add);
+        rejected.forEach(name -> reject(response, name, Errors.INVALID_REQUEST, "the topic is named more than once"));
         for (CreatableTopic topic : request.topics()) {
-            if (refused.contains(topic.name())) {
+            if (rejected.contains(topic.name())) {
                 continue;
             }
-            Optional<ItemRefusal> problem =
+            Optional<ItemRejection> problem =
                     problem(topic).map(found -> nameProblem(topic.name()).orElse(found));
             if (!call.permits(ResourceType.TOPIC, topic.name())) {
                 Errors error = Errors.TOPIC_AUTHORIZATION_FAILED;
-                refuse(response, topic.name(), error, error.message());
+                reject(response, topic.name(), error, error.message());
             } else if (problem.isEmpty()) {
                 specs.add(spec(topic));
             } else {
-                refuse(
+                reject(
                         response,
                         topic.name(),
                         problem.get().error(),
@@ -64,13 +64,13 @@ record CreateTopicsHandler(MetadataServices metadata, KafkaLimits limits, KafkaC
         int timeoutMs = AdminHandling.timeout(request.timeoutMs(), limits.adminTimeoutMs());
         return new HandlerReply.Later(metadata.topics()
                 .createTopics(specs, request.validateOnly(), timeoutMs)
-                .thenApply(made -> answer(response, specs, made.outcomes(), call, request.validateOnly())));
+                .thenApply(made -> response(response, specs, made.outcomes(), call, request.validateOnly())));
     }
 
     /** In the order of Kafka's checks. */
-    private Optional<ItemRefusal> problem(CreatableTopic topic) {
+    private Optional<ItemRejection> problem(CreatableTopic topic) {
         if (topic.name().equals(Topic.CLUSTER_METADATA_TOPIC_NAME)) {
-            return ItemRefusal.of(Errors.INVALID_REQUEST, "the name is reserved for the metadata log");
+            return ItemRejection.of(Errors.INVALID_REQUEST, "the name is reserved for the metadata log");
         }
         Map<String, Optional<String>> last = new TreeMap<>();
         topic.configs().forEach(config -> last.put(config.name(), Optional.ofNullable(config.value())));
@@ -83,30 +83,31 @@ record CreateTopicsHandler(MetadataServices metadata, KafkaLimits limits, KafkaC
                             config.getValue().get(),
                             Map.of());
             if (problem.isPresent()) {
-                return ItemRefusal.of(Errors.INVALID_CONFIG, problem.get());
+                return ItemRejection.of(Errors.INVALID_CONFIG, problem.get());
             }
         }
         if (topic.assignments().isEmpty()) {
             return topic.replicationFactor() == 0 || topic.replicationFactor() < UNSET
-                    ? ItemRefusal.of(Errors.INVALID_REPLICATION_FACTOR, "the replication factor must be above 0, or -1")
+                    ? ItemRejection.of(
+                            Errors.INVALID_REPLICATION_FACTOR, "the replication factor must be above 0, or -1")
                     : Optional.empty();
         }
         if (topic.numPartitions() != UNSET || topic.replicationFactor() != UNSET) {
-            return ItemRefusal.of(
+            return ItemRejection.of(
                     Errors.INVALID_REQUEST,
                     "the number of partitions and the replication factor must be -1 if an assignment is given");
         }
         Set<Integer> assigned = new HashSet<>();
         return topic.assignments().stream().allMatch(assignment -> assigned.add(assignment.partitionIndex()))
                 ? Optional.empty()
-                : ItemRefusal.of(Errors.INVALID_REPLICA_ASSIGNMENT, "a partition is assigned more than once");
+                : ItemRejection.of(Errors.INVALID_REPLICA_ASSIGNMENT, "a partition is assigned more than once");
     }
 
-    /** Comes before all other faults. For a topic without those, the controller checks the name. */
-    private Optional<ItemRefusal> nameProblem(String name) {
+    /** An invalid or existing name takes precedence over other errors. If there are none, the controller checks the name. */
+    private Optional<ItemRejection> nameProblem(String name) {
         return metadata.images().current().topic(name).isPresent()
-                ? ItemRefusal.of(Errors.TOPIC_ALREADY_EXISTS, "Topic '" + name + "' already exists")
-                : TopicNames.problem(name).map(problem -> new ItemRefusal(Errors.INVALID_TOPIC_EXCEPTION, problem));
+                ? ItemRejection.of(Errors.TOPIC_ALREADY_EXISTS, "Topic '" + name + "' already exists")
+                : TopicNames.problem(name).map(problem -> new ItemRejection(Errors.INVALID_TOPIC_EXCEPTION, problem));
     }
 
     private static TopicSpec spec(CreatableTopic topic) {
@@ -117,7 +118,7 @@ record CreateTopicsHandler(MetadataServices metadata, KafkaLimits limits, KafkaC
         return new TopicSpec(topic.name(), topic.numPartitions(), topic.replicationFactor(), assignment, configs);
     }
 
-    private HandlerReply answer(
+    private HandlerReply response(
             CreateTopicsResponseData response,
             List<TopicSpec> specs,
             List<Outcome<CreatedTopic>> outcomes,
@@ -136,7 +137,7 @@ record CreateTopicsHandler(MetadataServices metadata, KafkaLimits limits, KafkaC
                         }
                     },
                     (error, message) ->
-                            refuse(response, name, error == Errors.INVALID_PARTITIONS ? ofCount : error, message));
+                            reject(response, name, error == Errors.INVALID_PARTITIONS ? ofCount : error, message));
         }
         return new HandlerReply.Now(response);
     }
@@ -146,7 +147,7 @@ record CreateTopicsHandler(MetadataServices metadata, KafkaLimits limits, KafkaC
                 .setName(created.name())
                 .setTopicId(TopicIds.of(created.id()))
                 .setErrorMessage(null);
-        if (!call.client().access().shows(ApiKeys.DESCRIBE_CONFIGS, ResourceType.TOPIC, created.name())) {
+        if (!call.client().access().isVisible(ApiKeys.DESCRIBE_CONFIGS, ResourceType.TOPIC, created.name())) {
             return result.setTopicConfigErrorCode(Errors.TOPIC_AUTHORIZATION_FAILED.code());
         }
         result.setNumPartitions(created.partitions()).setReplicationFactor((short) created.replicationFactor());
@@ -160,7 +161,7 @@ record CreateTopicsHandler(MetadataServices metadata, KafkaLimits limits, KafkaC
         return result;
     }
 
-    private static void refuse(CreateTopicsResponseData response, String name, Errors error, String message) {
+    private static void reject(CreateTopicsResponseData response, String name, Errors error, String message) {
         response.topics()
                 .add(new CreatableTopicResult()
                         .setName(name)

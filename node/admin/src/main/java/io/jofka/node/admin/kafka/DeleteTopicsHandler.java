@@ -38,13 +38,13 @@ final class DeleteTopicsHandler {
     private final TopicAdmin topics;
     private final MetadataImages images;
     private final KafkaLimits limits;
-    private final Optional<String> deletionRefusal;
+    private final Optional<String> deletionRejection;
 
     DeleteTopicsHandler(MetadataServices metadata, KafkaLimits limits) {
         this.topics = metadata.topics();
         this.images = metadata.images();
         this.limits = limits;
-        this.deletionRefusal = metadata.configs().deletionRefusal();
+        this.deletionRejection = metadata.configs().deletionRejection();
     }
 
     HandlerReply handle(DeleteTopicsRequestData request, RequestContext call) {
@@ -54,11 +54,11 @@ final class DeleteTopicsHandler {
                 : request.topicNames().stream()
                         .map(name -> new DeleteTopicState().setName(name))
                         .toList();
-        if (deletionRefusal.isPresent()) {
-            asked.forEach(state -> refuse(response, state, disabled(call), deletionRefusal.get()));
+        if (deletionRejection.isPresent()) {
+            asked.forEach(state -> reject(response, state, disabled(call), deletionRejection.get()));
             return new HandlerReply.Now(response);
         }
-        List<DeleteTopicState> states = permitted(namedOnce(asked, response), call, response);
+        List<DeleteTopicState> states = filterAuthorized(rejectDuplicates(asked, response), call, response);
         List<Integer> partitions = states.stream()
                 .map(state ->
                         topic(state).map(topic -> topic.partitions().size()).orElse(0))
@@ -77,16 +77,16 @@ final class DeleteTopicsHandler {
                             call.changedPartitions(partitions.get(i));
                         }
                     }
-                    return answer(response, states, gone.outcomes(), call);
+                    return response(response, states, gone.outcomes(), call);
                 }));
     }
 
     /** Refuses entries that do not name one topic in one way, and topics that are named more than once. */
-    private List<DeleteTopicState> namedOnce(List<DeleteTopicState> asked, DeleteTopicsResponseData response) {
+    private List<DeleteTopicState> rejectDuplicates(List<DeleteTopicState> asked, DeleteTopicsResponseData response) {
         Map<Object, List<DeleteTopicState>> byTopic = new LinkedHashMap<>();
         for (DeleteTopicState state : asked) {
             if ((state.name() == null) == state.topicId().equals(Uuid.ZERO_UUID)) {
-                refuse(response, state, Errors.INVALID_REQUEST, "specify either the topic name or the topic id");
+                reject(response, state, Errors.INVALID_REQUEST, "specify either the topic name or the topic id");
             } else {
                 Object topic = state.name() == null ? state.topicId() : state.name();
                 byTopic.computeIfAbsent(topic, _ -> new ArrayList<>()).add(state);
@@ -99,7 +99,7 @@ final class DeleteTopicsHandler {
             Optional<Uuid> alsoById = topic.map(found -> TopicIds.of(found.id()))
                     .filter(id -> state.name() != null && byTopic.containsKey(id));
             if (same.size() > 1) {
-                refuse(response, state, Errors.INVALID_REQUEST, NAMED_TWICE);
+                reject(response, state, Errors.INVALID_REQUEST, NAMED_TWICE);
             } else if (alsoById.isPresent()) {
                 once.add(state.duplicate().setTopicId(alsoById.get()));
             } else if (state.name() != null
@@ -111,7 +111,7 @@ final class DeleteTopicsHandler {
     }
 
     /** Also refuses topics that were given by both name and id: the answer tells the id only to who may delete them. */
-    private List<DeleteTopicState> permitted(
+    private List<DeleteTopicState> filterAuthorized(
             List<DeleteTopicState> states, RequestContext call, DeleteTopicsResponseData response) {
         List<DeleteTopicState> permitted = new ArrayList<>();
         for (DeleteTopicState state : states) {
@@ -119,13 +119,13 @@ final class DeleteTopicsHandler {
                     Optional.ofNullable(state.name()).or(() -> topic(state).map(TopicImage::name));
             if (name.isEmpty() && !call.client().access().mayDo(AclOperation.DELETE, Resource.CLUSTER)) {
                 // the controller may know the id already, and would delete the topic without a check
-                refuse(response, state, Errors.UNKNOWN_TOPIC_ID, Errors.UNKNOWN_TOPIC_ID.message());
+                reject(response, state, Errors.UNKNOWN_TOPIC_ID, Errors.UNKNOWN_TOPIC_ID.message());
             } else if (name.isPresent() && !call.permits(ResourceType.TOPIC, name.get())) {
                 Errors error = Errors.TOPIC_AUTHORIZATION_FAILED;
                 Uuid id = state.name() == null ? state.topicId() : Uuid.ZERO_UUID;
                 response.responses().add(result(state.name(), id, error, error.message()));
             } else if (state.name() != null && !state.topicId().equals(Uuid.ZERO_UUID)) {
-                refuse(response, state, Errors.INVALID_REQUEST, NAMED_TWICE);
+                reject(response, state, Errors.INVALID_REQUEST, NAMED_TWICE);
             } else {
                 permitted.add(state);
             }
@@ -142,7 +142,7 @@ final class DeleteTopicsHandler {
         return call.version() < FIRST_VERSION_WITH_DISABLED ? Errors.INVALID_REQUEST : Errors.TOPIC_DELETION_DISABLED;
     }
 
-    private static HandlerReply answer(
+    private static HandlerReply response(
             DeleteTopicsResponseData response,
             List<DeleteTopicState> states,
             List<Outcome<RemovedTopic>> outcomes,
@@ -153,13 +153,13 @@ final class DeleteTopicsHandler {
                     outcomes.get(i),
                     deleted -> response.responses()
                             .add(result(deleted.name(), TopicIds.of(deleted.id()), Errors.NONE, null)),
-                    (error, message) -> refuse(
+                    (error, message) -> reject(
                             response, state, error == Errors.POLICY_VIOLATION ? disabled(call) : error, message));
         }
         return new HandlerReply.Now(response);
     }
 
-    private static void refuse(
+    private static void reject(
             DeleteTopicsResponseData response, DeleteTopicState state, Errors error, String message) {
         response.responses().add(result(state.name(), state.topicId(), error, message));
     }

@@ -53,7 +53,7 @@ record DescribeConfigsHandler(KafkaConfigs configs, MetadataImages images, Kafka
                 .noneMatch(
                         resource -> ConfigResource.Type.forId(resource.resourceType()) == ConfigResource.Type.UNKNOWN);
         for (DescribeConfigsResource resource : request.resources()) {
-            Described described = ConfigAccess.refusal(call, resource.resourceType(), resource.resourceName())
+            Described described = ConfigAccess.rejection(call, resource.resourceType(), resource.resourceName())
                     .map(error -> Described.failed(error, error.message()))
                     .orElseGet(() -> valid ? describe(resource) : UNKNOWN_TYPE);
             DescribeConfigsResult result = new DescribeConfigsResult()
@@ -66,7 +66,7 @@ record DescribeConfigsHandler(KafkaConfigs configs, MetadataImages images, Kafka
                     .map(HashSet::new);
             for (DescribeConfigsResourceResult config : described.configs()) {
                 if (wanted.isEmpty() || wanted.get().contains(config.name())) {
-                    result.configs().add(asked(config, request));
+                    result.configs().add(stripUnrequested(config, request));
                 }
             }
             response.results().add(result);
@@ -74,7 +74,7 @@ record DescribeConfigsHandler(KafkaConfigs configs, MetadataImages images, Kafka
         return new HandlerReply.Now(response);
     }
 
-    private static DescribeConfigsResourceResult asked(
+    private static DescribeConfigsResourceResult stripUnrequested(
             DescribeConfigsResourceResult config, DescribeConfigsRequestData request) {
         if (!request.includeSynonyms()) {
             config.setSynonyms(List.of());
@@ -120,8 +120,8 @@ record DescribeConfigsHandler(KafkaConfigs configs, MetadataImages images, Kafka
                             .toList(),
                     ConfigEntries::ofCluster);
         }
-        if (!isThis(name)) {
-            return another(name);
+        if (!isLocalNode(name)) {
+            return wrongNodeError(name);
         }
         Map<String, DescribeConfigsResourceResult> all = new LinkedHashMap<>();
         configs.ofNode(Integer.toString(node.nodeId()))
@@ -159,7 +159,7 @@ record DescribeConfigsHandler(KafkaConfigs configs, MetadataImages images, Kafka
     }
 
     private Described loggers(String name) {
-        return isThis(name)
+        return isLocalNode(name)
                 ? new Described(
                         Errors.NONE,
                         "",
@@ -169,14 +169,14 @@ record DescribeConfigsHandler(KafkaConfigs configs, MetadataImages images, Kafka
                                         .setValue(logger.getValue())
                                         .setConfigSource(ConfigSource.DYNAMIC_BROKER_LOGGER_CONFIG.id()))
                                 .toList())
-                : another(name);
+                : wrongNodeError(name);
     }
 
-    private boolean isThis(String name) {
+    private boolean isLocalNode(String name) {
         return name.matches("\\+?0*" + node.nodeId());
     }
 
-    private Described another(String name) {
+    private Described wrongNodeError(String name) {
         return Described.failed(
                 Errors.INVALID_REQUEST,
                 name.isEmpty()

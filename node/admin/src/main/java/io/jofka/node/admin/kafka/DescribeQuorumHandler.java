@@ -41,7 +41,7 @@ record DescribeQuorumHandler(QuorumAdmin quorum, MetadataImages images, Clock cl
         if (!known) {
             return new HandlerReply.Now(unknown(request));
         }
-        return new HandlerReply.Later(quorum.quorum().thenApply(seen -> answer(seen, call.version())));
+        return new HandlerReply.Later(quorum.quorum().thenApply(seen -> response(seen, call.version())));
     }
 
     /** Only the single partition of the metadata log has a quorum. */
@@ -59,7 +59,7 @@ record DescribeQuorumHandler(QuorumAdmin quorum, MetadataImages images, Clock cl
         return response;
     }
 
-    private HandlerReply answer(Quorum seen, short version) {
+    private HandlerReply response(Quorum seen, short version) {
         boolean withDirectories = version >= DIRECTORIES;
         long now = clock.wallMs();
         PartitionData partition = new PartitionData()
@@ -86,11 +86,11 @@ record DescribeQuorumHandler(QuorumAdmin quorum, MetadataImages images, Clock cl
                 .setReplicaId(voter.nodeId())
                 .setReplicaDirectoryId(withDirectory ? directory(voter.directoryId()) : Uuid.ZERO_UUID)
                 .setLogEndOffset(voter.logEndOffset())
-                .setLastFetchTimestamp(then(voter.lastFetchMsAgo(), nowMs))
-                .setLastCaughtUpTimestamp(then(voter.lastCaughtUpMsAgo(), nowMs));
+                .setLastFetchTimestamp(toTimestampMs(voter.lastFetchMsAgo(), nowMs))
+                .setLastCaughtUpTimestamp(toTimestampMs(voter.lastCaughtUpMsAgo(), nowMs));
     }
 
-    private static long then(long msAgo, long nowMs) {
+    private static long toTimestampMs(long msAgo, long nowMs) {
         return msAgo < 0 ? -1 : nowMs - msAgo;
     }
 

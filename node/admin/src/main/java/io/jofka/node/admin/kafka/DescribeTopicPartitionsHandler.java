@@ -39,18 +39,18 @@ record DescribeTopicPartitionsHandler(MetadataImages images) {
         if (all) {
             image.topics().stream()
                     .map(TopicImage::name)
-                    .filter(name -> call.shows(ResourceType.TOPIC, name))
+                    .filter(name -> call.isVisible(ResourceType.TOPIC, name))
                     .forEach(names::add);
         } else {
             request.topics().stream().map(TopicRequest::name).forEach(names::add);
         }
         if (fromPartition < 0 || (cursor != null && !all && !names.contains(fromTopic))) {
-            request.topics().forEach(topic -> response.topics().add(refused(topic.name(), Errors.INVALID_REQUEST)));
+            request.topics().forEach(topic -> response.topics().add(rejected(topic.name(), Errors.INVALID_REQUEST)));
             return new HandlerReply.Now(response);
         }
-        int room = Math.clamp(request.responsePartitionLimit(), 1, MAX_PARTITIONS);
+        int remainingPartitions = Math.clamp(request.responsePartitionLimit(), 1, MAX_PARTITIONS);
         for (String name : names.tailSet(fromTopic)) {
-            if (room == 0) {
+            if (remainingPartitions == 0) {
                 response.setNextCursor(new Cursor().setTopicName(name).setPartitionIndex(0));
                 break;
             }
@@ -59,16 +59,16 @@ record DescribeTopicPartitionsHandler(MetadataImages images) {
             boolean permitted = all || call.permits(ResourceType.TOPIC, name);
             if (topic.isEmpty() || !permitted) {
                 response.topics()
-                        .add(permitted ? unknown(name, call) : refused(name, Errors.TOPIC_AUTHORIZATION_FAILED));
+                        .add(permitted ? unknown(name, call) : rejected(name, Errors.TOPIC_AUTHORIZATION_FAILED));
                 continue;
             }
             List<PartitionImage> partitions = topic.get().partitions();
             int start = Math.min(first, partitions.size());
-            int end = Math.min(partitions.size(), start + room);
+            int end = Math.min(partitions.size(), start + remainingPartitions);
             response.topics()
                     .add(describe(endpoints, topic.get(), start, end)
                             .setTopicAuthorizedOperations(AuthorizedOperations.ofTopic(true, call, name)));
-            room -= end - start;
+            remainingPartitions -= end - start;
             if (end < partitions.size()) {
                 response.setNextCursor(new Cursor().setTopicName(name).setPartitionIndex(end));
                 break;
@@ -78,11 +78,11 @@ record DescribeTopicPartitionsHandler(MetadataImages images) {
     }
 
     private static DescribeTopicPartitionsResponseTopic unknown(String name, RequestContext call) {
-        return refused(name, Topic.isValid(name) ? Errors.UNKNOWN_TOPIC_OR_PARTITION : Errors.INVALID_TOPIC_EXCEPTION)
+        return rejected(name, Topic.isValid(name) ? Errors.UNKNOWN_TOPIC_OR_PARTITION : Errors.INVALID_TOPIC_EXCEPTION)
                 .setTopicAuthorizedOperations(AuthorizedOperations.ofTopic(true, call, name));
     }
 
-    private static DescribeTopicPartitionsResponseTopic refused(String name, Errors error) {
+    private static DescribeTopicPartitionsResponseTopic rejected(String name, Errors error) {
         return new DescribeTopicPartitionsResponseTopic()
                 .setName(name)
                 .setIsInternal(TopicNames.isInternal(name))

@@ -3,8 +3,8 @@ package io.jofka.node.admin.kafka;
 import io.jofka.node.broker.LeaderElections;
 import io.jofka.node.broker.LeaderElections.Elected;
 import io.jofka.node.common.Outcome;
-import io.jofka.node.controller.ClusterAdmin.Ballot;
-import io.jofka.node.controller.ClusterAdmin.Place;
+import io.jofka.node.controller.ClusterAdmin.ElectionRequest;
+import io.jofka.node.controller.ClusterAdmin.PartitionRef;
 import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.kafka.HandlerReply;
 import io.jofka.node.kafka.KafkaLimits;
@@ -31,41 +31,45 @@ record ElectLeadersHandler(LeaderElections elections, MetadataImages images, Kaf
     HandlerReply handle(ElectLeadersRequestData request, RequestContext call) {
         boolean all = request.topicPartitions() == null;
         Map<String, ReplicaElectionResult> topics = new LinkedHashMap<>();
-        List<Place> named = new ArrayList<>();
+        List<PartitionRef> named = new ArrayList<>();
         if (all) {
             images.current().topics().forEach(topic -> results(topics, topic.name()));
         } else {
             for (var topic : request.topicPartitions()) {
                 results(topics, topic.topic());
-                topic.partitions().forEach(partition -> named.add(new Place(topic.topic(), partition)));
+                topic.partitions().forEach(partition -> named.add(new PartitionRef(topic.topic(), partition)));
             }
         }
         ElectLeadersResponseData response = new ElectLeadersResponseData();
         if (request.electionType() != PREFERRED && request.electionType() != UNCLEAN) {
             short invalid = Errors.INVALID_REQUEST.code();
-            named.forEach(place -> results(topics, place.topic())
-                    .add(new PartitionResult().setPartitionId(place.partition()).setErrorCode(invalid)));
+            named.forEach(partitionId -> results(topics, partitionId.topic())
+                    .add(new PartitionResult()
+                            .setPartitionId(partitionId.partition())
+                            .setErrorCode(invalid)));
             return new HandlerReply.Now(
                     response.setErrorCode(invalid).setReplicaElectionResults(List.copyOf(topics.values())));
         }
         Election kind = request.electionType() == UNCLEAN ? Election.UNCLEAN : Election.PREFERRED;
-        List<Place> places =
-                all ? elections.wanting(kind) : named.stream().distinct().toList();
+        List<PartitionRef> partitionIds = all
+                ? elections.partitionsNeedingElection(kind)
+                : named.stream().distinct().toList();
         int timeoutMs = AdminHandling.timeout(request.timeoutMs(), limits.adminTimeoutMs());
-        List<Ballot> ballots =
-                places.stream().map(place -> new Ballot(place, -1)).toList();
+        List<ElectionRequest> electionRequests = partitionIds.stream()
+                .map(partitionId -> new ElectionRequest(partitionId, -1))
+                .toList();
         return new HandlerReply.Later(elections
-                .elect(kind, ballots, false, timeoutMs)
+                .elect(kind, electionRequests, false, timeoutMs)
                 .thenApply(answer -> {
-                    Map<Place, Outcome<Elected>> outcomes = new HashMap<>();
-                    for (int i = 0; i < places.size(); i++) {
-                        outcomes.put(places.get(i), answer.outcomes().get(i));
+                    Map<PartitionRef, Outcome<Elected>> outcomes = new HashMap<>();
+                    for (int i = 0; i < partitionIds.size(); i++) {
+                        outcomes.put(partitionIds.get(i), answer.outcomes().get(i));
                     }
-                    for (Place place : all ? places : named) {
-                        PartitionResult result = result(place, Objects.requireNonNull(outcomes.get(place)));
+                    for (PartitionRef partitionId : all ? partitionIds : named) {
+                        PartitionResult result = result(partitionId, Objects.requireNonNull(outcomes.get(partitionId)));
                         // if the client named no partitions, those that need no election are omitted, as in Kafka
                         if (!all || result.errorCode() != Errors.ELECTION_NOT_NEEDED.code()) {
-                            results(topics, place.topic()).add(result);
+                            results(topics, partitionId.topic()).add(result);
                         }
                     }
                     return new HandlerReply.Now(response.setReplicaElectionResults(List.copyOf(topics.values())));
@@ -77,8 +81,8 @@ record ElectLeadersHandler(LeaderElections elections, MetadataImages images, Kaf
                 .partitionResult();
     }
 
-    private static PartitionResult result(Place place, Outcome<Elected> outcome) {
-        PartitionResult result = new PartitionResult().setPartitionId(place.partition());
+    private static PartitionResult result(PartitionRef partitionId, Outcome<Elected> outcome) {
+        PartitionResult result = new PartitionResult().setPartitionId(partitionId.partition());
         AdminHandling.report(
                 outcome,
                 _ -> {},

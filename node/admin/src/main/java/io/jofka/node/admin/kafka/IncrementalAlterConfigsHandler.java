@@ -6,7 +6,7 @@ import io.jofka.node.common.Outcome;
 import io.jofka.node.controller.ChangeAuthor;
 import io.jofka.node.controller.ClientChange;
 import io.jofka.node.controller.MetadataServices;
-import io.jofka.node.controller.TopicAdmin.Altered;
+import io.jofka.node.controller.TopicAdmin.AlteredResource;
 import io.jofka.node.controller.TopicAdmin.ConfigChange;
 import io.jofka.node.controller.TopicAdmin.Resource;
 import io.jofka.node.kafka.HandlerReply;
@@ -65,12 +65,12 @@ record IncrementalAlterConfigsHandler(
         List<AlterConfigsResource> resources = new ArrayList<>();
         List<ConfigChange> changes = new ArrayList<>();
         for (AlterConfigsResource resource : request.resources()) {
-            Optional<Errors> refusal = ConfigAccess.refusal(call, resource.resourceType(), resource.resourceName());
-            Optional<ItemRefusal> problem = problem(resource);
-            if (refusal.isPresent()) {
-                add(response, resource, refusal.get(), refusal.get().message());
+            Optional<Errors> rejection = ConfigAccess.rejection(call, resource.resourceType(), resource.resourceName());
+            Optional<ItemRejection> problem = problem(resource);
+            if (rejection.isPresent()) {
+                add(response, resource, rejection.get(), rejection.get().message());
             } else if (!ModeChange.isAllowed(call.client().access().isSuperUser(), keys(resource))) {
-                add(response, resource, Errors.CLUSTER_AUTHORIZATION_FAILED, ModeChange.REFUSAL + ".");
+                add(response, resource, Errors.CLUSTER_AUTHORIZATION_FAILED, ModeChange.REJECTION + ".");
             } else if (!mayMoveRecords(resource, call)) {
                 add(
                         response,
@@ -89,7 +89,7 @@ record IncrementalAlterConfigsHandler(
         int timeoutMs = Math.min(30_000, node.limits().adminTimeoutMs());
         return metadata.topics()
                 .alterConfigs(changes, request.validateOnly(), timeoutMs)
-                .thenApply(altered -> answer(response, resources, altered.outcomes(), request.validateOnly()));
+                .thenApply(altered -> response(response, resources, altered.outcomes(), request.validateOnly()));
     }
 
     private boolean mayMoveRecords(AlterConfigsResource resource, RequestContext call) {
@@ -100,8 +100,9 @@ record IncrementalAlterConfigsHandler(
                 .filter(config -> config.name().equals(QueueConfigs.DEAD_LETTER_TOPIC.name()))
                 .flatMap(config -> Stream.ofNullable(config.value()).map(String::strip))
                 .filter(topic -> !topic.isEmpty());
-        return ConfigAccess.mayAll(call, AclOperation.WRITE, written)
-                && ConfigAccess.mayAll(call, AclOperation.READ, topicsOfGroup.apply(resource.resourceName()).stream());
+        return ConfigAccess.permitsAll(call, AclOperation.WRITE, written)
+                && ConfigAccess.permitsAll(
+                        call, AclOperation.READ, topicsOfGroup.apply(resource.resourceName()).stream());
     }
 
     private static List<String> keys(AlterConfigsResource resource) {
@@ -163,10 +164,10 @@ record IncrementalAlterConfigsHandler(
     }
 
     /** What Kafka checks in another order than the controller, or answers with another code. */
-    private Optional<ItemRefusal> problem(AlterConfigsResource resource) {
+    private Optional<ItemRejection> problem(AlterConfigsResource resource) {
         String malformed = malformed(resource);
         if (!malformed.isEmpty()) {
-            return ItemRefusal.of(Errors.INVALID_REQUEST, malformed);
+            return ItemRejection.of(Errors.INVALID_REQUEST, malformed);
         }
         Stream<AlterableConfig> set =
                 resource.configs().stream().filter(config -> config.configOperation() == OpType.SET.id());
@@ -175,23 +176,23 @@ record IncrementalAlterConfigsHandler(
             case CLIENT_METRICS ->
                 set.flatMap(config -> ClientMetricsConfigs.requestProblem(config.name(), config.value()).stream())
                         .findFirst()
-                        .map(problem -> new ItemRefusal(Errors.INVALID_REQUEST, problem));
+                        .map(problem -> new ItemRejection(Errors.INVALID_REQUEST, problem));
             case BROKER, BROKER_LOGGER, GROUP, UNKNOWN -> Optional.empty();
         };
     }
 
-    private Optional<ItemRefusal> topicProblem(String name, Stream<AlterableConfig> set) {
+    private Optional<ItemRejection> topicProblem(String name, Stream<AlterableConfig> set) {
         Map<String, String> current =
                 metadata.images().current().topic(name).map(TopicImage::configs).orElse(Map.of());
         return TopicNames.problem(name)
-                .map(problem -> new ItemRefusal(
+                .map(problem -> new ItemRejection(
                         name.isEmpty() ? Errors.INVALID_REQUEST : Errors.INVALID_TOPIC_EXCEPTION, problem))
                 .or(() -> set.flatMap(
                                 config -> KafkaConfigs.topicProblem(
                                         metadata.images().current(), config.name(), config.value(), current)
                                         .stream())
                         .findFirst()
-                        .map(problem -> new ItemRefusal(Errors.INVALID_CONFIG, problem)));
+                        .map(problem -> new ItemRejection(Errors.INVALID_CONFIG, problem)));
     }
 
     private static String malformed(AlterConfigsResource resource) {
@@ -250,21 +251,22 @@ record IncrementalAlterConfigsHandler(
         return new ConfigChange(kind, resource.resourceName(), ops, Optional.empty());
     }
 
-    private static IncrementalAlterConfigsResponseData answer(
+    private static IncrementalAlterConfigsResponseData response(
             IncrementalAlterConfigsResponseData response,
             List<AlterConfigsResource> resources,
-            List<Outcome<Altered>> outcomes,
+            List<Outcome<AlteredResource>> outcomes,
             boolean validateOnly) {
         for (int i = 0; i < resources.size(); i++) {
             AlterConfigsResource resource = resources.get(i);
             switch (outcomes.get(i)) {
-                case Outcome.Ok<Altered> _ -> {
+                case Outcome.Ok<AlteredResource> _ -> {
                     add(response, resource, Errors.NONE, null);
                     if (!validateOnly && type(resource) == ConfigResource.Type.BROKER) {
                         warnOfNoEffect(resource);
                     }
                 }
-                case Outcome.Refused<Altered> no -> add(response, resource, error(resource, no.fault()), no.detail());
+                case Outcome.Rejected<AlteredResource> no ->
+                    add(response, resource, error(resource, no.fault()), no.detail());
             }
         }
         return response;
@@ -278,7 +280,7 @@ record IncrementalAlterConfigsHandler(
         return ofBroker || fault == Fault.UNKNOWN_NODE ? Errors.INVALID_REQUEST : KafkaErrors.forAdmin(fault);
     }
 
-    /** The protocol has no way to tell the client. */
+    /** Logs settings that are accepted but ignored, because the response cannot carry a warning. */
     private static void warnOfNoEffect(AlterConfigsResource resource) {
         List<String> keys = resource.configs().stream()
                 .filter(config -> config.configOperation() != OpType.DELETE.id())

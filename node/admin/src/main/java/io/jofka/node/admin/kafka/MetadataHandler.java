@@ -10,7 +10,7 @@ import io.jofka.node.controller.TopicAdmin;
 import io.jofka.node.controller.TopicAdmin.TopicSpec;
 import io.jofka.node.kafka.HandlerReply;
 import io.jofka.node.kafka.KafkaConfig;
-import io.jofka.node.kafka.ReasonLog;
+import io.jofka.node.kafka.RateLimitedLog;
 import io.jofka.node.kafka.RequestContext;
 import io.jofka.node.kafka.handler.BrokerEndpoints;
 import io.jofka.node.kafka.handler.TopicIds;
@@ -51,24 +51,24 @@ final class MetadataHandler {
     private final MetadataImages images;
     private final TopicAdmin topics;
     private final EffectiveConfigs configs;
-    private final ReasonLog log;
+    private final RateLimitedLog log;
 
     MetadataHandler(KafkaConfig config, MetadataServices metadata, Clock clock) {
         this.config = config;
         this.images = metadata.images();
         this.topics = metadata.topics();
         this.configs = metadata.configs();
-        this.log = new ReasonLog(clock);
+        this.log = new RateLimitedLog(clock);
     }
 
     HandlerReply handle(MetadataRequestData request, RequestContext call) {
         ClusterImage image = images.current();
-        MetadataResponseBuilder answer = builder(image, request, call);
+        MetadataResponseBuilder response = builder(image, request, call);
         if (request.topics() == null || (call.version() == 0 && request.topics().isEmpty())) {
             image.topics().stream()
-                    .filter(topic -> call.shows(ResourceType.TOPIC, topic.name()))
-                    .forEach(answer::addTopic);
-            return new HandlerReply.Now(answer.build());
+                    .filter(topic -> call.isVisible(ResourceType.TOPIC, topic.name()))
+                    .forEach(response::addTopic);
+            return new HandlerReply.Now(response.build());
         }
         List<Uuid> ids = request.topics().stream()
                 .map(MetadataRequestTopic::topicId)
@@ -81,11 +81,11 @@ final class MetadataHandler {
         }
         if (!ids.isEmpty()) {
             // as in Kafka, names do not count in a request with ids
-            ids.forEach(id -> addById(answer, image, id, call));
-            return new HandlerReply.Now(answer.build());
+            ids.forEach(id -> addById(response, image, id, call));
+            return new HandlerReply.Now(response.build());
         }
-        List<TopicSpec> missing = addByName(answer, image, request, call);
-        HandlerReply reply = new HandlerReply.Now(answer.build());
+        List<TopicSpec> missing = addByName(response, image, request, call);
+        HandlerReply reply = new HandlerReply.Now(response.build());
         return missing.isEmpty()
                 ? reply
                 : new HandlerReply.Later(
@@ -97,9 +97,9 @@ final class MetadataHandler {
 
     private HandlerReply afterCreation(MetadataRequestData request, RequestContext call) {
         ClusterImage image = images.current();
-        MetadataResponseBuilder answer = builder(image, request, call);
-        addByName(answer, image, request, call);
-        return new HandlerReply.Now(answer.build());
+        MetadataResponseBuilder response = builder(image, request, call);
+        addByName(response, image, request, call);
+        return new HandlerReply.Now(response.build());
     }
 
     private MetadataResponseBuilder builder(ClusterImage image, MetadataRequestData request, RequestContext call) {
@@ -109,7 +109,7 @@ final class MetadataHandler {
 
     /** Returns the topics to create. */
     private List<TopicSpec> addByName(
-            MetadataResponseBuilder answer, ClusterImage image, MetadataRequestData request, RequestContext call) {
+            MetadataResponseBuilder response, ClusterImage image, MetadataRequestData request, RequestContext call) {
         boolean creates = request.allowAutoTopicCreation()
                 && config.autoCreateTopics()
                 && Boolean.parseBoolean(configs.nodeValue(image, AUTO_CREATE).strip());
@@ -120,18 +120,18 @@ final class MetadataHandler {
                 .toList()) {
             Optional<TopicImage> topic = image.topic(name);
             if (!call.permits(ResourceType.TOPIC, name)) {
-                answer.addDenied(name);
+                response.addDenied(name);
             } else if (topic.isPresent()) {
-                answer.addTopic(topic.get());
+                response.addTopic(topic.get());
             } else if (!Topic.isValid(name)) {
-                answer.addMissing(name, Errors.INVALID_TOPIC_EXCEPTION);
+                response.addMissing(name, Errors.INVALID_TOPIC_EXCEPTION);
             } else if (!creates || isReserved(name) || missing.size() == MAX_CREATED_AT_ONCE) {
-                answer.addMissing(name, Errors.UNKNOWN_TOPIC_OR_PARTITION);
+                response.addMissing(name, Errors.UNKNOWN_TOPIC_OR_PARTITION);
             } else if (call.client().access().permits(ApiKeys.CREATE_TOPICS, ResourceType.TOPIC, name)) {
-                answer.addMissing(name, Errors.UNKNOWN_TOPIC_OR_PARTITION);
+                response.addMissing(name, Errors.UNKNOWN_TOPIC_OR_PARTITION);
                 missing.add(new TopicSpec(name, -1, -1, Map.of(), Map.of()));
             } else {
-                answer.addDenied(name);
+                response.addDenied(name);
             }
         }
         return missing;
@@ -146,9 +146,9 @@ final class MetadataHandler {
         for (int i = 0; i < asked.size(); i++) {
             switch (outcomes.get(i)) {
                 case Outcome.Ok<CreatedTopic>(CreatedTopic created) -> call.changedPartitions(created.partitions());
-                case Outcome.Refused<CreatedTopic> no -> {
+                case Outcome.Rejected<CreatedTopic> no -> {
                     if (no.fault() != Fault.TOPIC_ALREADY_EXISTS) {
-                        log.note(
+                        log.warn(
                                 "Topic " + asked.get(i).name() + " cannot be created automatically: " + no.detail(),
                                 null);
                     }
@@ -157,14 +157,14 @@ final class MetadataHandler {
         }
     }
 
-    private static void addById(MetadataResponseBuilder answer, ClusterImage image, Uuid id, RequestContext call) {
+    private static void addById(MetadataResponseBuilder response, ClusterImage image, Uuid id, RequestContext call) {
         Optional<TopicImage> topic = image.topic(TopicIds.of(id));
         if (topic.isEmpty()) {
-            answer.addIdError(id, Errors.UNKNOWN_TOPIC_ID);
+            response.addIdError(id, Errors.UNKNOWN_TOPIC_ID);
         } else if (!call.permits(ResourceType.TOPIC, topic.get().name())) {
-            answer.addIdError(id, Errors.TOPIC_AUTHORIZATION_FAILED);
+            response.addIdError(id, Errors.TOPIC_AUTHORIZATION_FAILED);
         } else {
-            answer.addTopic(topic.get());
+            response.addTopic(topic.get());
         }
     }
 }

@@ -95,12 +95,13 @@ final class MetadataResponseBuilder {
 
     /** The response to a request that names a topic in a way that its version does not allow. */
     static MetadataResponseData invalid(MetadataRequestData request) {
-        MetadataResponseData refusal = new MetadataResponseData().setErrorCode(Errors.INVALID_REQUEST.code());
+        MetadataResponseData rejection = new MetadataResponseData().setErrorCode(Errors.INVALID_REQUEST.code());
         request.topics()
-                .forEach(topic -> refusal.topics()
+                .forEach(topic -> rejection
+                        .topics()
                         .add(failed(topic.name() == null ? "" : topic.name(), Errors.INVALID_REQUEST)
                                 .setTopicId(topic.topicId())));
-        return refusal;
+        return rejection;
     }
 
     private static MetadataResponseTopic failed(String name, Errors error) {

@@ -216,11 +216,11 @@ record QuotaHandlers(AccessAdmin admin, MetadataImages images, KafkaLimits limit
             }
         }
         return new HandlerReply.Later(admin.alterQuotas(changes, request.validateOnly(), limits.adminTimeoutMs())
-                .thenApply(answer -> {
+                .thenApply(response -> {
                     for (int i = 0; i < asked.size(); i++) {
                         AlterClientQuotasResponseData.EntryData result = asked.get(i);
                         AdminHandling.report(
-                                answer.outcomes().get(i),
+                                response.outcomes().get(i),
                                 _ -> {},
                                 (error, detail) ->
                                         result.setErrorCode(error.code()).setErrorMessage(detail));
@@ -243,7 +243,7 @@ record QuotaHandlers(AccessAdmin admin, MetadataImages images, KafkaLimits limit
         SortedMap<QuotaKey, OptionalDouble> rates = new TreeMap<>();
         for (AlterClientQuotasRequestData.OpData op : entry.ops()) {
             Optional<QuotaKey> key = QuotaKey.named(op.key());
-            if (op.remove() && key.filter(entity::has).isEmpty()) {
+            if (op.remove() && key.filter(entity::supports).isEmpty()) {
                 // the entity cannot have this quota, so there is nothing to remove
                 continue;
             }
@@ -258,7 +258,7 @@ record QuotaHandlers(AccessAdmin admin, MetadataImages images, KafkaLimits limit
 
     /** Kafka stores rates of bytes as longs, and those of connections as ints. */
     private static double rate(QuotaKey key, double value) throws InvalidQuota {
-        double max = key.isOfAddress() ? Integer.MAX_VALUE : 0x1p63;
+        double max = key.isIpQuota() ? Integer.MAX_VALUE : 0x1p63;
         boolean fractional = key == QuotaKey.REQUEST_PERCENTAGE || key == QuotaKey.CONTROLLER_MUTATION_RATE;
         if (!fractional && (value != Math.rint(value) || value > max)) {
             throw new InvalidQuota(key.text() + " must be a whole number up to " + (long) max);

@@ -3,7 +3,7 @@ package io.jofka.node.admin.kafka;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.controller.QuorumAdmin;
-import io.jofka.node.controller.QuorumAdmin.Handled;
+import io.jofka.node.controller.QuorumAdmin.ChangeResult;
 import io.jofka.node.controller.QuorumAdmin.Quorum;
 import io.jofka.node.controller.QuorumAdmin.Voter;
 import io.jofka.node.kafka.HandlerReply;
@@ -94,10 +94,10 @@ record RaftVoterHandlers(QuorumAdmin quorum, MetadataImages images) {
                 .anyMatch(one -> one.nodeId() == node && one.directoryId().equals(id));
     }
 
-    private static Problem problem(Handled handled) {
+    private static Problem problem(ChangeResult handled) {
         return switch (handled) {
-            case Handled.Done _ -> Problem.NONE;
-            case Handled.Refused(Fault fault, String detail, String _) ->
+            case ChangeResult.Done _ -> Problem.NONE;
+            case ChangeResult.Rejected(Fault fault, String detail, String _) ->
                 new Problem(KafkaErrors.forAdmin(fault), detail);
         };
     }

@@ -17,14 +17,14 @@ import org.apache.kafka.common.protocol.Errors;
 record UnregisterBrokerHandler(ClusterAdmin cluster, MetadataImages images, KafkaLimits limits) {
     HandlerReply handle(UnregisterBrokerRequestData request, RequestContext call) {
         return new HandlerReply.Later(cluster.unregister(request.brokerId(), limits.adminTimeoutMs())
-                .thenApply(answer -> new HandlerReply.Now(
-                        answer(request.brokerId(), answer.outcomes().getFirst()))));
+                .thenApply(response -> new HandlerReply.Now(
+                        response(request.brokerId(), response.outcomes().getFirst()))));
     }
 
-    private UnregisterBrokerResponseData answer(int node, Outcome<Integer> outcome) {
+    private UnregisterBrokerResponseData response(int node, Outcome<Integer> outcome) {
         return switch (outcome) {
             case Outcome.Ok<Integer> _ -> new UnregisterBrokerResponseData().setErrorMessage(null);
-            case Outcome.Refused<Integer>(Fault fault, String detail, String _) ->
+            case Outcome.Rejected<Integer>(Fault fault, String detail, String _) ->
                 new UnregisterBrokerResponseData()
                         .setErrorCode(error(node, fault).code())
                         .setErrorMessage(detail);

@@ -5,7 +5,7 @@ import io.jofka.node.access.ScramCredential;
 import io.jofka.node.access.ScramMechanism;
 import io.jofka.node.access.UserTable;
 import io.jofka.node.common.Outcome;
-import io.jofka.node.controller.TopicAdmin.Answer;
+import io.jofka.node.controller.TopicAdmin.AdminResult;
 import io.jofka.node.kafka.HandlerReply;
 import io.jofka.node.kafka.KafkaLimits;
 import io.jofka.node.kafka.RequestContext;
@@ -67,7 +67,7 @@ record UserScramHandlers(UserAccounts accounts, KafkaLimits limits) {
     }
 
     /** The changes of one user, which succeed or fail together. */
-    private static final class Asked {
+    private static final class CredentialChanges {
         private final List<ScramCredential> credentials = new ArrayList<>();
         private final List<ScramMechanism> removed = new ArrayList<>();
         private final Set<Integer> mechanisms = new LinkedHashSet<>();
@@ -97,12 +97,12 @@ record UserScramHandlers(UserAccounts accounts, KafkaLimits limits) {
     }
 
     HandlerReply alter(AlterUserScramCredentialsRequestData request, RequestContext call) {
-        Map<String, Asked> asked = new LinkedHashMap<>();
+        Map<String, CredentialChanges> asked = new LinkedHashMap<>();
         request.deletions()
-                .forEach(each ->
-                        asked.computeIfAbsent(each.name(), _ -> new Asked()).delete(each));
+                .forEach(each -> asked.computeIfAbsent(each.name(), _ -> new CredentialChanges())
+                        .delete(each));
         for (ScramCredentialUpsertion each : request.upsertions()) {
-            Asked user = asked.computeIfAbsent(each.name(), _ -> new Asked());
+            CredentialChanges user = asked.computeIfAbsent(each.name(), _ -> new CredentialChanges());
             if (each.saltedPassword().length == 0) {
                 user.error = Optional.of(Errors.UNACCEPTABLE_CREDENTIAL);
             } else {
@@ -122,18 +122,18 @@ record UserScramHandlers(UserAccounts accounts, KafkaLimits limits) {
             }
         });
         return new HandlerReply.Later(accounts.alter(changes, limits.adminTimeoutMs())
-                .thenApply(answer -> new HandlerReply.Now(response(results, changes, answer))));
+                .thenApply(response -> new HandlerReply.Now(response(results, changes, response))));
     }
 
     private static AlterUserScramCredentialsResponseData response(
-            List<AlterUserScramCredentialsResult> results, List<UserChange> changes, Answer<String> answer) {
+            List<AlterUserScramCredentialsResult> results, List<UserChange> changes, AdminResult<String> response) {
         for (int i = 0; i < changes.size(); i++) {
             String user = changes.get(i).user();
             results.add(
-                    switch (answer.outcomes().get(i)) {
+                    switch (response.outcomes().get(i)) {
                         case Outcome.Ok<String> _ ->
                             new AlterUserScramCredentialsResult().setUser(user).setErrorMessage(null);
-                        case Outcome.Refused<String>(Fault fault, String detail, String _) ->
+                        case Outcome.Rejected<String>(Fault fault, String detail, String _) ->
                             result(user, error(fault), detail);
                     });
         }

@@ -16,7 +16,7 @@ final class AccessRecordViews {
     private AccessRecordViews() {}
 
     /** @param details receives the fields of the record */
-    static String sentence(MetadataRecord metadata, Map<String, Object> details) {
+    static String describe(MetadataRecord metadata, Map<String, Object> details) {
         return switch (metadata) {
             case UserCredential user -> {
                 details.put("user", user.user());

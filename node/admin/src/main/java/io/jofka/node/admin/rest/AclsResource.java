@@ -18,7 +18,7 @@ import io.jofka.node.access.Verdict;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.controller.AccessAdmin;
 import io.jofka.node.controller.MetadataImages;
-import io.jofka.node.controller.TopicAdmin.Answer;
+import io.jofka.node.controller.TopicAdmin.AdminResult;
 import io.jofka.node.rest.CallerAccess;
 import io.jofka.node.rest.MetadataIndexFilter;
 import io.jofka.node.rest.Paging;
@@ -101,13 +101,13 @@ public final class AclsResource {
         for (int i = 0; i < items.size(); i++) {
             acls.add(AclViews.rule(items.get(i), "/items/" + i));
         }
-        Answer<Integer> answer = changes.join(admin.createAcls(acls, timeoutMs), timeoutMs);
+        AdminResult<Integer> response = changes.join(admin.createAcls(acls, timeoutMs), timeoutMs);
         List<Problem.Pointer> faults = new ArrayList<>();
         Optional<Fault> first = Optional.empty();
-        for (int i = 0; i < answer.outcomes().size(); i++) {
-            if (answer.outcomes().get(i) instanceof Outcome.Refused<Integer> refused) {
-                first = first.or(() -> Optional.of(refused.fault()));
-                faults.add(new Problem.Pointer("/items/" + i, refused.fault().name(), refused.detail() + "."));
+        for (int i = 0; i < response.outcomes().size(); i++) {
+            if (response.outcomes().get(i) instanceof Outcome.Rejected<Integer> rejected) {
+                first = first.or(() -> Optional.of(rejected.fault()));
+                faults.add(new Problem.Pointer("/items/" + i, rejected.fault().name(), rejected.detail() + "."));
             }
         }
         if (first.isPresent()) {
@@ -115,7 +115,7 @@ public final class AclsResource {
                     Problem.of(first.get(), faults.getFirst().detail()).errors(faults));
         }
         return Response.status(Response.Status.CREATED)
-                .header(MetadataIndexFilter.METADATA_INDEX.defaultCase(), answer.index())
+                .header(MetadataIndexFilter.METADATA_INDEX.defaultCase(), response.index())
                 .entity(new AclList(acls.stream().map(AclViews::view).toList()))
                 .build();
     }

@@ -5,8 +5,8 @@ import io.jofka.api.model.BalanceSpec;
 import io.jofka.api.model.BalanceStatus;
 import io.jofka.api.model.TopicPins;
 import io.jofka.api.model.TopicPinsPage;
-import io.jofka.node.balance.Balancing;
-import io.jofka.node.controller.TopicAdmin.Answer;
+import io.jofka.node.balance.BalancerService;
+import io.jofka.node.controller.TopicAdmin.AdminResult;
 import io.jofka.node.metadata.BalanceState;
 import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.MetadataRecord.Feature;
@@ -42,11 +42,11 @@ import org.jspecify.annotations.Nullable;
 @Produces(MediaType.APPLICATION_JSON)
 public final class BalanceResource {
     private final Platform platform;
-    private final Balancing balancing;
+    private final BalancerService balancing;
     private final MetadataChanges changes = new MetadataChanges();
 
     @Inject
-    BalanceResource(Platform platform, Balancing balancing) {
+    BalanceResource(Platform platform, BalancerService balancing) {
         this.platform = platform;
         this.balancing = balancing;
     }
@@ -114,7 +114,7 @@ public final class BalanceResource {
     }
 
     private void requireBalancer() {
-        int controller = platform.metadata().quorum().pulse().leader();
+        int controller = platform.metadata().quorum().raftSummary().leader();
         if (controller != platform.nodeId()
                 && platform.images()
                         .current()
@@ -126,7 +126,7 @@ public final class BalanceResource {
         }
     }
 
-    private Response done(CompletableFuture<Answer<String>> change, int timeoutMs) {
+    private Response done(CompletableFuture<AdminResult<String>> change, int timeoutMs) {
         long index = changes.await(change, timeoutMs, "").index();
         return Response.noContent()
                 .header(MetadataIndexFilter.METADATA_INDEX.defaultCase(), index)

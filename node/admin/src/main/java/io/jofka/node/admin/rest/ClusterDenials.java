@@ -20,7 +20,7 @@ public final class ClusterDenials {
     /** Lists the last requests that a node denied. */
     private static final Network.Call CALL = new Network.Call("DENIALS", Network.Lane.CONTROL);
 
-    private static final int ASK_MS = 1_000;
+    private static final int REQUEST_TIMEOUT_MS = 1_000;
 
     private final int self;
     private final DenialLog log;
@@ -31,18 +31,18 @@ public final class ClusterDenials {
         this.self = self;
         this.log = log;
         this.all = new JsonBroadcast<>(self, net, CALL, members, Denial[].class);
-        all.serve(_ -> here());
+        all.serve(_ -> localDenials());
     }
 
-    /** Those of the nodes that answer, the most recent one first. */
+    /** Returns the denials of all nodes that respond, newest first. */
     List<Denial> all() {
-        return all.ask(new byte[0], ASK_MS, this::here).stream()
+        return all.ask(new byte[0], REQUEST_TIMEOUT_MS, this::localDenials).stream()
                 .flatMap(Arrays::stream)
                 .sorted(Comparator.comparing(Denial::lastAt).reversed())
                 .toList();
     }
 
-    private Denial[] here() {
+    private Denial[] localDenials() {
         return log.recent().stream().map(this::view).toArray(Denial[]::new);
     }
 

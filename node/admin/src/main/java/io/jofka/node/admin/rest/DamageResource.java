@@ -36,13 +36,13 @@ import java.util.concurrent.CompletableFuture;
 public final class DamageResource {
     private final PartitionDamage damage;
     private final TopicViews views;
-    private final LossListener affected;
+    private final LossListener lossListener;
 
     @Inject
-    DamageResource(Platform platform, PartitionDamage damage, LossListener affected) {
+    DamageResource(Platform platform, PartitionDamage damage, LossListener lossListener) {
         this.damage = damage;
         this.views = new TopicViews(platform);
-        this.affected = affected;
+        this.lossListener = lossListener;
     }
 
     @GET
@@ -77,7 +77,7 @@ public final class DamageResource {
         TopicPartition id = new TopicPartition(topic.id(), partition.partition());
         if (damage.ask(partition.leader(), id, Action.DESCRIBE).join() instanceof Outcome.Ok<Report>(Report found)
                 && !found.damaged().isEmpty()) {
-            affected.beforeLoss(topic, id);
+            lossListener.beforeLoss(topic, id);
         }
         return ProblemException.valueOrThrow(
                         damage.ask(partition.leader(), id, Action.ACCEPT_LOSS).join())
@@ -106,7 +106,8 @@ public final class DamageResource {
                         report.scrubbing(),
                         report.scrubbedMs() > 0 ? report.scrubbedMs() : null,
                         null);
-            case Outcome.Refused<Report> refused -> new ReplicaDamage(node, List.of(), false, null, refused.detail());
+            case Outcome.Rejected<Report> rejected ->
+                new ReplicaDamage(node, List.of(), false, null, rejected.detail());
         };
     }
 }

@@ -3,7 +3,7 @@ package io.jofka.node.admin.rest;
 import io.jofka.api.model.Decommission;
 import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.decide.ReassignmentPlanner;
-import io.jofka.node.metadata.decide.ReassignmentPlanner.Leaving;
+import io.jofka.node.metadata.decide.ReassignmentPlanner.DecommissionPlan;
 import java.util.List;
 import java.util.Set;
 
@@ -13,7 +13,7 @@ final class Decommissions {
 
     /** @param planned whether to describe a decommissioning that has not started */
     static Decommission of(ClusterImage image, int node, List<Integer> voters, boolean planned) {
-        Leaving leaving = ReassignmentPlanner.leave(image, node, 0, Set.of());
+        DecommissionPlan leaving = ReassignmentPlanner.planDecommission(image, node, 0, Set.of());
         String state = leaving.held() == 0 ? "empty" : leaving.stuck() > 0 ? "stuck" : "moving";
         return new Decommission(
                 node,

@@ -9,8 +9,8 @@ import io.jofka.node.broker.LeaderElections.Elected;
 import io.jofka.node.broker.ReplicaDescriptions.LogEnd;
 import io.jofka.node.broker.TransactionMarkers;
 import io.jofka.node.common.TopicPartition;
-import io.jofka.node.controller.ClusterAdmin.Ballot;
-import io.jofka.node.controller.ClusterAdmin.Place;
+import io.jofka.node.controller.ClusterAdmin.ElectionRequest;
+import io.jofka.node.controller.ClusterAdmin.PartitionRef;
 import io.jofka.node.metadata.MetadataCommand.ElectLeaders.Election;
 import io.jofka.node.metadata.PartitionImage;
 import io.jofka.node.metadata.RecordLosses;
@@ -44,14 +44,14 @@ public final class ElectionsResource {
     private static final System.Logger LOG = System.getLogger(ElectionsResource.class.getName());
 
     private final Platform platform;
-    private final LossListener affected;
+    private final LossListener lossListener;
     private final TopicViews views;
     private final MetadataChanges changes = new MetadataChanges();
     private final LeaderElections elections;
 
     @Inject
-    ElectionsResource(Platform platform, LossListener affected) {
-        this.affected = affected;
+    ElectionsResource(Platform platform, LossListener lossListener) {
+        this.lossListener = lossListener;
         this.platform = platform;
         this.views = new TopicViews(platform);
         this.elections = new LeaderElections(
@@ -70,21 +70,21 @@ public final class ElectionsResource {
             @QueryParam("timeoutMs") @DefaultValue("15000") int timeoutMs) {
         TopicImage topic = views.find(name);
         int number = views.find(topic, partition).partition();
-        Ballot ballot = new Ballot(new Place(topic.name(), number), node(spec));
+        ElectionRequest electionRequest = new ElectionRequest(new PartitionRef(topic.name(), number), node(spec));
         if (!dryRun
                 && kind(spec) == Election.UNCLEAN
                 && (!topic.internal() || RecordLosses.MARKED_TOPICS.contains(topic.name()))) {
             Elected plan = changes.await(
-                            elections.elect(Election.UNCLEAN, List.of(ballot), true, timeoutMs), timeoutMs, "")
+                            elections.elect(Election.UNCLEAN, List.of(electionRequest), true, timeoutMs), timeoutMs, "")
                     .value();
             if (plan.unclean()) {
                 long logEnd = logOfLeader(plan).map(LogEnd::endOffset).orElse(0L);
                 prepareLoss(topic, new TopicPartition(topic.id(), number), logEnd);
-                ballot = new Ballot(new Place(topic.name(), number), plan.leader());
+                electionRequest = new ElectionRequest(new PartitionRef(topic.name(), number), plan.leader());
             }
         }
         MetadataChanges.Done<Elected> done =
-                changes.await(elections.elect(kind(spec), List.of(ballot), dryRun, timeoutMs), timeoutMs, "");
+                changes.await(elections.elect(kind(spec), List.of(electionRequest), dryRun, timeoutMs), timeoutMs, "");
         Optional<Integer> epoch = dryRun
                 ? Optional.empty()
                 : platform.images()
@@ -93,10 +93,10 @@ public final class ElectionsResource {
                         .flatMap(now -> now.partition(number))
                         .filter(now -> now.leader() == done.value().leader())
                         .map(PartitionImage::leaderEpoch);
-        Response.ResponseBuilder answer = Response.ok(view(topic.name(), number, done.value(), epoch.orElse(null)));
+        Response.ResponseBuilder response = Response.ok(view(topic.name(), number, done.value(), epoch.orElse(null)));
         return dryRun
-                ? answer.build()
-                : answer.header(MetadataIndexFilter.METADATA_INDEX.defaultCase(), done.index())
+                ? response.build()
+                : response.header(MetadataIndexFilter.METADATA_INDEX.defaultCase(), done.index())
                         .build();
     }
 
@@ -111,13 +111,13 @@ public final class ElectionsResource {
         }
     }
 
-    /** Coordinators that the same failure has hit must not keep the partition offline: they find the loss in the metadata. */
+    /** If a transaction coordinator is unavailable, records the loss in the metadata, so that it aborts later and the election can proceed. */
     private void abortTransactions(TopicImage topic, TopicPartition partition) {
         try {
             if (platform.images().current().topic(TransactionMarkers.COORDINATOR_TOPIC).stream()
                     .flatMap(states -> states.partitions().stream())
                     .allMatch(one -> one.leader() >= 0)) {
-                affected.beforeLoss(topic, partition);
+                lossListener.beforeLoss(topic, partition);
                 return;
             }
         } catch (ProblemException e) {

@@ -30,15 +30,15 @@ public final class GapRecorder {
 
     /** For a gap that a leader has already written. */
     public void record(OffsetGaps.Gap gap) {
-        if (store(OffsetGaps.TABLE, gap.row()) instanceof Outcome.Refused<Long> refused) {
+        if (store(OffsetGaps.TABLE, gap.row()) instanceof Outcome.Rejected<Long> rejected) {
             LOG.log(
                     System.Logger.Level.WARNING,
                     "Lag and counts may include the skipped offsets " + gap.start() + " to " + gap.end() + " of "
-                            + gap.partition() + ": " + refused.detail());
+                            + gap.partition() + ": " + rejected.detail());
         }
     }
 
-    /** Has the next leader skip offsets after this end of its log. In recovery mode, it does so unasked. Throws a problem if that fails. */
+    /** Stores an offset gap for the next leader to insert, which is automatic in recovery mode. Throws a problem on failure. */
     void plan(TopicPartition partition, long logEnd) {
         ClusterImage image = platform.images().current();
         EffectiveConfigs configs = platform.metadata().configs();
@@ -52,9 +52,9 @@ public final class GapRecorder {
                 && store(
                                 OffsetGaps.TABLE,
                                 OffsetGaps.next(image, partition, start, size).row())
-                        instanceof Outcome.Refused<Long> refused
-                && refused.fault() != Fault.FEATURE_OFF) {
-            throw new ProblemException(refused.fault(), refused.detail());
+                        instanceof Outcome.Rejected<Long> rejected
+                && rejected.fault() != Fault.FEATURE_OFF) {
+            throw new ProblemException(rejected.fault(), rejected.detail());
         }
     }
 
@@ -63,9 +63,9 @@ public final class GapRecorder {
         if (logEnd > 0
                 && !platform.metadata().configs().isRecovering(platform.images().current())
                 && store(OffsetGaps.TABLE, new OffsetGaps.Gap(partition, logEnd, logEnd + 1).row())
-                        instanceof Outcome.Refused<Long> refused
-                && refused.fault() != Fault.FEATURE_OFF) {
-            throw new ProblemException(refused.fault(), refused.detail());
+                        instanceof Outcome.Rejected<Long> rejected
+                && rejected.fault() != Fault.FEATURE_OFF) {
+            throw new ProblemException(rejected.fault(), rejected.detail());
         }
     }
 
@@ -74,11 +74,11 @@ public final class GapRecorder {
         if (store(
                         RecordLosses.TABLE,
                         RecordLosses.row(partition, platform.clock().wallMs()))
-                instanceof Outcome.Refused<Long> refused) {
+                instanceof Outcome.Rejected<Long> rejected) {
             throw new ProblemException(
-                    refused.fault(),
+                    rejected.fault(),
                     "Open transactions cannot be aborted. First give all partitions of "
-                            + TransactionMarkers.COORDINATOR_TOPIC + " a leader. " + refused.detail());
+                            + TransactionMarkers.COORDINATOR_TOPIC + " a leader. " + rejected.detail());
         }
     }
 
@@ -88,13 +88,13 @@ public final class GapRecorder {
             Outcome<Long> outcome;
             do {
                 outcome = attempt(table, row);
-            } while (outcome instanceof Outcome.Refused<Long> refused
-                    && refused.fault() == Fault.PRECONDITION_FAILED
+            } while (outcome instanceof Outcome.Rejected<Long> rejected
+                    && rejected.fault() == Fault.PRECONDITION_FAILED
                     && platform.images().catchUp(TIMEOUT_MS));
             return outcome;
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
-            return Outcome.refused(Fault.SHUTTING_DOWN, "The node is shutting down.");
+            return Outcome.rejected(Fault.SHUTTING_DOWN, "The node is shutting down.");
         }
     }
 

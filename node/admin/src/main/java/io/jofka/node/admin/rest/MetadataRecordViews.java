@@ -64,11 +64,11 @@ final class MetadataRecordViews {
         if (!entry.topic().isEmpty()) {
             details.put("topic", entry.topic());
         }
-        String sentence = sentence(entry, details);
-        return new MetadataRecord(entry.index(), entry.term(), type(entry), sentence, details);
+        String description = describe(entry, details);
+        return new MetadataRecord(entry.index(), entry.term(), type(entry), description, details);
     }
 
-    private static String sentence(MetadataHistory.Entry entry, Map<String, Object> details) {
+    private static String describe(MetadataHistory.Entry entry, Map<String, Object> details) {
         String topic = "Topic " + entry.topic();
         return switch (entry.metadata()) {
             case Topic created -> {
@@ -121,7 +121,7 @@ final class MetadataRecordViews {
                 yield "Feature " + feature.name() + " is at level " + feature.level();
             }
             case UserCredential _, RemoveUserCredential _, UserSeed _, Acl _, RemoveAcl _, Quota _, SessionKey _ ->
-                AccessRecordViews.sentence(entry.metadata(), details);
+                AccessRecordViews.describe(entry.metadata(), details);
         };
     }
 

@@ -98,7 +98,7 @@ public final class NodesResource {
     }
 
     private static NodeImage find(ClusterImage image, String id) {
-        int number = (int) Parameters.whole("node", id, 0, Integer.MAX_VALUE);
+        int number = (int) Parameters.integer("node", id, 0, Integer.MAX_VALUE);
         return image.node(number)
                 .orElseThrow(() -> new ProblemException(Fault.UNKNOWN_NODE, "Node " + number + " is not registered."));
     }
@@ -195,11 +195,11 @@ public final class NodesResource {
                         platform.metadata().cluster().drain(number, draining, dryRun, timeoutMs), timeoutMs, "")
                 .index();
         ClusterImage image = platform.images().current();
-        Response.ResponseBuilder answer =
+        Response.ResponseBuilder response =
                 Response.ok(view(find(image, id), loads(image).getOrDefault(number, new Load(0, 0))));
         return dryRun
-                ? answer.build()
-                : answer.header(MetadataIndexFilter.METADATA_INDEX.defaultCase(), index)
+                ? response.build()
+                : response.header(MetadataIndexFilter.METADATA_INDEX.defaultCase(), index)
                         .build();
     }
 
@@ -258,7 +258,7 @@ public final class NodesResource {
         }
         if (!ModeChange.isAllowed(
                 CallerAccess.current().isSuperUser(), patch.configs().keySet())) {
-            throw new ProblemException(Fault.FORBIDDEN, ModeChange.REFUSAL + ".");
+            throw new ProblemException(Fault.FORBIDDEN, ModeChange.REJECTION + ".");
         }
         // the controller also accepts unknown keys, as Kafka clients expect
         for (String key : ConfigText.values(patch.configs()).keySet()) {

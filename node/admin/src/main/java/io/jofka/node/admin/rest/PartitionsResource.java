@@ -52,8 +52,9 @@ public final class PartitionsResource {
         Paging paging = Paging.of(limit, pageToken);
         TopicImage topic = views.find(name);
         Paging.Slice<PartitionImage> slice = paging.byNumber(topic.partitions(), p -> (long) p.partition());
-        List<Partition> items =
-                withOffsets ? views.partitions(topic, slice.items()) : TopicViews.placed(topic, slice.items());
+        List<Partition> items = withOffsets
+                ? views.partitions(topic, slice.items())
+                : TopicViews.partitionsWithoutOffsets(topic, slice.items());
         return new PartitionPage(items, slice.nextPageToken().orElse(null), slice.total());
     }
 

@@ -120,7 +120,7 @@ public final class QuotasResource {
         return QuotaKey.named(name)
                 .orElseThrow(() -> BodyFields.invalid(
                         "/limits",
-                        "'" + Parameters.shown(name) + "' is not one of "
+                        "'" + Parameters.abbreviate(name) + "' is not one of "
                                 + Arrays.stream(QuotaKey.values())
                                         .map(QuotaKey::text)
                                         .collect(Collectors.joining(", "))

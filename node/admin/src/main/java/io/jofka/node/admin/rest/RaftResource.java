@@ -94,10 +94,10 @@ public final class RaftResource {
         return result(changes.join(platform.metadata().quorum().transfer(spec.node(), timeoutMs), timeoutMs));
     }
 
-    private RaftStatus result(QuorumAdmin.Handled outcome) {
+    private RaftStatus result(QuorumAdmin.ChangeResult outcome) {
         return switch (outcome) {
-            case QuorumAdmin.Handled.Done _ -> view();
-            case QuorumAdmin.Handled.Refused(Fault fault, String detail, String pointer) -> {
+            case QuorumAdmin.ChangeResult.Done _ -> view();
+            case QuorumAdmin.ChangeResult.Rejected(Fault fault, String detail, String pointer) -> {
                 Problem problem = Problem.of(fault, detail);
                 throw new ProblemException(pointer.isEmpty() ? problem : problem.at(pointer));
             }
@@ -129,7 +129,7 @@ public final class RaftResource {
     }
 
     private RaftStatus setVoter(String id, boolean votes, boolean dryRun) {
-        int node = Math.toIntExact(Parameters.whole("node", id, 0, Integer.MAX_VALUE));
+        int node = Math.toIntExact(Parameters.integer("node", id, 0, Integer.MAX_VALUE));
         return result(changes.join(platform.metadata().quorum().setVoter(node, votes, dryRun), VOTER_TIMEOUT_MS));
     }
 

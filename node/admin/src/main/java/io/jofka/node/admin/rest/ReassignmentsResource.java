@@ -4,10 +4,10 @@ import io.jofka.api.model.Reassignment;
 import io.jofka.api.model.ReassignmentPage;
 import io.jofka.api.model.ReassignmentSpec;
 import io.jofka.api.model.ReplicaMove;
-import io.jofka.node.broker.ReplicaDescriptions.Led;
+import io.jofka.node.broker.ReplicaDescriptions.LeaderDescription;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.controller.ClusterAdmin.Move;
-import io.jofka.node.controller.ClusterAdmin.Place;
+import io.jofka.node.controller.ClusterAdmin.PartitionRef;
 import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.PartitionImage;
 import io.jofka.node.metadata.TopicImage;
@@ -77,9 +77,9 @@ public final class ReassignmentsResource {
                     .forEach(partition -> all.add(new Moving(topic, partition)));
         }
         Paging.Slice<Moving> slice = paging.byText(all, Moving::key);
-        List<Optional<Led>> led = platform.partitions()
+        List<Optional<LeaderDescription>> led = platform.partitions()
                 .replicas()
-                .led(slice.items().stream().map(Moving::id).toList());
+                .describeLeaders(slice.items().stream().map(Moving::id).toList());
         List<Reassignment> items = new ArrayList<>();
         for (int i = 0; i < slice.items().size(); i++) {
             items.add(view(slice.items().get(i), led.get(i)));
@@ -87,7 +87,7 @@ public final class ReassignmentsResource {
         return new ReassignmentPage(items, slice.nextPageToken().orElse(null), slice.total(), throttle(image));
     }
 
-    private static Reassignment view(Moving moving, Optional<Led> led) {
+    private static Reassignment view(Moving moving, Optional<LeaderDescription> led) {
         PartitionImage partition = moving.partition();
         List<Integer> target = new ArrayList<>(partition.replicas());
         target.removeAll(partition.removing());
@@ -108,7 +108,7 @@ public final class ReassignmentsResource {
     }
 
     /** Total number of records that the new replicas still have to copy. A replica with unknown lag counts as empty. */
-    private static long remaining(List<io.jofka.api.model.Replica> progress, Led led) {
+    private static long remaining(List<io.jofka.api.model.Replica> progress, LeaderDescription led) {
         long all = led.offsets().logEndOffset() - led.offsets().logStartOffset();
         long remaining = 0;
         for (io.jofka.api.model.Replica replica : progress) {
@@ -118,13 +118,13 @@ public final class ReassignmentsResource {
         return remaining;
     }
 
-    private static long bytes(long records, Led led) {
+    private static long bytes(long records, LeaderDescription led) {
         long all = led.offsets().logEndOffset() - led.offsets().logStartOffset();
         return all <= 0 ? 0 : (long) ((double) led.sizeBytes() * records / all);
     }
 
     private static @Nullable Long throttle(ClusterImage image) {
-        String rate = image.nodeConfigs("").get(NodeConfigKeys.MOVE_RATE);
+        String rate = image.nodeConfigs("").get(NodeConfigKeys.FOLLOWER_THROTTLE_RATE);
         return rate == null ? null : Long.valueOf(rate);
     }
 
@@ -140,7 +140,8 @@ public final class ReassignmentsResource {
         if (dryRun) {
             Long rate = spec.throttleBytesPerSecond();
             Long now = throttle(platform.images().current());
-            return Response.ok(new ReassignmentPage(plan, null, plan.size(), rate == null ? now : unlimited(rate)))
+            return Response.ok(
+                            new ReassignmentPage(plan, null, plan.size(), rate == null ? now : nullIfUnlimited(rate)))
                     .build();
         }
         long index = moves.begin(planned, spec, timeoutMs);
@@ -152,7 +153,7 @@ public final class ReassignmentsResource {
                 .build();
     }
 
-    private static @Nullable Long unlimited(long rate) {
+    private static @Nullable Long nullIfUnlimited(long rate) {
         return rate == 0 ? null : rate;
     }
 
@@ -162,7 +163,7 @@ public final class ReassignmentsResource {
                 .current()
                 .topic(move.topic())
                 .flatMap(topic -> topic.partition(move.partition()))
-                .map(ReassignmentsResource::settled)
+                .map(ReassignmentsResource::originalReplicas)
                 .orElse(List.of());
         List<Integer> adding = new ArrayList<>(move.replicas());
         adding.removeAll(now);
@@ -171,7 +172,7 @@ public final class ReassignmentsResource {
         return new Reassignment(move.topic(), move.partition(), move.replicas(), adding, removing, null, null, null);
     }
 
-    private static List<Integer> settled(PartitionImage partition) {
+    private static List<Integer> originalReplicas(PartitionImage partition) {
         List<Integer> settled = new ArrayList<>(partition.replicas());
         settled.removeAll(partition.adding());
         return settled;
@@ -185,7 +186,7 @@ public final class ReassignmentsResource {
             @QueryParam("timeoutMs") @DefaultValue("15000") int timeoutMs) {
         TopicImage topic = views.find(name);
         int number = views.find(topic, partition).partition();
-        Move cancelled = new Move(new Place(topic.name(), number), Optional.empty());
+        Move cancelled = new Move(new PartitionRef(topic.name(), number), Optional.empty());
         long index = changes.await(
                         platform.metadata().cluster().moveReplicas(List.of(cancelled), false, timeoutMs), timeoutMs, "")
                 .index();

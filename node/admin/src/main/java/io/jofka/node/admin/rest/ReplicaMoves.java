@@ -7,8 +7,8 @@ import io.jofka.node.balance.plan.BalancePlanner;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.controller.ClusterAdmin.Move;
-import io.jofka.node.controller.ClusterAdmin.Place;
-import io.jofka.node.controller.TopicAdmin.Answer;
+import io.jofka.node.controller.ClusterAdmin.PartitionRef;
+import io.jofka.node.controller.TopicAdmin.AdminResult;
 import io.jofka.node.controller.TopicAdmin.ConfigChange;
 import io.jofka.node.controller.TopicAdmin.Resource;
 import io.jofka.node.metadata.ClusterImage;
@@ -87,7 +87,7 @@ record ReplicaMoves(Platform platform, MetadataChanges changes) {
                 throw ProblemException.at(
                         Fault.UNKNOWN_TOPIC_OR_PARTITION,
                         "/topics/" + i,
-                        "Topic '" + io.jofka.node.rest.Parameters.shown(names.get(i)) + "' does not exist.");
+                        "Topic '" + io.jofka.node.rest.Parameters.abbreviate(names.get(i)) + "' does not exist.");
             }
         }
         return new HashSet<>(names);
@@ -95,7 +95,7 @@ record ReplicaMoves(Platform platform, MetadataChanges changes) {
 
     private static List<Move> moves(List<ReplicaMove> planned) {
         return planned.stream()
-                .map(move -> new Move(new Place(move.topic(), move.partition()), Optional.of(move.replicas())))
+                .map(move -> new Move(new PartitionRef(move.topic(), move.partition()), Optional.of(move.replicas())))
                 .toList();
     }
 
@@ -104,7 +104,7 @@ record ReplicaMoves(Platform platform, MetadataChanges changes) {
      */
     void check(List<ReplicaMove> planned, int timeoutMs) {
         if (!planned.isEmpty()) {
-            refuse(
+            reject(
                     changes.join(
                             platform.metadata().cluster().moveReplicas(moves(planned), true, timeoutMs), timeoutMs),
                     "");
@@ -120,8 +120,8 @@ record ReplicaMoves(Platform platform, MetadataChanges changes) {
         long index = platform.images().current().index();
         if (rate != null) {
             ConfigOp op = rate == 0
-                    ? new ConfigOp(ConfigOp.Kind.DELETE, NodeConfigKeys.MOVE_RATE, "")
-                    : new ConfigOp(ConfigOp.Kind.SET, NodeConfigKeys.MOVE_RATE, Long.toString(rate));
+                    ? new ConfigOp(ConfigOp.Kind.DELETE, NodeConfigKeys.FOLLOWER_THROTTLE_RATE, "")
+                    : new ConfigOp(ConfigOp.Kind.SET, NodeConfigKeys.FOLLOWER_THROTTLE_RATE, Long.toString(rate));
             ConfigChange change = new ConfigChange(Resource.NODE, "", List.of(op), Optional.empty());
             index = changes.await(
                             platform.metadata().topics().alterConfigs(List.of(change), false, timeoutMs),
@@ -132,13 +132,13 @@ record ReplicaMoves(Platform platform, MetadataChanges changes) {
         if (planned.isEmpty()) {
             return index;
         }
-        Answer<List<Integer>> answer = changes.join(
+        AdminResult<List<Integer>> response = changes.join(
                 spec.moves() == null
                         ? platform.metadata().cluster().movePlanned(withoutPins(planned), timeoutMs)
                         : platform.metadata().cluster().moveReplicas(moves(planned), false, timeoutMs),
                 timeoutMs);
-        refuse(answer, " The other moves in the request have started.");
-        return answer.index();
+        reject(response, " The other moves in the request have started.");
+        return response.index();
     }
 
     private MoveReplicas withoutPins(List<ReplicaMove> planned) {
@@ -152,17 +152,17 @@ record ReplicaMoves(Platform platform, MetadataChanges changes) {
                 MoveReplicas.Origin.PLANNED);
     }
 
-    private static void refuse(Answer<List<Integer>> answer, String others) {
+    private static void reject(AdminResult<List<Integer>> response, String others) {
         List<Problem.Pointer> faults = new ArrayList<>();
         Optional<Fault> first = Optional.empty();
-        for (int i = 0; i < answer.outcomes().size(); i++) {
-            if (answer.outcomes().get(i) instanceof Outcome.Refused<List<Integer>> no) {
+        for (int i = 0; i < response.outcomes().size(); i++) {
+            if (response.outcomes().get(i) instanceof Outcome.Rejected<List<Integer>> no) {
                 first = first.or(() -> Optional.of(no.fault()));
                 faults.add(new Problem.Pointer("/moves/" + i, no.fault().name(), no.detail()));
             }
         }
         if (first.isPresent()) {
-            boolean some = faults.size() < answer.outcomes().size();
+            boolean some = faults.size() < response.outcomes().size();
             throw new ProblemException(Problem.of(first.get(), faults.getFirst().detail() + "." + (some ? others : ""))
                     .errors(faults));
         }

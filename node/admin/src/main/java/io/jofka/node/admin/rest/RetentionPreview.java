@@ -4,7 +4,7 @@ import io.jofka.api.model.RetentionEffect;
 import io.jofka.node.broker.FetchService.Isolation;
 import io.jofka.node.broker.OffsetService.Query;
 import io.jofka.node.broker.ParallelLookups;
-import io.jofka.node.broker.ReplicaDescriptions.Led;
+import io.jofka.node.broker.ReplicaDescriptions.LeaderDescription;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.metadata.ClusterImage;
@@ -80,7 +80,8 @@ final class RetentionPreview {
                 .map(one -> new TopicPartition(topic.id(), one.partition()))
                 .toList();
         platform.partitions().offsets().awaitAcknowledged(partitions);
-        List<Optional<Led>> logs = platform.partitions().replicas().led(partitions);
+        List<Optional<LeaderDescription>> logs =
+                platform.partitions().replicas().describeLeaders(partitions);
         return ParallelLookups.map(
                         true,
                         partitions,
@@ -96,7 +97,7 @@ final class RetentionPreview {
     }
 
     /** Empty if the partition does not answer. */
-    private Optional<RetentionEffect> count(TopicPartition partition, Led log, Policy policy) {
+    private Optional<RetentionEffect> count(TopicPartition partition, LeaderDescription log, Policy policy) {
         long start = log.offsets().logStartOffset();
         long end = log.offsets().highWatermark();
         if (start < 0 || end < 0) {

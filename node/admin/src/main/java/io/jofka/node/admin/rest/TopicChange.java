@@ -6,7 +6,7 @@ import io.jofka.node.controller.TopicAdmin;
 import io.jofka.node.controller.TopicAdmin.ConfigChange;
 import io.jofka.node.controller.TopicAdmin.Resource;
 import io.jofka.node.metadata.MetadataCommand.ConfigOp;
-import io.jofka.node.metadata.MetadataCommand.Growth;
+import io.jofka.node.metadata.MetadataCommand.PartitionIncrease;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.rest.CallerAccess;
 import io.jofka.node.rest.resource.ConfigText;
@@ -24,7 +24,7 @@ final class TopicChange {
     private final MetadataChanges changes;
     private final int timeoutMs;
     private final List<ConfigChange> configs;
-    private final List<Growth> growths;
+    private final List<PartitionIncrease> growths;
     private final int added;
 
     TopicChange(
@@ -44,7 +44,8 @@ final class TopicChange {
         int now = topic.partitions().size();
         int partitions = Objects.requireNonNullElse(patch.partitions(), now);
         this.added = partitions - now;
-        this.growths = partitions == now ? List.of() : List.of(new Growth(topic.name(), partitions, List.of()));
+        this.growths =
+                partitions == now ? List.of() : List.of(new PartitionIncrease(topic.name(), partitions, List.of()));
     }
 
     void check() {
@@ -69,7 +70,7 @@ final class TopicChange {
         if (!growths.isEmpty()) {
             index = changes.await(admin.createPartitions(growths, false, timeoutMs), timeoutMs, "")
                     .index();
-            CallerAccess.current().use(QuotaKey.CONTROLLER_MUTATION_RATE, added);
+            CallerAccess.current().recordUsage(QuotaKey.CONTROLLER_MUTATION_RATE, added);
         }
         return index;
     }

@@ -45,7 +45,7 @@ public final class TopicConfigsResource {
 
     @GET
     public Response list(@PathParam("topic") String name) {
-        return answer(views.find(name)).build();
+        return response(views.find(name)).build();
     }
 
     @PATCH
@@ -64,17 +64,17 @@ public final class TopicConfigsResource {
         if (dryRun) {
             change.check();
             RetentionEffect effect = RetentionPreview.ofTopic(platform, topic, patch.configs());
-            return answer(topic).entity(page(topic).withEffect(effect)).build();
+            return response(topic).entity(page(topic).withEffect(effect)).build();
         }
         long index = change.apply();
-        Response.ResponseBuilder answer = answer(views.find(name));
+        Response.ResponseBuilder response = response(views.find(name));
         if (index >= 0) {
-            answer.header(MetadataIndexFilter.METADATA_INDEX.defaultCase(), index);
+            response.header(MetadataIndexFilter.METADATA_INDEX.defaultCase(), index);
         }
-        return answer.build();
+        return response.build();
     }
 
-    private Response.ResponseBuilder answer(TopicImage topic) {
+    private Response.ResponseBuilder response(TopicImage topic) {
         return Response.ok(page(topic)).header(HttpHeaders.ETAG, TopicVersions.tag(topic));
     }
 

@@ -8,7 +8,7 @@ import io.jofka.api.model.Topic;
 import io.jofka.api.model.TopicFigures;
 import io.jofka.node.broker.PartitionOffsets;
 import io.jofka.node.broker.ReplicaDescriptions.Follower;
-import io.jofka.node.broker.ReplicaDescriptions.Led;
+import io.jofka.node.broker.ReplicaDescriptions.LeaderDescription;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.EffectiveConfig;
@@ -32,14 +32,14 @@ import org.jspecify.annotations.Nullable;
 
 /** Converts topics, partitions and configurations to their API representation. Thread-safe. */
 record TopicViews(Platform platform) {
-    private static final Led NOTHING = new Led(PartitionOffsets.UNKNOWN, -1, "", List.of());
+    private static final LeaderDescription NOTHING = new LeaderDescription(PartitionOffsets.UNKNOWN, -1, "", List.of());
 
     TopicImage find(String name) {
         return TopicLookup.find(platform.images(), name);
     }
 
     PartitionImage find(TopicImage topic, String partition) {
-        int number = (int) Parameters.whole("partition", partition, 0, Integer.MAX_VALUE);
+        int number = (int) Parameters.integer("partition", partition, 0, Integer.MAX_VALUE);
         return topic.partition(number)
                 .orElseThrow(() -> new ProblemException(
                         Fault.UNKNOWN_TOPIC_OR_PARTITION,
@@ -51,7 +51,7 @@ record TopicViews(Platform platform) {
         return topic(topic, null);
     }
 
-    Topic topic(TopicImage topic, @Nullable TopicFigures figures) {
+    Topic topic(TopicImage topic, @Nullable TopicFigures stats) {
         int behind = 0;
         int leaderless = 0;
         for (PartitionImage partition : topic.partitions()) {
@@ -69,7 +69,7 @@ record TopicViews(Platform platform) {
                 new TreeMap<>(topic.configs()),
                 topic.createdIndex(),
                 topic.changedIndex(),
-                figures);
+                stats);
     }
 
     static int replicationFactor(TopicImage topic) {
@@ -87,38 +87,38 @@ record TopicViews(Platform platform) {
         List<TopicPartition> ids = images.stream()
                 .map(image -> new TopicPartition(topic.id(), image.partition()))
                 .toList();
-        List<Optional<Led>> led = platform.partitions().replicas().led(ids);
+        List<Optional<LeaderDescription>> led = platform.partitions().replicas().describeLeaders(ids);
         List<Partition> views = new ArrayList<>(images.size());
         for (int i = 0; i < images.size(); i++) {
             TopicPartition id = ids.get(i);
             PartitionImage image = images.get(i);
-            Optional<Led> leaders = led.get(i);
+            Optional<LeaderDescription> leaders = led.get(i);
             int holder = leaders.isPresent() ? image.leader() : platform.nodeId();
             views.add(view(
                     topic,
                     image,
                     holder,
-                    leaders.orElseGet(() -> here(id, image.leader())),
+                    leaders.orElseGet(() -> localReplicaState(id, image.leader())),
                     platform.images().current()));
         }
         return views;
     }
 
     /** Replica placement as this node knows it, without a request to other nodes. */
-    static List<Partition> placed(TopicImage topic, List<PartitionImage> images) {
+    static List<Partition> partitionsWithoutOffsets(TopicImage topic, List<PartitionImage> images) {
         return images.stream()
                 .map(image -> view(topic, image, -1, NOTHING, MetadataImage.empty()))
                 .toList();
     }
 
     /** State of the local replica, used if the leader does not answer. Never contacts another node. */
-    private Led here(TopicPartition id, int leader) {
+    private LeaderDescription localReplicaState(TopicPartition id, int leader) {
         if (leader >= 0 && leader != platform.nodeId()) {
             return platform.partitions()
                     .replicas()
                     .logEnd(platform.nodeId(), id)
                     .join()
-                    .map(end -> new Led(
+                    .map(end -> new LeaderDescription(
                             new PartitionOffsets(
                                     end.startOffset(), -1, end.highWatermark(), end.endOffset(), end.lastEpoch()),
                             -1,
@@ -129,12 +129,13 @@ record TopicViews(Platform platform) {
         return platform.partitions()
                 .replicas()
                 .replica(id)
-                .map(r -> new Led(r.offsets(), r.sizeBytes(), r.offlineReason(), List.of()))
+                .map(r -> new LeaderDescription(r.offsets(), r.sizeBytes(), r.offlineReason(), List.of()))
                 .orElse(NOTHING);
     }
 
     /** @param holder the node whose replica {@code led} describes */
-    private static Partition view(TopicImage topic, PartitionImage image, int holder, Led led, ClusterImage cluster) {
+    private static Partition view(
+            TopicImage topic, PartitionImage image, int holder, LeaderDescription led, ClusterImage cluster) {
         PartitionOffsets offsets = led.offsets();
         TopicPartition id = new TopicPartition(topic.id(), image.partition());
         Optional<RemoteLog> remote = TierTables.log(cluster, id);
@@ -164,7 +165,7 @@ record TopicViews(Platform platform) {
                 skipped == 0 ? null : skipped);
     }
 
-    static Replica replica(PartitionImage image, int node, int holder, Led led) {
+    static Replica replica(PartitionImage image, int node, int holder, LeaderDescription led) {
         boolean inSync = image.isr().contains(node);
         long end = led.offsets().logEndOffset();
         if (node == holder) {

@@ -89,7 +89,8 @@ public final class TopicsResource {
         List<TopicImage> matching = image.topics().stream()
                 .filter(t -> t.name().startsWith(prefix) && t.name().contains(part))
                 .filter(t -> internal == null || internal == t.internal())
-                .filter(t -> access.lists(ResourceType.TOPIC, t.name(), complete && !TopicNames.isInternal(t.name())))
+                .filter(t -> access.includeInList(
+                        ResourceType.TOPIC, t.name(), complete && !TopicNames.isInternal(t.name())))
                 .toList();
         Paging.Slice<TopicImage> slice = paging.byText(matching, TopicImage::name);
         List<Topic> items = slice.map(
@@ -124,7 +125,7 @@ public final class TopicsResource {
                             null))
                     .build();
         }
-        CallerAccess.current().use(QuotaKey.CONTROLLER_MUTATION_RATE, created.partitions());
+        CallerAccess.current().recordUsage(QuotaKey.CONTROLLER_MUTATION_RATE, created.partitions());
         Topic topic = platform.images()
                 .current()
                 .topic(created.id())
@@ -176,7 +177,7 @@ public final class TopicsResource {
     @GET
     @Path("/{topic}")
     public Response get(@PathParam("topic") String name) {
-        return answer(views.find(name)).build();
+        return response(views.find(name)).build();
     }
 
     @PATCH
@@ -201,17 +202,17 @@ public final class TopicsResource {
         TopicChange change = new TopicChange(platform.metadata().topics(), changes, topic, patch, expected, timeoutMs);
         change.check();
         if (dryRun) {
-            return answer(topic).build();
+            return response(topic).build();
         }
         long index = change.apply();
-        Response.ResponseBuilder answer = answer(views.find(name));
+        Response.ResponseBuilder response = response(views.find(name));
         if (index >= 0) {
-            answer.header(MetadataIndexFilter.METADATA_INDEX.defaultCase(), index);
+            response.header(MetadataIndexFilter.METADATA_INDEX.defaultCase(), index);
         }
-        return answer.build();
+        return response.build();
     }
 
-    private Response.ResponseBuilder answer(TopicImage topic) {
+    private Response.ResponseBuilder response(TopicImage topic) {
         return Response.ok(views.topic(topic)).header(HttpHeaders.ETAG, TopicVersions.tag(topic));
     }
 
@@ -229,16 +230,17 @@ public final class TopicsResource {
         MetadataChanges.Done<RemovedTopic> done = changes.await(
                 platform.metadata().topics().deleteTopics(List.of(ref), dryRun, timeoutMs), timeoutMs, "");
         if (dryRun) {
-            return Response.ok(loss(topic)).build();
+            return Response.ok(deletionPreview(topic)).build();
         }
         CallerAccess.current()
-                .use(QuotaKey.CONTROLLER_MUTATION_RATE, topic.partitions().size());
+                .recordUsage(
+                        QuotaKey.CONTROLLER_MUTATION_RATE, topic.partitions().size());
         return Response.noContent()
                 .header(MetadataIndexFilter.METADATA_INDEX.defaultCase(), done.index())
                 .build();
     }
 
-    private TopicPlan loss(TopicImage topic) {
+    private TopicPlan deletionPreview(TopicImage topic) {
         long records = 0;
         long bytes = 0;
         for (PartitionImage partition : topic.partitions()) {

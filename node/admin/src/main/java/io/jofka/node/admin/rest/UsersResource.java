@@ -84,7 +84,7 @@ public final class UsersResource {
     @Path("/users/{user}")
     public User get(@PathParam("user") String user) {
         requireSelfOr(AclOperation.DESCRIBE, user);
-        return known(user);
+        return requireUser(user);
     }
 
     @PUT
@@ -123,7 +123,7 @@ public final class UsersResource {
     public Response delete(
             @PathParam("user") String user, @QueryParam("timeoutMs") @DefaultValue("15000") int timeoutMs) {
         protectSuperUser(user);
-        String name = known(user).name();
+        String name = requireUser(user).name();
         MetadataChanges.Done<String> done = changes.await(accounts.delete(name, timeoutMs), timeoutMs, "");
         return Response.noContent()
                 .header(MetadataIndexFilter.METADATA_INDEX.defaultCase(), done.index())
@@ -134,10 +134,11 @@ public final class UsersResource {
     @Path("/users/{user}/credentials")
     public UserCredentials credentials(@PathParam("user") String user) {
         protectSuperUser(user);
-        return new UserCredentials(accounts.users().credentials(known(user).name()).values().stream()
-                .map(one -> new UserCredential(
-                        one.mechanism().text(), one.salt(), one.storedKey(), one.serverKey(), one.iterations()))
-                .toList());
+        return new UserCredentials(
+                accounts.users().credentials(requireUser(user).name()).values().stream()
+                        .map(one -> new UserCredential(
+                                one.mechanism().text(), one.salt(), one.storedKey(), one.serverKey(), one.iterations()))
+                        .toList());
     }
 
     @PUT
@@ -205,7 +206,7 @@ public final class UsersResource {
         }
     }
 
-    /** Otherwise a copied cookie would become a lasting login. */
+    /** Stops a session from changing its own password, so that a stolen cookie cannot give permanent access. */
     private static void requirePasswordOfSelf(String user) {
         Login login = CallerAccess.current().caller().login();
         if (login.mechanism().equals(Sessions.MECHANISM)
@@ -222,10 +223,10 @@ public final class UsersResource {
         }
     }
 
-    private User known(String user) {
+    private User requireUser(String user) {
         UserTable users = accounts.users();
         if (users.credentials(user).isEmpty()) {
-            throw new ProblemException(Fault.NOT_FOUND, "There is no user '" + Parameters.shown(user) + "'.");
+            throw new ProblemException(Fault.NOT_FOUND, "There is no user '" + Parameters.abbreviate(user) + "'.");
         }
         return view(users, user, null);
     }

@@ -50,15 +50,15 @@ final class TopicSpread {
 
     /** Moves until no node can pass anything to a node that has at least two fewer of this topic. */
     void evenOut() {
-        while (passOne()) {
-            while (passOne()) {
+        while (tryMoveChain()) {
+            while (tryMoveChain()) {
                 // each round lowers the sum of the squared counts
             }
             blocked.clear();
         }
     }
 
-    private boolean passOne() {
+    private boolean tryMoveChain() {
         IntSummaryStatistics range = usable.stream().mapToInt(this::count).summaryStatistics();
         if (range.getMax() - range.getMin() < 2) {
             return false;
@@ -68,7 +68,7 @@ final class TopicSpread {
         for (Host source : sorted.reversed()) {
             if (count(source) - range.getMin() >= 2
                     && reachedFrom.putIfAbsent(source, source) == null
-                    && passFrom(source, sorted, reachedFrom)) {
+                    && tryChainFrom(source, sorted, reachedFrom)) {
                 return true;
             }
         }
@@ -76,7 +76,7 @@ final class TopicSpread {
     }
 
     /** Searches breadth first for the shortest chain of moves: racks and pins may rule out a direct one. */
-    private boolean passFrom(Host source, List<Host> sorted, Map<Host, Host> reachedFrom) {
+    private boolean tryChainFrom(Host source, List<Host> sorted, Map<Host, Host> reachedFrom) {
         Deque<Host> queue = new ArrayDeque<>(List.of(source));
         while (!queue.isEmpty()) {
             Host from = queue.remove();
@@ -84,7 +84,7 @@ final class TopicSpread {
                 if (!reachedFrom.containsKey(to) && find(from, to) >= 0) {
                     reachedFrom.put(to, from);
                     if (count(source) - count(to) >= 2) {
-                        return passAlong(to, reachedFrom);
+                        return applyChain(to, reachedFrom);
                     }
                     queue.add(to);
                 }
@@ -94,9 +94,9 @@ final class TopicSpread {
     }
 
     /** The last move comes first, so a chain that breaks leaves the topic no less even. */
-    private boolean passAlong(Host to, Map<Host, Host> reachedFrom) {
+    private boolean applyChain(Host to, Map<Host, Host> reachedFrom) {
         Host from = reachedFrom.getOrDefault(to, to);
-        return from.equals(to) || (tryMove(from, to) && passAlong(from, reachedFrom));
+        return from.equals(to) || (tryMove(from, to) && applyChain(from, reachedFrom));
     }
 
     /**

@@ -8,7 +8,7 @@ import static org.hamcrest.Matchers.is;
 
 import io.jofka.node.admin.TestAdmin;
 import io.jofka.node.controller.ClusterAdmin.Move;
-import io.jofka.node.controller.ClusterAdmin.Place;
+import io.jofka.node.controller.ClusterAdmin.PartitionRef;
 import io.jofka.node.kafka.FakeQuorum;
 import io.jofka.node.kafka.TestNode;
 import io.jofka.node.kafka.Wire;
@@ -57,9 +57,9 @@ final class ClusterHandlersTest {
         return wire.call(ElectLeadersResponseData.class, ApiKeys.ELECT_LEADERS, 2, request.setTimeoutMs(1_000));
     }
 
-    private static List<String> outcomes(ElectLeadersResponseData answer) {
+    private static List<String> outcomes(ElectLeadersResponseData response) {
         List<String> outcomes = new ArrayList<>();
-        answer.replicaElectionResults()
+        response.replicaElectionResults()
                 .forEach(topic -> topic.partitionResult()
                         .forEach(p ->
                                 outcomes.add(topic.topic() + p.partitionId() + " " + Errors.forCode(p.errorCode()))));
@@ -72,10 +72,10 @@ final class ClusterHandlersTest {
         topics.add(new ElectLeadersRequestData.TopicPartitions().setTopic("t").setPartitions(List.of(1, 7)));
         topics.add(
                 new ElectLeadersRequestData.TopicPartitions().setTopic("none").setPartitions(List.of(0)));
-        ElectLeadersResponseData answer =
+        ElectLeadersResponseData response =
                 elect(new ElectLeadersRequestData().setElectionType((byte) 0).setTopicPartitions(topics));
         assertThat(
-                outcomes(answer),
+                outcomes(response),
                 contains(
                         "t1 ELECTION_NOT_NEEDED", "t7 UNKNOWN_TOPIC_OR_PARTITION", "none0 UNKNOWN_TOPIC_OR_PARTITION"));
         ElectLeadersRequestData all = new ElectLeadersRequestData().setTopicPartitions(null);
@@ -95,16 +95,16 @@ final class ClusterHandlersTest {
                 .setTopics(List.of(new ReassignableTopic()
                         .setName("t")
                         .setPartitions(List.of(move(0, List.of(2)), move(1, List.of())))));
-        var answer = wire.call(
+        var response = wire.call(
                 AlterPartitionReassignmentsResponseData.class, ApiKeys.ALTER_PARTITION_REASSIGNMENTS, 1, request);
         List<String> outcomes = new ArrayList<>();
-        answer.responses()
+        response.responses()
                 .getFirst()
                 .partitions()
                 .forEach(p -> outcomes.add(p.partitionIndex() + " " + Errors.forCode(p.errorCode())));
         assertThat(outcomes, contains("0 NONE", "1 INVALID_REPLICATION_FACTOR"));
-        assertThat(answer.allowReplicationFactorChange(), is(false));
-        assertThat(node.admin.moved, contains(new Move(new Place("t", 0), Optional.of(List.of(2)))));
+        assertThat(response.allowReplicationFactorChange(), is(false));
+        assertThat(node.admin.moved, contains(new Move(new PartitionRef("t", 0), Optional.of(List.of(2)))));
     }
 
     @Test
@@ -114,10 +114,10 @@ final class ClusterHandlersTest {
                         .setName("t")
                         .setPartitions(List.of(
                                 new ReassignablePartition().setPartitionIndex(0).setReplicas(null)))));
-        var answer = wire.call(
+        var response = wire.call(
                 AlterPartitionReassignmentsResponseData.class, ApiKeys.ALTER_PARTITION_REASSIGNMENTS, 0, request);
         assertThat(
-                answer.responses().getFirst().partitions().getFirst().errorCode(),
+                response.responses().getFirst().partitions().getFirst().errorCode(),
                 is(Errors.NO_REASSIGNMENT_IN_PROGRESS.code()));
     }
 
@@ -152,8 +152,8 @@ final class ClusterHandlersTest {
 
     @Test
     void theQuorumIsDescribedAsItsLeaderSeesIt() throws IOException {
-        var answer = quorum("__cluster_metadata", 2);
-        var partition = answer.topics().getFirst().partitions().getFirst();
+        var response = quorum("__cluster_metadata", 2);
+        var partition = response.topics().getFirst().partitions().getFirst();
         assertThat(partition.errorCode(), is((short) 0));
         assertThat(partition.leaderId(), is(1));
         assertThat(partition.leaderEpoch(), is(7));
@@ -168,7 +168,7 @@ final class ClusterHandlersTest {
                         FakeQuorum.DIRECTORY.getMostSignificantBits(),
                         FakeQuorum.DIRECTORY.getLeastSignificantBits())));
         assertThat(partition.observers().getFirst().replicaId(), is(4));
-        assertThat(answer.nodes(), hasSize(4));
+        assertThat(response.nodes(), hasSize(4));
         assertThat(
                 quorum("other", 1).topics().getFirst().partitions().getFirst().errorCode(),
                 is(Errors.UNKNOWN_TOPIC_OR_PARTITION.code()));

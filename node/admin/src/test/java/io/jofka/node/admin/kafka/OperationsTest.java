@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 
 /** What operators change with Kafka's tools: features, voters and nodes. */
 final class OperationsTest {
-    private static final Uuid FOLDER =
+    private static final Uuid DIRECTORY =
             new Uuid(FakeQuorum.DIRECTORY.getMostSignificantBits(), FakeQuorum.DIRECTORY.getLeastSignificantBits());
 
     private TestNode node;
@@ -49,9 +49,9 @@ final class OperationsTest {
     private Errors update(int version, String feature, int level) throws IOException {
         UpdateFeaturesRequestData request = new UpdateFeaturesRequestData();
         request.featureUpdates().add(new FeatureUpdateKey().setFeature(feature).setMaxVersionLevel((short) level));
-        UpdateFeaturesResponseData answer =
+        UpdateFeaturesResponseData response =
                 wire.call(UpdateFeaturesResponseData.class, ApiKeys.UPDATE_FEATURES, version, request);
-        return Errors.forCode(answer.errorCode());
+        return Errors.forCode(response.errorCode());
     }
 
     @Test
@@ -80,20 +80,20 @@ final class OperationsTest {
         assertThat(unregister(99), is(Errors.BROKER_ID_NOT_REGISTERED));
     }
 
-    private Errors add(String cluster, int voter, Uuid folder) throws IOException {
+    private Errors add(String cluster, int voter, Uuid directory) throws IOException {
         AddRaftVoterRequestData request = new AddRaftVoterRequestData()
                 .setClusterId(cluster)
                 .setVoterId(voter)
-                .setVoterDirectoryId(folder);
+                .setVoterDirectoryId(directory);
         return Errors.forCode(wire.call(AddRaftVoterResponseData.class, ApiKeys.ADD_RAFT_VOTER, 0, request)
                 .errorCode());
     }
 
-    private Errors remove(int voter, Uuid folder) throws IOException {
+    private Errors remove(int voter, Uuid directory) throws IOException {
         RemoveRaftVoterRequestData request = new RemoveRaftVoterRequestData()
                 .setClusterId(null)
                 .setVoterId(voter)
-                .setVoterDirectoryId(folder);
+                .setVoterDirectoryId(directory);
         return Errors.forCode(wire.call(RemoveRaftVoterResponseData.class, ApiKeys.REMOVE_RAFT_VOTER, 0, request)
                 .errorCode());
     }
@@ -101,12 +101,12 @@ final class OperationsTest {
     @Test
     void votersAreThoseThatHaveTheFolder() throws IOException {
         Errors asked = Errors.forCode(io.jofka.api.fault.Fault.NOT_IMPLEMENTED.kafkaCode());
-        assertThat("the quorum decides", add("test-cluster-id-000000", 4, FOLDER), is(asked));
-        assertThat("the quorum decides", remove(2, FOLDER), is(asked));
-        assertThat(add("another", 4, FOLDER), is(Errors.INCONSISTENT_CLUSTER_ID));
-        assertThat(add("test-cluster-id-000000", 2, FOLDER), is(Errors.DUPLICATE_VOTER));
+        assertThat("the quorum decides", add("test-cluster-id-000000", 4, DIRECTORY), is(asked));
+        assertThat("the quorum decides", remove(2, DIRECTORY), is(asked));
+        assertThat(add("another", 4, DIRECTORY), is(Errors.INCONSISTENT_CLUSTER_ID));
+        assertThat(add("test-cluster-id-000000", 2, DIRECTORY), is(Errors.DUPLICATE_VOTER));
         assertThat(add("test-cluster-id-000000", 4, new Uuid(1, 1)), is(Errors.INVALID_REQUEST));
         assertThat(remove(2, new Uuid(1, 1)), is(Errors.VOTER_NOT_FOUND));
-        assertThat(remove(4, FOLDER), is(Errors.VOTER_NOT_FOUND));
+        assertThat(remove(4, DIRECTORY), is(Errors.VOTER_NOT_FOUND));
     }
 }

@@ -41,17 +41,17 @@ class MovesTest {
     }
 
     private JsonNode send(int status, String method, String path, String body) {
-        HttpResponse<String> answer = node.send(method, path, body);
-        assertThat(method + " " + path + ": " + answer.body(), answer.statusCode(), is(status));
-        assertThat(answer.body(), CONTRACT.faults(method, path, answer), empty());
+        HttpResponse<String> response = node.send(method, path, body);
+        assertThat(method + " " + path + ": " + response.body(), response.statusCode(), is(status));
+        assertThat(response.body(), CONTRACT.faults(method, path, response), empty());
         try {
-            return new ObjectMapper().readTree(answer.body().isEmpty() ? "{}" : answer.body());
+            return new ObjectMapper().readTree(response.body().isEmpty() ? "{}" : response.body());
         } catch (IOException e) {
-            throw new AssertionError(answer.body(), e);
+            throw new AssertionError(response.body(), e);
         }
     }
 
-    private String refused(int status, String method, String path, String body) {
+    private String rejected(int status, String method, String path, String body) {
         JsonNode problem = send(status, method, path, body);
         return problem.path("code").asText() + " "
                 + problem.path("errors").path(0).path("pointer").asText("-");
@@ -78,8 +78,8 @@ class MovesTest {
         assertThat(elected.has("lostFromOffset"), is(false));
         JsonNode back = send(200, "POST", ELECT, "{\"preferred\":true}");
         assertThat(back.path("leader").asInt(), is(1));
-        assertThat(refused(409, "POST", ELECT, "{\"preferred\":true}"), is("ELECTION_NOT_NEEDED -"));
-        assertThat(refused(409, "POST", ELECT, "{\"acceptLoss\":true}"), is("ELECTION_NOT_NEEDED -"));
+        assertThat(rejected(409, "POST", ELECT, "{\"preferred\":true}"), is("ELECTION_NOT_NEEDED -"));
+        assertThat(rejected(409, "POST", ELECT, "{\"acceptLoss\":true}"), is("ELECTION_NOT_NEEDED -"));
     }
 
     @Test
@@ -103,14 +103,14 @@ class MovesTest {
 
     @Test
     void anElectionSaysExactlyWhatItWants() {
-        assertThat(refused(422, "POST", ELECT, "{}"), is("INVALID_BODY "));
-        assertThat(refused(422, "POST", ELECT, "{\"acceptLoss\":false}"), is("INVALID_BODY "));
-        assertThat(refused(422, "POST", ELECT, "{\"preferred\":true,\"node\":1}"), is("INVALID_BODY /preferred"));
-        assertThat(refused(422, "POST", ELECT, "{\"node\":-1}"), is("INVALID_BODY /node"));
-        assertThat(refused(422, "POST", ELECT, "{\"node\":3}"), is("INVALID_REPLICA_ASSIGNMENT -"));
-        assertThat(refused(422, "POST", ELECT, "{\"uncleanly\":true}"), is("INVALID_BODY /uncleanly"));
+        assertThat(rejected(422, "POST", ELECT, "{}"), is("INVALID_BODY "));
+        assertThat(rejected(422, "POST", ELECT, "{\"acceptLoss\":false}"), is("INVALID_BODY "));
+        assertThat(rejected(422, "POST", ELECT, "{\"preferred\":true,\"node\":1}"), is("INVALID_BODY /preferred"));
+        assertThat(rejected(422, "POST", ELECT, "{\"node\":-1}"), is("INVALID_BODY /node"));
+        assertThat(rejected(422, "POST", ELECT, "{\"node\":3}"), is("INVALID_REPLICA_ASSIGNMENT -"));
+        assertThat(rejected(422, "POST", ELECT, "{\"uncleanly\":true}"), is("INVALID_BODY /uncleanly"));
         assertThat(
-                refused(404, "POST", "/api/v1/topics/t/partitions/9/elect-leader", "{\"preferred\":true}"),
+                rejected(404, "POST", "/api/v1/topics/t/partitions/9/elect-leader", "{\"preferred\":true}"),
                 is("UNKNOWN_TOPIC_OR_PARTITION -"));
     }
 
@@ -139,7 +139,7 @@ class MovesTest {
         assertThat(partition.path("adding").toString(), is("[2]"));
         send(204, "DELETE", MOVES + "/t/1", "");
         assertThat(send(200, "GET", MOVES, "").path("total").asInt(), is(0));
-        assertThat(refused(409, "DELETE", MOVES + "/t/1", ""), is("NO_REASSIGNMENT_IN_PROGRESS -"));
+        assertThat(rejected(409, "DELETE", MOVES + "/t/1", ""), is("NO_REASSIGNMENT_IN_PROGRESS -"));
     }
 
     @Test
@@ -175,22 +175,23 @@ class MovesTest {
         send(202, "POST", MOVES, throttled.replace("1000", "0"));
         assertThat(send(200, "GET", MOVES, "").has("throttleBytesPerSecond"), is(false));
         assertThat(
-                refused(422, "POST", MOVES, throttled.replace("1000", "-1")),
+                rejected(422, "POST", MOVES, throttled.replace("1000", "-1")),
                 is("INVALID_BODY /throttleBytesPerSecond"));
     }
 
     @Test
     void aReassignmentSaysWhatIsToMove() {
-        assertThat(refused(422, "POST", MOVES, "{}"), is("INVALID_BODY /strategy"));
-        assertThat(refused(422, "POST", MOVES, "{\"moves\":[]}"), is("INVALID_BODY /moves"));
-        assertThat(refused(422, "POST", MOVES, "{\"strategy\":\"chance\"}"), is("INVALID_BODY /strategy"));
+        assertThat(rejected(422, "POST", MOVES, "{}"), is("INVALID_BODY /strategy"));
+        assertThat(rejected(422, "POST", MOVES, "{\"moves\":[]}"), is("INVALID_BODY /moves"));
+        assertThat(rejected(422, "POST", MOVES, "{\"strategy\":\"chance\"}"), is("INVALID_BODY /strategy"));
         assertThat(
-                refused(422, "POST", MOVES, move(0, "[1]").replace("}]}", "}],\"strategy\":\"balance\"}")),
+                rejected(422, "POST", MOVES, move(0, "[1]").replace("}]}", "}],\"strategy\":\"balance\"}")),
                 is("INVALID_BODY /moves"));
         assertThat(
-                refused(422, "POST", MOVES, "{\"strategy\":\"balance\",\"maxMoves\":0}"), is("INVALID_BODY /maxMoves"));
+                rejected(422, "POST", MOVES, "{\"strategy\":\"balance\",\"maxMoves\":0}"),
+                is("INVALID_BODY /maxMoves"));
         assertThat(
-                refused(404, "POST", MOVES, "{\"strategy\":\"balance\",\"topics\":[\"t\",\"none\"]}"),
+                rejected(404, "POST", MOVES, "{\"strategy\":\"balance\",\"topics\":[\"t\",\"none\"]}"),
                 is("UNKNOWN_TOPIC_OR_PARTITION /topics/1"));
         JsonNode nothing = send(202, "POST", MOVES, "{\"strategy\":\"balance\"}");
         assertThat("one node is balanced", nothing.path("total").asInt(), is(0));
@@ -200,12 +201,13 @@ class MovesTest {
     void theBalancerRejectsWhatItDoesNotKnow() {
         assertThat(send(200, "GET", "/api/v1/balance", "").path("mode").asText(), is("auto"));
         assertThat(send(200, "GET", "/api/v1/balance/pins", "").path("total").asInt(), is(0));
-        assertThat(refused(422, "PUT", "/api/v1/balance", "{}"), is("INVALID_BODY /mode"));
-        assertThat(refused(422, "PUT", "/api/v1/balance", "{\"mode\":\"on\"}"), is("INVALID_BODY /mode"));
-        assertThat(refused(404, "PUT", "/api/v1/balance/pins/none", ""), is("UNKNOWN_TOPIC_OR_PARTITION -"));
+        assertThat(rejected(422, "PUT", "/api/v1/balance", "{}"), is("INVALID_BODY /mode"));
+        assertThat(rejected(422, "PUT", "/api/v1/balance", "{\"mode\":\"on\"}"), is("INVALID_BODY /mode"));
+        assertThat(rejected(404, "PUT", "/api/v1/balance/pins/none", ""), is("UNKNOWN_TOPIC_OR_PARTITION -"));
         assertThat(
-                refused(404, "DELETE", "/api/v1/balance/pins/t?partition=2", ""), is("UNKNOWN_TOPIC_OR_PARTITION -"));
-        assertThat(refused(400, "DELETE", "/api/v1/balance/pins/t?partition=", ""), is("INVALID_PARAMETER ?partition"));
+                rejected(404, "DELETE", "/api/v1/balance/pins/t?partition=2", ""), is("UNKNOWN_TOPIC_OR_PARTITION -"));
+        assertThat(
+                rejected(400, "DELETE", "/api/v1/balance/pins/t?partition=", ""), is("INVALID_PARAMETER ?partition"));
     }
 
     private static final String NODE = "/api/v1/nodes/1";
@@ -218,14 +220,14 @@ class MovesTest {
         assertThat(drained.headers().firstValue("Jofka-Metadata-Index").isPresent(), is(true));
         assertThat(send(200, "GET", NODE, "").path("draining").asBoolean(), is(true));
         assertThat(send(200, "POST", NODE + "/resume", "").path("draining").asBoolean(), is(false));
-        assertThat(refused(404, "POST", "/api/v1/nodes/7/drain", ""), is("UNKNOWN_NODE -"));
-        assertThat(refused(400, "POST", "/api/v1/nodes/x/drain", ""), is("INVALID_PARAMETER ?node"));
-        assertThat(refused(400, "POST", NODE + "/drain?force=1", ""), is("INVALID_PARAMETER ?force"));
+        assertThat(rejected(404, "POST", "/api/v1/nodes/7/drain", ""), is("UNKNOWN_NODE -"));
+        assertThat(rejected(400, "POST", "/api/v1/nodes/x/drain", ""), is("INVALID_PARAMETER ?node"));
+        assertThat(rejected(400, "POST", NODE + "/drain?force=1", ""), is("INVALID_PARAMETER ?force"));
     }
 
     @Test
     void aNodeThatIsToGoTellsHowFarItIs() {
-        assertThat(refused(404, "GET", NODE + "/decommission", ""), is("NOT_FOUND -"));
+        assertThat(rejected(404, "GET", NODE + "/decommission", ""), is("NOT_FOUND -"));
         JsonNode plan = send(200, "POST", NODE + "/decommission?dryRun=true", "");
         assertThat(plan.path("state").asText(), is("planned"));
         assertThat(plan.path("replicas").asInt(), is(2));
@@ -249,10 +251,10 @@ class MovesTest {
                         .asInt(),
                 is(1));
         String address = "/api/v1/raft/transfer-leadership";
-        assertThat(refused(422, "POST", address, "{\"node\":5}"), is("INVALID_BODY /node"));
-        assertThat(refused(422, "POST", address, "{\"node\":-1}"), is("INVALID_BODY /node"));
-        assertThat(refused(422, "POST", address, "{}"), is("INVALID_BODY /node"));
-        assertThat(refused(400, "POST", address + "?timeoutMs=0", "{\"node\":1}"), is("INVALID_PARAMETER ?timeoutMs"));
+        assertThat(rejected(422, "POST", address, "{\"node\":5}"), is("INVALID_BODY /node"));
+        assertThat(rejected(422, "POST", address, "{\"node\":-1}"), is("INVALID_BODY /node"));
+        assertThat(rejected(422, "POST", address, "{}"), is("INVALID_BODY /node"));
+        assertThat(rejected(400, "POST", address + "?timeoutMs=0", "{\"node\":1}"), is("INVALID_PARAMETER ?timeoutMs"));
     }
 
     @Test
@@ -264,7 +266,7 @@ class MovesTest {
             assertThat(problem.path("detail").asText(), is("Node 4 " + word));
             JsonNode raft = send(200, method, "/api/v1/raft/voters/4?dryRun=true", "");
             assertThat(raft.path("leader").asInt(), is(1));
-            assertThat(refused(400, method, "/api/v1/raft/voters/x", ""), is("INVALID_PARAMETER ?node"));
+            assertThat(rejected(400, method, "/api/v1/raft/voters/x", ""), is("INVALID_PARAMETER ?node"));
         });
     }
 }

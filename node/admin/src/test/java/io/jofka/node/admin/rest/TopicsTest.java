@@ -32,17 +32,17 @@ class TopicsTest {
     }
 
     private HttpResponse<String> send(int status, String method, String path, String body, String... headers) {
-        HttpResponse<String> answer = node.send(method, path, body, headers);
-        assertThat(method + " " + path + ": " + answer.body(), answer.statusCode(), is(status));
-        assertThat(answer.body(), CONTRACT.faults(method, path, answer), empty());
-        return answer;
+        HttpResponse<String> response = node.send(method, path, body, headers);
+        assertThat(method + " " + path + ": " + response.body(), response.statusCode(), is(status));
+        assertThat(response.body(), CONTRACT.faults(method, path, response), empty());
+        return response;
     }
 
-    private static JsonNode json(HttpResponse<String> answer) {
+    private static JsonNode json(HttpResponse<String> response) {
         try {
-            return new ObjectMapper().readTree(answer.body());
+            return new ObjectMapper().readTree(response.body());
         } catch (IOException e) {
-            throw new AssertionError(answer.body(), e);
+            throw new AssertionError(response.body(), e);
         }
     }
 
@@ -125,9 +125,9 @@ class TopicsTest {
     @Test
     void aChangeForAnOldVersionIsRefused() {
         create("t");
-        HttpResponse<String> refused =
+        HttpResponse<String> rejected =
                 send(412, "PATCH", "/api/v1/topics/t", "{\"partitions\":3}", "If-Match", "\"1\"");
-        assertThat(json(refused).path("currentETag").asText(), is("\"6\""));
+        assertThat(json(rejected).path("currentETag").asText(), is("\"6\""));
         send(412, "DELETE", "/api/v1/topics/t", "", "If-Match", "W/\"6\"");
         send(400, "DELETE", "/api/v1/topics/t", "", "If-Match", "6");
         send(200, "PATCH", "/api/v1/topics/t", "{\"partitions\":3}", "If-Match", "\"1\", \"6\"");
@@ -274,11 +274,11 @@ class TopicsTest {
     @Test
     void idsAndTracesAreEchoed() {
         String trace = "00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01";
-        HttpResponse<String> answer =
+        HttpResponse<String> response =
                 send(404, "GET", "/api/v1/topics/x", "", "X-Request-Id", "my-id.1", "traceparent", trace);
-        assertThat(answer.headers().firstValue("X-Request-Id").orElse(""), is("my-id.1"));
-        assertThat(answer.headers().firstValue("traceparent").orElse(""), is(trace));
-        assertThat(json(answer).path("requestId").asText(), is("my-id.1"));
+        assertThat(response.headers().firstValue("X-Request-Id").orElse(""), is("my-id.1"));
+        assertThat(response.headers().firstValue("traceparent").orElse(""), is(trace));
+        assertThat(json(response).path("requestId").asText(), is("my-id.1"));
         HttpResponse<String> other =
                 send(200, "GET", "/api/v1/topics", "", "X-Request-Id", "bad id", "traceparent", "x");
         assertThat(other.headers().firstValue("X-Request-Id").orElse("").length(), is(16));

@@ -46,13 +46,13 @@ final class UsersTest {
     }
 
     private static HttpResponse<String> send(String method, String path, String body) {
-        HttpResponse<String> answer = node.send(method, path, body, "Authorization", basic("ann", "s:cret ä"));
-        assertThat(CONTRACT.faults(method, path.replaceAll("\\?.*", ""), answer), empty());
-        return answer;
+        HttpResponse<String> response = node.send(method, path, body, "Authorization", basic("ann", "s:cret ä"));
+        assertThat(CONTRACT.faults(method, path.replaceAll("\\?.*", ""), response), empty());
+        return response;
     }
 
-    private static JsonNode json(HttpResponse<String> answer) throws IOException {
-        return new ObjectMapper().readTree(answer.body());
+    private static JsonNode json(HttpResponse<String> response) throws IOException {
+        return new ObjectMapper().readTree(response.body());
     }
 
     @ParameterizedTest
@@ -69,10 +69,10 @@ final class UsersTest {
                 "/consoles"
             })
     void withoutALoginNothingIsTold(String path) {
-        HttpResponse<String> answer = node.get(path);
-        assertThat(path, answer.statusCode(), is(401));
-        assertThat(answer.headers().firstValue("WWW-Authenticate").orElse(""), containsString("Basic realm="));
-        assertThat(answer.body(), containsString("UNAUTHENTICATED"));
+        HttpResponse<String> response = node.get(path);
+        assertThat(path, response.statusCode(), is(401));
+        assertThat(response.headers().firstValue("WWW-Authenticate").orElse(""), containsString("Basic realm="));
+        assertThat(response.body(), containsString("UNAUTHENTICATED"));
         assertThat(node.post("/api/v1/topics", "{\"name\":\"t\"}").statusCode(), is(401));
     }
 
@@ -124,8 +124,8 @@ final class UsersTest {
                 "{'iterations':100000}                       | /iterations"
             })
     void aWeakPasswordIsRejected(String body, String pointer) {
-        HttpResponse<String> answer = send("PUT", "/api/v1/users/carl", body.replace('\'', '"'));
-        assertThat(answer.statusCode(), is(422));
-        assertThat(answer.body(), containsString("\"pointer\":\"" + pointer + "\""));
+        HttpResponse<String> response = send("PUT", "/api/v1/users/carl", body.replace('\'', '"'));
+        assertThat(response.statusCode(), is(422));
+        assertThat(response.body(), containsString("\"pointer\":\"" + pointer + "\""));
     }
 }

@@ -32,9 +32,9 @@ record ClusterReplicaDescriptions(int self, ReplicaDescriptions local, LeaderLoo
         if (leaders.isSelf(leader)) {
             return local.replica(partition);
         }
-        return lookUp(leader, about(partition).setReplica(Nothing.getDefaultInstance()))
+        return lookUp(leader, newRequest(partition).setReplica(Nothing.getDefaultInstance()))
                 .filter(LookupResponse::hasReplica)
-                .map(answer -> replica(partition, answer.getReplica()))
+                .map(response -> replica(partition, response.getReplica()))
                 .or(() -> local.replica(partition));
     }
 
@@ -60,7 +60,7 @@ record ClusterReplicaDescriptions(int self, ReplicaDescriptions local, LeaderLoo
         return net.call(node, Network.Call.LOOKUP, request, DIRECTORIES_MS)
                 .thenApply(bytes -> parse(bytes)
                         .filter(LookupResponse::hasDirectories)
-                        .map(answer -> ReplicaDescriptionCodec.of(answer.getDirectories())))
+                        .map(response -> ReplicaDescriptionCodec.of(response.getDirectories())))
                 .exceptionally(_ -> Optional.empty());
     }
 
@@ -70,9 +70,9 @@ record ClusterReplicaDescriptions(int self, ReplicaDescriptions local, LeaderLoo
         if (leaders.isSelf(leader)) {
             return local.producers(partition);
         }
-        return lookUp(leader, about(partition).setProducers(Nothing.getDefaultInstance()))
+        return lookUp(leader, newRequest(partition).setProducers(Nothing.getDefaultInstance()))
                 .filter(LookupResponse::hasProducers)
-                .map(answer -> answer.getProducers().getProducersList().stream()
+                .map(response -> response.getProducers().getProducersList().stream()
                         .map(p -> new ProducerEntry(
                                 p.getId(),
                                 (short) p.getEpoch(),
@@ -90,24 +90,24 @@ record ClusterReplicaDescriptions(int self, ReplicaDescriptions local, LeaderLoo
     }
 
     @Override
-    public List<Optional<Led>> led(List<TopicPartition> partitions) {
+    public List<Optional<LeaderDescription>> describeLeaders(List<TopicPartition> partitions) {
         Map<Integer, List<TopicPartition>> byLeader = new TreeMap<>();
         for (TopicPartition partition : partitions) {
             byLeader.computeIfAbsent(leaders.of(partition), _ -> new ArrayList<>())
                     .add(partition);
         }
-        Map<TopicPartition, Led> descriptions = new HashMap<>();
+        Map<TopicPartition, LeaderDescription> descriptions = new HashMap<>();
         Map<Integer, CompletableFuture<byte[]>> calls = new HashMap<>();
         byLeader.forEach((leader, led) -> {
             if (leaders.isSelf(leader)) {
-                put(descriptions, led, local.led(led));
+                put(descriptions, led, local.describeLeaders(led));
             } else {
                 calls.put(leader, net.call(leader, Network.Call.LOOKUP, ledRequest(led), TIMEOUT_MS));
             }
         });
         calls.forEach((leader, call) -> {
             List<TopicPartition> led = byLeader.getOrDefault(leader, List.of());
-            answer(call)
+            response(call)
                     .filter(a -> a.getLed().getPartitionsCount() == led.size())
                     .ifPresent(a -> put(
                             descriptions,
@@ -124,14 +124,16 @@ record ClusterReplicaDescriptions(int self, ReplicaDescriptions local, LeaderLoo
     private static byte[] ledRequest(List<TopicPartition> partitions) {
         PartitionIds.Builder ids = PartitionIds.newBuilder();
         partitions.forEach(partition -> ids.addPartitions(ProtoIds.id(partition)));
-        return about(partitions.getFirst()).setLed(ids).build().toByteArray();
+        return newRequest(partitions.getFirst()).setLed(ids).build().toByteArray();
     }
 
     private static void put(
-            Map<TopicPartition, Led> into, List<TopicPartition> partitions, List<Optional<Led>> answers) {
+            Map<TopicPartition, LeaderDescription> into,
+            List<TopicPartition> partitions,
+            List<Optional<LeaderDescription>> responses) {
         for (int i = 0; i < partitions.size(); i++) {
             TopicPartition partition = partitions.get(i);
-            answers.get(i).ifPresent(led -> into.put(partition, led));
+            responses.get(i).ifPresent(led -> into.put(partition, led));
         }
     }
 
@@ -140,24 +142,26 @@ record ClusterReplicaDescriptions(int self, ReplicaDescriptions local, LeaderLoo
         if (node == self) {
             return local.logEnd(node, partition);
         }
-        byte[] request =
-                about(partition).setLogEnd(Nothing.getDefaultInstance()).build().toByteArray();
+        byte[] request = newRequest(partition)
+                .setLogEnd(Nothing.getDefaultInstance())
+                .build()
+                .toByteArray();
         return net.call(node, Network.Call.LOOKUP, request, TIMEOUT_MS)
                 .thenApply(bytes -> parse(bytes)
                         .filter(LookupResponse::hasLogEnd)
-                        .map(answer -> ReplicaDescriptionCodec.of(answer.getLogEnd())))
+                        .map(response -> ReplicaDescriptionCodec.of(response.getLogEnd())))
                 .exceptionally(_ -> Optional.empty());
     }
 
-    private static LookupRequest.Builder about(TopicPartition partition) {
+    private static LookupRequest.Builder newRequest(TopicPartition partition) {
         return LookupRequest.newBuilder().setPartition(ProtoIds.id(partition)).setLeaderEpoch(-1);
     }
 
     private Optional<LookupResponse> lookUp(int leader, LookupRequest.Builder request) {
-        return answer(net.call(leader, Network.Call.LOOKUP, request.build().toByteArray(), TIMEOUT_MS));
+        return response(net.call(leader, Network.Call.LOOKUP, request.build().toByteArray(), TIMEOUT_MS));
     }
 
-    private static Optional<LookupResponse> answer(CompletableFuture<byte[]> call) {
+    private static Optional<LookupResponse> response(CompletableFuture<byte[]> call) {
         try {
             return parse(call.get());
         } catch (InterruptedException e) {

@@ -25,7 +25,7 @@ import java.util.zip.CRC32;
 final class ForwardCodec {
     private ForwardCodec() {}
 
-    static Refusal refusal(Fault fault, String detail) {
+    static Refusal rejection(Fault fault, String detail) {
         return Refusal.newBuilder().setFault(fault.name()).setDetail(detail).build();
     }
 
@@ -33,11 +33,11 @@ final class ForwardCodec {
      * A fault that this version does not know comes from a newer node; its detail explains it. Only existing partitions
      * are requested, so a leader that does not know one has an older image.
      */
-    static Fault fault(Refusal refusal) {
-        if (refusal.getFault().equals(Fault.UNKNOWN_TOPIC_OR_PARTITION.name())) {
+    static Fault fault(Refusal rejection) {
+        if (rejection.getFault().equals(Fault.UNKNOWN_TOPIC_OR_PARTITION.name())) {
             return Fault.LEADER_NOT_AVAILABLE;
         }
-        return Fault.named(refusal.getFault()).orElse(Fault.INTERNAL);
+        return Fault.named(rejection.getFault()).orElse(Fault.INTERNAL);
     }
 
     static Offsets of(PartitionOffsets offsets) {
@@ -71,46 +71,46 @@ final class ForwardCodec {
     }
 
     static ForwardedProduceResponse of(ProduceOutcome outcome) {
-        ForwardedProduceResponse.Builder answer = ForwardedProduceResponse.newBuilder();
+        ForwardedProduceResponse.Builder response = ForwardedProduceResponse.newBuilder();
         switch (outcome) {
             case ProduceOutcome.Appended a ->
-                answer.setAppended(Appended.newBuilder()
+                response.setAppended(Appended.newBuilder()
                         .setBaseOffset(a.baseOffset())
                         .setLastOffset(a.lastOffset())
                         .setAppendTimeMs(a.logAppendTimeMs())
                         .setLogStart(a.logStartOffset())
                         .setDuplicate(a.duplicate()));
-            case ProduceOutcome.Refused r -> {
-                Refusal.Builder refusal =
+            case ProduceOutcome.Rejected r -> {
+                Refusal.Builder rejection =
                         Refusal.newBuilder().setFault(r.fault().name()).setDetail(r.detail());
                 r.recordErrors()
-                        .forEach(e -> refusal.addErrors(RecordError.newBuilder()
+                        .forEach(e -> rejection.addErrors(RecordError.newBuilder()
                                 .setIndex(e.batchIndex())
                                 .setDetail(e.detail())));
-                answer.setRefused(refusal);
+                response.setRefused(rejection);
             }
-            case ProduceOutcome.Unknown u -> answer.setUnknown(refusal(u.fault(), u.detail()));
+            case ProduceOutcome.Unknown u -> response.setUnknown(rejection(u.fault(), u.detail()));
         }
-        return answer.build();
+        return response.build();
     }
 
-    static ProduceOutcome of(ForwardedProduceResponse answer) {
-        return switch (answer.getOutcomeCase()) {
+    static ProduceOutcome of(ForwardedProduceResponse response) {
+        return switch (response.getOutcomeCase()) {
             case APPENDED -> {
-                Appended a = answer.getAppended();
+                Appended a = response.getAppended();
                 yield new ProduceOutcome.Appended(
                         a.getBaseOffset(), a.getLastOffset(), a.getAppendTimeMs(), a.getLogStart(), a.getDuplicate());
             }
             case REFUSED ->
-                new ProduceOutcome.Refused(
-                        fault(answer.getRefused()),
-                        answer.getRefused().getDetail(),
-                        answer.getRefused().getErrorsList().stream()
+                new ProduceOutcome.Rejected(
+                        fault(response.getRefused()),
+                        response.getRefused().getDetail(),
+                        response.getRefused().getErrorsList().stream()
                                 .map(e -> new ProduceOutcome.RecordError(e.getIndex(), e.getDetail()))
                                 .toList());
             case UNKNOWN ->
                 new ProduceOutcome.Unknown(
-                        fault(answer.getUnknown()), answer.getUnknown().getDetail());
+                        fault(response.getUnknown()), response.getUnknown().getDetail());
             case OUTCOME_NOT_SET ->
                 new ProduceOutcome.Unknown(Fault.OUTCOME_UNKNOWN, "The leader's response cannot be read.");
         };
@@ -136,8 +136,8 @@ final class ForwardCodec {
                 result.setData(data).setOffsets(of(offsets));
             }
             case FetchOutcome.Diverged d -> result.setDiverged(of(d.end())).setOffsets(of(d.offsets()));
-            case FetchOutcome.Refused r ->
-                result.setRefused(refusal(r.fault(), r.detail())).setOffsets(of(r.offsets()));
+            case FetchOutcome.Rejected r ->
+                result.setRefused(rejection(r.fault(), r.detail())).setOffsets(of(r.offsets()));
         }
         return result.build();
     }
@@ -164,10 +164,10 @@ final class ForwardCodec {
                                 .toList());
             case DIVERGED -> new FetchOutcome.Diverged(of(result.getDiverged()), offsets);
             case REFUSED ->
-                new FetchOutcome.Refused(
+                new FetchOutcome.Rejected(
                         fault(result.getRefused()), result.getRefused().getDetail(), offsets);
             case OUTCOME_NOT_SET ->
-                new FetchOutcome.Refused(Fault.INTERNAL, "The leader's response cannot be read.", offsets);
+                new FetchOutcome.Rejected(Fault.INTERNAL, "The leader's response cannot be read.", offsets);
         };
     }
 }

@@ -126,16 +126,16 @@ record ForwardedCallHandler(
                 Math.clamp(request.getMaxBytes(), 0, MAX_BYTES),
                 Math.clamp(request.getMaxWaitMs(), 0, MAX_WAIT_MS),
                 request.getCommitted() ? Isolation.READ_COMMITTED : Isolation.READ_UNCOMMITTED));
-        ForwardedFetchResponse.Builder answer = ForwardedFetchResponse.newBuilder();
+        ForwardedFetchResponse.Builder response = ForwardedFetchResponse.newBuilder();
         try {
             for (int i = 0; i < outcomes.size(); i++) {
-                answer.addResults(
+                response.addResults(
                         ForwardCodec.of(outcomes.get(i), request.getPositions(i).getHasCopy()));
             }
         } finally {
             FetchOutcome.close(outcomes);
         }
-        return answer.build().toByteArray();
+        return response.build().toByteArray();
     }
 
     private CompletableFuture<byte[]> lookup(byte[] bytes) {
@@ -143,7 +143,7 @@ record ForwardedCallHandler(
         TopicPartition partition = partition(request.getPartition());
         if (request.getQuestionCase() == LookupRequest.QuestionCase.DELETE_BEFORE) {
             return offsets.deleteRecords(partition, request.getDeleteBefore())
-                    .thenApply(result -> answer(result, LookupResponse.Builder::setLogStart));
+                    .thenApply(result -> response(result, LookupResponse.Builder::setLogStart));
         }
         return CompletableFuture.completedFuture(lookup(partition, request));
     }
@@ -151,9 +151,9 @@ record ForwardedCallHandler(
     private byte[] lookup(TopicPartition partition, LookupRequest request) {
         int epoch = request.getLeaderEpoch();
         return switch (request.getQuestionCase()) {
-            case OFFSETS -> answer(offsets.offsets(partition, epoch), (b, v) -> b.setOffsets(ForwardCodec.of(v)));
+            case OFFSETS -> response(offsets.offsets(partition, epoch), (b, v) -> b.setOffsets(ForwardCodec.of(v)));
             case FIND ->
-                answer(
+                response(
                         offsets.find(
                                 partition,
                                 query(request.getFind()),
@@ -166,7 +166,7 @@ record ForwardedCallHandler(
                                 .setTimestampMs(v.timestampMs())
                                 .setEpoch(v.leaderEpoch())));
             case END_OF_EPOCH ->
-                answer(
+                response(
                         offsets.endOffsetFor(partition, request.getEndOfEpoch(), epoch),
                         (b, v) -> b.setEpochEnd(ForwardCodec.of(v)));
             case REPLICA -> replica(partition);
@@ -197,22 +197,22 @@ record ForwardedCallHandler(
         };
     }
 
-    private static <T> byte[] answer(Outcome<T> result, BiConsumer<LookupResponse.Builder, T> setter) {
-        LookupResponse.Builder answer = LookupResponse.newBuilder();
+    private static <T> byte[] response(Outcome<T> result, BiConsumer<LookupResponse.Builder, T> setter) {
+        LookupResponse.Builder response = LookupResponse.newBuilder();
         switch (result) {
-            case Outcome.Ok<T>(T value) -> setter.accept(answer, value);
-            case Outcome.Refused<T>(Fault fault, String detail, String _) ->
-                answer.setRefused(ForwardCodec.refusal(fault, detail));
+            case Outcome.Ok<T>(T value) -> setter.accept(response, value);
+            case Outcome.Rejected<T>(Fault fault, String detail, String _) ->
+                response.setRefused(ForwardCodec.rejection(fault, detail));
         }
-        return answer.build().toByteArray();
+        return response.build().toByteArray();
     }
 
     private byte[] replica(TopicPartition partition) {
-        LookupResponse.Builder answer = LookupResponse.newBuilder().setNothing(Nothing.getDefaultInstance());
+        LookupResponse.Builder response = LookupResponse.newBuilder().setNothing(Nothing.getDefaultInstance());
         replicas.replica(partition).ifPresent(r -> {
             Replica.Builder replica = Replica.newBuilder()
                     .setOffsets(ForwardCodec.of(r.offsets()))
-                    .setForced(r.forcedOffset())
+                    .setForced(r.flushedOffset())
                     .setSizeBytes(r.sizeBytes())
                     .setOfflineReason(r.offlineReason());
             r.segments()
@@ -222,27 +222,27 @@ record ForwardedCallHandler(
                             .setSizeBytes(s.sizeBytes())
                             .setMaxTimestampMs(s.maxTimestampMs())
                             .setActive(s.active())));
-            answer.setReplica(replica);
+            response.setReplica(replica);
         });
-        return answer.build().toByteArray();
+        return response.build().toByteArray();
     }
 
     private byte[] led(PartitionIds ids) {
         if (ids.getPartitionsCount() > MAX_POSITIONS) {
             throw new Network.Rejected(ids.getPartitionsCount() + " partitions; at most " + MAX_POSITIONS);
         }
-        LedPartitions.Builder answer = LedPartitions.newBuilder();
-        replicas.led(ids.getPartitionsList().stream()
+        LedPartitions.Builder response = LedPartitions.newBuilder();
+        replicas.describeLeaders(ids.getPartitionsList().stream()
                         .map(ForwardedCallHandler::partition)
                         .toList())
-                .forEach(led -> answer.addPartitions(ReplicaDescriptionCodec.of(led)));
-        return LookupResponse.newBuilder().setLed(answer).build().toByteArray();
+                .forEach(led -> response.addPartitions(ReplicaDescriptionCodec.of(led)));
+        return LookupResponse.newBuilder().setLed(response).build().toByteArray();
     }
 
     private byte[] logEnd(TopicPartition partition) {
-        LookupResponse.Builder answer = LookupResponse.newBuilder().setNothing(Nothing.getDefaultInstance());
-        replicas.logEnd(self, partition).join().ifPresent(end -> answer.setLogEnd(ReplicaDescriptionCodec.of(end)));
-        return answer.build().toByteArray();
+        LookupResponse.Builder response = LookupResponse.newBuilder().setNothing(Nothing.getDefaultInstance());
+        replicas.logEnd(self, partition).join().ifPresent(end -> response.setLogEnd(ReplicaDescriptionCodec.of(end)));
+        return response.build().toByteArray();
     }
 
     private byte[] producers(TopicPartition partition) {

@@ -36,80 +36,82 @@ record ForwardingFetch(FetchService local, LeaderLookup leaders, Network net, Ex
     private static final int ROUND_MS = 250;
     private static final int GRACE_MS = 2_000;
     /** How long a position without a leader is retried before the caller gets an error. */
-    private static final int PATIENCE_MS = 5_000;
+    private static final int RETRY_TIMEOUT_MS = 5_000;
 
     /** A request to one leader; {@code indexes} are the indexes of its positions in the caller's request. */
-    private record LeaderRequest(int leader, List<Integer> indexes, CompletableFuture<List<FetchOutcome>> answer) {}
+    private record LeaderRequest(int leader, List<Integer> indexes, CompletableFuture<List<FetchOutcome>> response) {}
 
     @Override
     public List<FetchOutcome> fetch(FetchRequest request) {
         boolean allHere = request.positions().stream().allMatch(p -> leaders.isSelf(leaders.of(p.partition())));
-        return allHere ? orForwarded(request, local.fetch(request)) : rounds(request);
+        return allHere ? orForwarded(request, local.fetch(request)) : fetchWithRetries(request);
     }
 
     @Override
-    public List<FetchOutcome> fetchNear(FetchRequest request, IntPredicate near) {
-        return orForwarded(request, local.fetchNear(request, near));
+    public List<FetchOutcome> fetchRackAware(FetchRequest request, IntPredicate near) {
+        return orForwarded(request, local.fetchRackAware(request, near));
     }
 
     private List<FetchOutcome> orForwarded(FetchRequest request, List<FetchOutcome> outcomes) {
-        if (!mayChange(request, outcomes) && !isBeyond(request, outcomes)) {
+        if (!hasRetriableError(request, outcomes) && !isBeyondLogEnd(request, outcomes)) {
             return outcomes;
         }
         FetchOutcome.close(outcomes);
-        return rounds(request);
+        return fetchWithRetries(request);
     }
 
     @Override
-    public List<FetchOutcome> fetchHere(FetchRequest request) {
-        return local.fetchHere(request);
+    public List<FetchOutcome> fetchLocal(FetchRequest request) {
+        return local.fetchLocal(request);
     }
 
-    private List<FetchOutcome> rounds(FetchRequest request) {
+    private List<FetchOutcome> fetchWithRetries(FetchRequest request) {
         long deadlineNanos = leaders.deadline(request.maxWaitMs());
-        long patienceNanos = leaders.deadline(Math.max(PATIENCE_MS, request.maxWaitMs()));
+        long retryDeadlineNanos = leaders.deadline(Math.max(RETRY_TIMEOUT_MS, request.maxWaitMs()));
         long staleLeaderNanos = leaders.deadline(LeaderLookup.STALE_LEADER_MS);
         int waitMs = 0;
         while (true) {
-            List<FetchOutcome> outcomes = round(request, waitMs);
-            boolean moving =
-                    mayChange(request, outcomes) || (leaders.left(staleLeaderNanos) > 0 && isBeyond(request, outcomes));
+            List<FetchOutcome> outcomes = fetchOnce(request, waitMs);
+            boolean moving = hasRetriableError(request, outcomes)
+                    || (leaders.remainingMs(staleLeaderNanos) > 0 && isBeyondLogEnd(request, outcomes));
             boolean enough = !moving && isEnough(outcomes, request, waitMs > 0);
-            long until = moving ? patienceNanos : deadlineNanos;
-            if (enough || leaders.left(until) == 0 || Thread.currentThread().isInterrupted()) {
+            long until = moving ? retryDeadlineNanos : deadlineNanos;
+            if (enough
+                    || leaders.remainingMs(until) == 0
+                    || Thread.currentThread().isInterrupted()) {
                 return outcomes;
             }
             if (moving && bytes(outcomes) > 0) {
                 return outcomes;
             }
             FetchOutcome.close(outcomes);
-            if (moving && !leaders.pause(patienceNanos)) {
-                return round(request, 0);
+            if (moving && !leaders.pause(retryDeadlineNanos)) {
+                return fetchOnce(request, 0);
             }
-            waitMs = Math.min(ROUND_MS, leaders.left(deadlineNanos));
+            waitMs = Math.min(ROUND_MS, leaders.remainingMs(deadlineNanos));
         }
     }
 
     /** Sends one request to each leader involved. */
-    private List<FetchOutcome> round(FetchRequest request, int waitMs) {
+    private List<FetchOutcome> fetchOnce(FetchRequest request, int waitMs) {
         Map<Integer, List<Integer>> byLeader = new TreeMap<>();
         for (int i = 0; i < request.positions().size(); i++) {
             byLeader.computeIfAbsent(leaders.of(request.positions().get(i).partition()), _ -> new ArrayList<>())
                     .add(i);
         }
         List<FetchOutcome> outcomes =
-                new ArrayList<>(all(request.positions().size(), "The leader did not answer in time."));
+                new ArrayList<>(allUnavailable(request.positions().size(), "The leader did not answer in time."));
         List<LeaderRequest> all = new ArrayList<>(byLeader.size());
         byLeader.forEach((leader, indexes) ->
                 all.add(new LeaderRequest(leader, indexes, send(leader, part(request, indexes, waitMs)))));
         for (LeaderRequest leaderRequest : all) {
-            List<FetchOutcome> answers = await(
-                    leaderRequest.answer(),
+            List<FetchOutcome> responses = await(
+                    leaderRequest.response(),
                     leaderRequest.leader(),
                     leaderRequest.indexes().size(),
                     waitMs);
-            for (int i = 0; i < answers.size(); i++) {
-                outcomes.set(leaderRequest.indexes().get(i), answers.get(i));
+            for (int i = 0; i < responses.size(); i++) {
+                outcomes.set(leaderRequest.indexes().get(i), responses.get(i));
             }
         }
         return outcomes;
@@ -190,18 +192,19 @@ record ForwardingFetch(FetchService local, LeaderLookup leaders, Network net, Ex
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             var _ = pending.thenAccept(FetchOutcome::close);
-            return all(count, "The request was interrupted.");
+            return allUnavailable(count, "The request was interrupted.");
         } catch (TimeoutException e) {
             var _ = pending.thenAccept(FetchOutcome::close);
-            return all(count, "The leader, node " + leader + ", did not answer in time.");
+            return allUnavailable(count, "The leader, node " + leader + ", did not answer in time.");
         } catch (ExecutionException e) {
-            return all(count, "The leader, node " + leader + ", cannot be reached: " + LeaderLookup.reason(e));
+            return allUnavailable(
+                    count, "The leader, node " + leader + ", cannot be reached: " + LeaderLookup.reason(e));
         }
     }
 
-    private static List<FetchOutcome> all(int count, String detail) {
+    private static List<FetchOutcome> allUnavailable(int count, String detail) {
         return Collections.nCopies(
-                count, new FetchOutcome.Refused(Fault.LEADER_NOT_AVAILABLE, detail, PartitionOffsets.UNKNOWN));
+                count, new FetchOutcome.Rejected(Fault.LEADER_NOT_AVAILABLE, detail, PartitionOffsets.UNKNOWN));
     }
 
     private byte[] encode(FetchRequest request, boolean useCopies) {
@@ -224,35 +227,35 @@ record ForwardingFetch(FetchService local, LeaderLookup leaders, Network net, Ex
 
     private static List<FetchResult> decode(byte[] bytes, int count) {
         try {
-            ForwardedFetchResponse answer = ForwardedFetchResponse.parseFrom(bytes);
-            if (answer.getResultsCount() != count) {
+            ForwardedFetchResponse response = ForwardedFetchResponse.parseFrom(bytes);
+            if (response.getResultsCount() != count) {
                 throw new CompletionException(
-                        new Network.Rejected(answer.getResultsCount() + " results for " + count + " positions"));
+                        new Network.Rejected(response.getResultsCount() + " results for " + count + " positions"));
             }
-            return answer.getResultsList();
+            return response.getResultsList();
         } catch (InvalidProtocolBufferException e) {
             throw new CompletionException(new Network.Rejected("the leader's response cannot be read"));
         }
     }
 
     /** Whether an offset lies beyond a leader's log end. A newer leader, still unknown to this one, may have it. */
-    private static boolean isBeyond(FetchRequest request, List<FetchOutcome> outcomes) {
+    private static boolean isBeyondLogEnd(FetchRequest request, List<FetchOutcome> outcomes) {
         for (int i = 0; i < outcomes.size(); i++) {
-            if (outcomes.get(i) instanceof FetchOutcome.Refused refused
-                    && refused.fault() == Fault.OFFSET_OUT_OF_RANGE
-                    && request.positions().get(i).offset() > refused.offsets().logEndOffset()) {
+            if (outcomes.get(i) instanceof FetchOutcome.Rejected rejected
+                    && rejected.fault() == Fault.OFFSET_OUT_OF_RANGE
+                    && request.positions().get(i).offset() > rejected.offsets().logEndOffset()) {
                 return true;
             }
         }
         return false;
     }
 
-    private boolean mayChange(FetchRequest request, List<FetchOutcome> outcomes) {
+    private boolean hasRetriableError(FetchRequest request, List<FetchOutcome> outcomes) {
         for (int i = 0; i < outcomes.size(); i++) {
-            if (outcomes.get(i) instanceof FetchOutcome.Refused refused
-                    && refused.readReplica() < 0
-                    && (LeaderLookup.isTransient(refused.fault())
-                            || (refused.fault() == Fault.STORAGE_OFFLINE
+            if (outcomes.get(i) instanceof FetchOutcome.Rejected rejected
+                    && rejected.readReplica() < 0
+                    && (LeaderLookup.isTransient(rejected.fault())
+                            || (rejected.fault() == Fault.STORAGE_OFFLINE
                                     && leaders.canFailOver(
                                             request.positions().get(i).partition())))) {
                 return true;

@@ -14,7 +14,7 @@ import io.jofka.node.common.Network;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.common.ProtoIds;
 import io.jofka.node.common.SafeRetries;
-import io.jofka.node.common.SafeRetries.Proof;
+import io.jofka.node.common.SafeRetries.AttemptResult;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.storage.Log.EpochEnd;
 import io.jofka.node.storage.Log.TimestampedOffset;
@@ -29,18 +29,18 @@ import java.util.function.Supplier;
 record ForwardingLookups(OffsetService local, LeaderLookup leaders, Network net, Executor threads)
         implements OffsetService {
     private static final int TIMEOUT_MS = 10_000;
-    private static final int PATIENCE_MS = 5_000;
+    private static final int RETRY_TIMEOUT_MS = 5_000;
 
     @Override
     public Outcome<PartitionOffsets> offsets(TopicPartition partition, int currentLeaderEpoch) {
-        LookupRequest request = about(partition, currentLeaderEpoch)
+        LookupRequest request = newRequest(partition, currentLeaderEpoch)
                 .setOffsets(Nothing.getDefaultInstance())
                 .build();
         return await(
                 partition,
                 () -> local.offsets(partition, currentLeaderEpoch),
                 request,
-                answer -> ForwardCodec.of(answer.getOffsets()));
+                response -> ForwardCodec.of(response.getOffsets()));
     }
 
     @Override
@@ -55,15 +55,15 @@ record ForwardingLookups(OffsetService local, LeaderLookup leaders, Network net,
             case Query.Tiered tiered -> find.setTiered(tiered.name());
         }
         LookupRequest request =
-                about(partition, currentLeaderEpoch).setFind(find).build();
+                newRequest(partition, currentLeaderEpoch).setFind(find).build();
         return await(
                 partition,
                 () -> local.find(partition, query, isolation, currentLeaderEpoch),
                 request,
-                answer -> new TimestampedOffset(
-                        answer.getFound().getOffset(),
-                        answer.getFound().getTimestampMs(),
-                        answer.getFound().getEpoch()));
+                response -> new TimestampedOffset(
+                        response.getFound().getOffset(),
+                        response.getFound().getTimestampMs(),
+                        response.getFound().getEpoch()));
     }
 
     @Override
@@ -73,13 +73,14 @@ record ForwardingLookups(OffsetService local, LeaderLookup leaders, Network net,
 
     @Override
     public Outcome<EpochEnd> endOffsetFor(TopicPartition partition, int leaderEpoch, int currentLeaderEpoch) {
-        LookupRequest request =
-                about(partition, currentLeaderEpoch).setEndOfEpoch(leaderEpoch).build();
+        LookupRequest request = newRequest(partition, currentLeaderEpoch)
+                .setEndOfEpoch(leaderEpoch)
+                .build();
         return await(
                 partition,
                 () -> local.endOffsetFor(partition, leaderEpoch, currentLeaderEpoch),
                 request,
-                answer -> ForwardCodec.of(answer.getEpochEnd()));
+                response -> ForwardCodec.of(response.getEpochEnd()));
     }
 
     @Override
@@ -88,7 +89,7 @@ record ForwardingLookups(OffsetService local, LeaderLookup leaders, Network net,
             return local.deleteRecords(partition, beforeOffset);
         }
         LookupRequest request =
-                about(partition, -1).setDeleteBefore(beforeOffset).build();
+                newRequest(partition, -1).setDeleteBefore(beforeOffset).build();
         return call(
                         partition,
                         () -> local.deleteRecords(partition, beforeOffset).join(),
@@ -97,7 +98,7 @@ record ForwardingLookups(OffsetService local, LeaderLookup leaders, Network net,
                 .startOn(threads);
     }
 
-    private static LookupRequest.Builder about(TopicPartition partition, int leaderEpoch) {
+    private static LookupRequest.Builder newRequest(TopicPartition partition, int leaderEpoch) {
         return LookupRequest.newBuilder().setPartition(ProtoIds.id(partition)).setLeaderEpoch(leaderEpoch);
     }
 
@@ -121,50 +122,50 @@ record ForwardingLookups(OffsetService local, LeaderLookup leaders, Network net,
             Supplier<Outcome<T>> localCall,
             LookupRequest request,
             Function<LookupResponse, T> value) {
-        long patienceNanos = leaders.deadline(PATIENCE_MS);
+        long retryDeadlineNanos = leaders.deadline(RETRY_TIMEOUT_MS);
         return new LeaderCall<>(
                 () -> {
                     int leader = leaders.of(partition);
                     return CompletableFuture.completedFuture(
                             leaders.isSelf(leader) ? localCall.get() : send(leader, request, value));
                 },
-                new SafeRetries<>(ForwardingLookups::proof, true, result -> result),
+                new SafeRetries<>(ForwardingLookups::classifyAttempt, true, result -> result),
                 LeaderCall.Pacing.of(
-                        () -> leaders.hasTime(patienceNanos),
-                        (_, retry) -> leaders.pause(patienceNanos, retry, threads)));
+                        () -> leaders.hasTime(retryDeadlineNanos),
+                        (_, retry) -> leaders.pause(retryDeadlineNanos, retry, threads)));
     }
 
-    private static Proof proof(Outcome<?> result) {
+    private static AttemptResult classifyAttempt(Outcome<?> result) {
         return switch (result) {
-            case Outcome.Ok<?> _ -> Proof.EXECUTED;
-            case Outcome.Refused<?>(Fault fault, var _, String _) ->
-                LeaderLookup.isTransient(fault) ? Proof.TRANSIENT : Proof.REJECTED;
+            case Outcome.Ok<?> _ -> AttemptResult.EXECUTED;
+            case Outcome.Rejected<?>(Fault fault, var _, String _) ->
+                LeaderLookup.isTransient(fault) ? AttemptResult.TRANSIENT : AttemptResult.REJECTED;
         };
     }
 
     private static <T> Outcome<T> interrupted() {
         Thread.currentThread().interrupt();
-        return new Outcome.Refused<>(Fault.OUTCOME_UNKNOWN, "The request was interrupted.");
+        return new Outcome.Rejected<>(Fault.OUTCOME_UNKNOWN, "The request was interrupted.");
     }
 
     private <T> Outcome<T> send(int leader, LookupRequest request, Function<LookupResponse, T> value) {
         try {
             byte[] bytes = net.call(leader, Network.Call.LOOKUP, request.toByteArray(), TIMEOUT_MS)
                     .get();
-            LookupResponse answer = LookupResponse.parseFrom(bytes);
-            return answer.hasRefused()
-                    ? new Outcome.Refused<>(
-                            ForwardCodec.fault(answer.getRefused()),
-                            answer.getRefused().getDetail())
-                    : new Outcome.Ok<>(value.apply(answer));
+            LookupResponse response = LookupResponse.parseFrom(bytes);
+            return response.hasRefused()
+                    ? new Outcome.Rejected<>(
+                            ForwardCodec.fault(response.getRefused()),
+                            response.getRefused().getDetail())
+                    : new Outcome.Ok<>(value.apply(response));
         } catch (InterruptedException e) {
             return interrupted();
         } catch (ExecutionException e) {
-            return new Outcome.Refused<>(
+            return new Outcome.Rejected<>(
                     Fault.LEADER_NOT_AVAILABLE,
                     "The leader, node " + leader + ", cannot be reached: " + LeaderLookup.reason(e));
         } catch (InvalidProtocolBufferException e) {
-            return new Outcome.Refused<>(Fault.INTERNAL, "The leader's response cannot be read.");
+            return new Outcome.Rejected<>(Fault.INTERNAL, "The leader's response cannot be read.");
         }
     }
 }

@@ -13,7 +13,7 @@ import io.jofka.node.common.LeaderCall;
 import io.jofka.node.common.Network;
 import io.jofka.node.common.ProtoIds;
 import io.jofka.node.common.SafeRetries;
-import io.jofka.node.common.SafeRetries.Proof;
+import io.jofka.node.common.SafeRetries.AttemptResult;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.partition.FirstSequence;
 import io.jofka.node.shard.BytesOut;
@@ -32,20 +32,20 @@ import java.util.concurrent.TimeoutException;
 final class ForwardingProduce implements ProduceService {
     private static final int GRACE_MS = 500;
     /** How long to wait for a leader. A failover takes a second or two. */
-    private static final int PATIENCE_MS = 10_000;
+    private static final int LEADER_WAIT_MS = 10_000;
     /**
      * How long to wait for the response of a replaced leader if the batches cannot safely be sent again. A leader that
      * is not isolated soon learns their outcome.
      */
     private static final int REPLACED_UNREPEATABLE_MS = 3_000;
     /** Longest pause before the same batches are sent again to a leader with a full queue. */
-    private static final int FULL_MS = 200;
+    private static final int MAX_BACKOFF_MS = 200;
 
-    private static final ProduceOutcome FOR_LEADER_ONLY = new ProduceOutcome.Refused(
+    private static final ProduceOutcome FOR_LEADER_ONLY = new ProduceOutcome.Rejected(
             Fault.NOT_LEADER, "Batches of this transaction must be sent to the leader of the partition.");
 
     /** Forwarded batches may overtake each other, so their gap proves nothing. Kafka clients retry at the leader. */
-    private static final ProduceOutcome UNORDERED = new ProduceOutcome.Refused(
+    private static final ProduceOutcome UNORDERED = new ProduceOutcome.Rejected(
             Fault.UNKNOWN_PRODUCER_ID, "The batch must be sent to the leader of the partition.");
 
     private final ProduceService local;
@@ -72,7 +72,7 @@ final class ForwardingProduce implements ProduceService {
             }
             if (full.contains(partition)) {
                 return CompletableFuture.completedFuture(
-                        new ProduceOutcome.Refused(Fault.OVERLOADED, "The queue of this partition is full."));
+                        new ProduceOutcome.Rejected(Fault.OVERLOADED, "The queue of this partition is full."));
             }
             return forward(
                     partition,
@@ -88,14 +88,16 @@ final class ForwardingProduce implements ProduceService {
             return first;
         }
         long deadlineNanos = leaders.deadline(options.timeoutMs());
-        return first.thenCompose(outcome -> retries.isRetried(outcome) && leaders.left(deadlineNanos) > 0
-                ? forward(partition, copy, options, deadlineNanos, retries.continuing(outcome))
+        return first.thenCompose(outcome -> retries.isRetried(outcome) && leaders.remainingMs(deadlineNanos) > 0
+                ? forward(partition, copy, options, deadlineNanos, retries.withEarlierOutcome(outcome))
                 : CompletableFuture.completedFuture(outcome));
     }
 
     @Override
-    public CompletableFuture<?> room(TopicPartition partition) {
-        return leaders.isSelf(leaders.of(partition)) ? local.room(partition) : full.room(partition);
+    public CompletableFuture<?> whenQueueDrained(TopicPartition partition) {
+        return leaders.isSelf(leaders.of(partition))
+                ? local.whenQueueDrained(partition)
+                : full.whenQueueDrained(partition);
     }
 
     private CompletableFuture<ProduceOutcome> forward(
@@ -109,7 +111,7 @@ final class ForwardingProduce implements ProduceService {
                         () -> {
                             retryTimes.begin();
                             return CompletableFuture.completedFuture(
-                                    withRoom(partition, batches, options, deadlineNanos));
+                                    retryWhileOverloaded(partition, batches, options, deadlineNanos));
                         },
                         retries,
                         retryTimes)
@@ -131,14 +133,14 @@ final class ForwardingProduce implements ProduceService {
         }
 
         private long within(int ms) {
-            return leaders.deadline(Math.min(ms, leaders.left(deadlineNanos)));
+            return leaders.deadline(Math.min(ms, leaders.remainingMs(deadlineNanos)));
         }
 
         void begin() {
             int current = leaders.of(partition);
             if (current != leader) {
                 leader = current;
-                leaderNanos = within(PATIENCE_MS);
+                leaderNanos = within(LEADER_WAIT_MS);
             }
         }
 
@@ -162,17 +164,17 @@ final class ForwardingProduce implements ProduceService {
     }
 
     /** Retries while the leader's queue is full, but leaves time for the answer. */
-    private ProduceOutcome withRoom(
+    private ProduceOutcome retryWhileOverloaded(
             TopicPartition partition, ByteBuffer batches, ProduceOptions options, long deadlineNanos) {
-        long lastNanos = leaders.deadline(leaders.left(deadlineNanos) * 3L / 4);
+        long lastNanos = leaders.deadline(leaders.remainingMs(deadlineNanos) * 3L / 4);
         int pauseMs = LeaderLookup.PAUSE_MS;
         boolean waited = false;
         try {
             while (true) {
-                int leftMs = Math.max(1, leaders.left(deadlineNanos));
+                int leftMs = Math.max(1, leaders.remainingMs(deadlineNanos));
                 ProduceOutcome outcome =
                         attempt(leaders.of(partition), partition, batches.duplicate(), options, leftMs);
-                if (!(outcome instanceof ProduceOutcome.Refused refused) || refused.fault() != Fault.OVERLOADED) {
+                if (!(outcome instanceof ProduceOutcome.Rejected rejected) || rejected.fault() != Fault.OVERLOADED) {
                     return outcome;
                 }
                 full.add(partition);
@@ -180,7 +182,7 @@ final class ForwardingProduce implements ProduceService {
                 if (!leaders.pause(lastNanos, pauseMs)) {
                     return outcome;
                 }
-                pauseMs = Math.min(2 * pauseMs, FULL_MS);
+                pauseMs = Math.min(2 * pauseMs, MAX_BACKOFF_MS);
             }
         } finally {
             if (waited) {
@@ -192,11 +194,11 @@ final class ForwardingProduce implements ProduceService {
     private SafeRetries<ProduceOutcome> retries(TopicPartition partition, ByteBuffer batches, ProduceOptions options) {
         return new SafeRetries<>(
                 outcome -> isForLeaderOnly(options)
-                                && outcome instanceof ProduceOutcome.Refused refused
-                                && refused.fault() == Fault.NOT_LEADER
-                        ? Proof.REJECTED
-                        : proof(partition, outcome),
-                isRepeatable(batches),
+                                && outcome instanceof ProduceOutcome.Rejected rejected
+                                && rejected.fault() == Fault.NOT_LEADER
+                        ? AttemptResult.REJECTED
+                        : classifyAttempt(partition, outcome),
+                isIdempotent(batches),
                 ForwardingProduce::unknown);
     }
 
@@ -211,25 +213,25 @@ final class ForwardingProduce implements ProduceService {
                         .isPresent();
     }
 
-    private Proof proof(TopicPartition partition, ProduceOutcome outcome) {
+    private AttemptResult classifyAttempt(TopicPartition partition, ProduceOutcome outcome) {
         return switch (outcome) {
-            case ProduceOutcome.Appended _ -> Proof.EXECUTED;
-            case ProduceOutcome.Unknown _ -> Proof.UNKNOWN;
-            case ProduceOutcome.Refused refused ->
-                LeaderLookup.isTransient(refused.fault())
-                                || refused.fault() == Fault.NOT_ENOUGH_REPLICAS
-                                || isGap(refused)
-                                || (refused.fault() == Fault.STORAGE_OFFLINE && leaders.canFailOver(partition))
-                        ? Proof.TRANSIENT
-                        : Proof.REJECTED;
+            case ProduceOutcome.Appended _ -> AttemptResult.EXECUTED;
+            case ProduceOutcome.Unknown _ -> AttemptResult.UNKNOWN;
+            case ProduceOutcome.Rejected rejected ->
+                LeaderLookup.isTransient(rejected.fault())
+                                || rejected.fault() == Fault.NOT_ENOUGH_REPLICAS
+                                || isGap(rejected)
+                                || (rejected.fault() == Fault.STORAGE_OFFLINE && leaders.canFailOver(partition))
+                        ? AttemptResult.TRANSIENT
+                        : AttemptResult.REJECTED;
         };
     }
 
     private static ProduceOutcome unknown(ProduceOutcome outcome) {
-        return outcome instanceof ProduceOutcome.Refused refused
+        return outcome instanceof ProduceOutcome.Rejected rejected
                 ? new ProduceOutcome.Unknown(
                         Fault.OUTCOME_UNKNOWN,
-                        "An earlier leader did not answer and may have stored the records. " + refused.detail())
+                        "An earlier leader did not answer and may have stored the records. " + rejected.detail())
                 : outcome;
     }
 
@@ -238,13 +240,13 @@ final class ForwardingProduce implements ProduceService {
      * them.
      */
     private static boolean isGap(ProduceOutcome outcome) {
-        return outcome instanceof ProduceOutcome.Refused refused && refused.fault() == Fault.SEQUENCE_GAP;
+        return outcome instanceof ProduceOutcome.Rejected rejected && rejected.fault() == Fault.SEQUENCE_GAP;
     }
 
     private ProduceOutcome attempt(
             int leader, TopicPartition partition, ByteBuffer batches, ProduceOptions options, int leftMs) {
         ProduceOptions left = options.delayed(leftMs);
-        int afterwardsMs = isRepeatable(batches) ? LeaderCall.REPLACED_MS : REPLACED_UNREPEATABLE_MS;
+        int afterwardsMs = isIdempotent(batches) ? LeaderCall.OLD_LEADER_WAIT_MS : REPLACED_UNREPEATABLE_MS;
         try {
             if (leaders.isSelf(leader)) {
                 return leaders.await(local.produce(partition, batches, left), partition, leader, afterwardsMs);
@@ -252,7 +254,7 @@ final class ForwardingProduce implements ProduceService {
             if (isForLeaderOnly(options)) {
                 return FOR_LEADER_ONLY;
             }
-            ProduceOutcome outcome = answer(leaders.await(
+            ProduceOutcome outcome = response(leaders.await(
                     send(leader, encode(partition, batches, left), left), partition, leader, afterwardsMs));
             return isGap(outcome) && options.first() == FirstSequence.ZERO ? UNORDERED : outcome;
         } catch (InterruptedException e) {
@@ -284,10 +286,10 @@ final class ForwardingProduce implements ProduceService {
     private static ProduceOutcome failure(int leader, ExecutionException failed) {
         return switch (failed.getCause()) {
             case Network.Unreachable u ->
-                new ProduceOutcome.Refused(
+                new ProduceOutcome.Rejected(
                         Fault.LEADER_NOT_AVAILABLE, "The leader, node " + leader + ", cannot be reached.");
             case Network.Rejected r ->
-                new ProduceOutcome.Refused(
+                new ProduceOutcome.Rejected(
                         Fault.LEADER_NOT_AVAILABLE,
                         "The leader, node " + leader + ", rejected the request: " + r.getMessage());
             case null, default ->
@@ -313,7 +315,7 @@ final class ForwardingProduce implements ProduceService {
                 .toByteArray();
     }
 
-    private static ProduceOutcome answer(byte[] bytes) {
+    private static ProduceOutcome response(byte[] bytes) {
         try {
             return ForwardCodec.of(ForwardedProduceResponse.parseFrom(bytes));
         } catch (InvalidProtocolBufferException e) {
@@ -322,7 +324,7 @@ final class ForwardingProduce implements ProduceService {
     }
 
     /** Whether the leader recognizes the batch if it is sent again. */
-    private static boolean isRepeatable(ByteBuffer batches) {
+    private static boolean isIdempotent(ByteBuffer batches) {
         return batches.remaining() >= BatchFields.HEADER_SIZE
                 && batches.getLong(batches.position() + BatchFields.PRODUCER_ID) >= 0;
     }

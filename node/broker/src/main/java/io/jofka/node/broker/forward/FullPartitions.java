@@ -10,26 +10,26 @@ import java.util.concurrent.ConcurrentHashMap;
  * others are rejected immediately, so that their connections pause as they would at the leader itself. Thread-safe.
  */
 final class FullPartitions {
-    private final Map<TopicPartition, CompletableFuture<Boolean>> rooms = new ConcurrentHashMap<>();
+    private final Map<TopicPartition, CompletableFuture<Boolean>> drainFutures = new ConcurrentHashMap<>();
 
     boolean contains(TopicPartition partition) {
-        return rooms.containsKey(partition);
+        return drainFutures.containsKey(partition);
     }
 
     void add(TopicPartition partition) {
-        rooms.computeIfAbsent(partition, _ -> new CompletableFuture<>());
+        drainFutures.computeIfAbsent(partition, _ -> new CompletableFuture<>());
     }
 
     /** Called when there is room again; callers that wait for it retry. */
     void remove(TopicPartition partition) {
-        CompletableFuture<Boolean> room = rooms.remove(partition);
-        if (room != null) {
-            room.complete(true);
+        CompletableFuture<Boolean> drained = drainFutures.remove(partition);
+        if (drained != null) {
+            drained.complete(true);
         }
     }
 
     /** Completes when the partition is no longer full. */
-    CompletableFuture<Boolean> room(TopicPartition partition) {
-        return rooms.getOrDefault(partition, CompletableFuture.completedFuture(true));
+    CompletableFuture<Boolean> whenQueueDrained(TopicPartition partition) {
+        return drainFutures.getOrDefault(partition, CompletableFuture.completedFuture(true));
     }
 }

@@ -67,13 +67,13 @@ record LeaderLookup(int self, MetadataImages images, Clock clock) {
     }
 
     /** Milliseconds left, 0 or more. */
-    int left(long deadlineNanos) {
+    int remainingMs(long deadlineNanos) {
         return Math.clamp(TimeUnit.NANOSECONDS.toMillis(deadlineNanos - clock.nanos()), 0, Integer.MAX_VALUE);
     }
 
     /** Whether the deadline lies ahead and a newer image can still arrive. */
     boolean hasTime(long deadlineNanos) {
-        return left(deadlineNanos) > 0 && !isIsolated();
+        return remainingMs(deadlineNanos) > 0 && !isIsolated();
     }
 
     private boolean isIsolated() {
@@ -102,7 +102,7 @@ record LeaderLookup(int self, MetadataImages images, Clock clock) {
             return false;
         }
         try {
-            images.await(images.current().index() + 1, Math.min(maxMs, left(deadlineNanos)));
+            images.await(images.current().index() + 1, Math.min(maxMs, remainingMs(deadlineNanos)));
             return true;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -116,15 +116,15 @@ record LeaderLookup(int self, MetadataImages images, Clock clock) {
      * @param graceMs how long to wait once the node no longer leads or this node is isolated
      * @throws TimeoutException if that time is over
      */
-    <T> T await(CompletableFuture<T> answer, TopicPartition partition, int leader, int graceMs)
+    <T> T await(CompletableFuture<T> response, TopicPartition partition, int leader, int graceMs)
             throws InterruptedException, ExecutionException, TimeoutException {
         while (of(partition) == leader && !isIsolated()) {
             try {
-                return Timeouts.get(answer, CHECK_MS);
+                return Timeouts.get(response, CHECK_MS);
             } catch (TimeoutException e) {
                 // checks again which node leads
             }
         }
-        return Timeouts.get(answer, graceMs);
+        return Timeouts.get(response, graceMs);
     }
 }

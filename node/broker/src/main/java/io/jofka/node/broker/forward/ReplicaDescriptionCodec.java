@@ -1,7 +1,7 @@
 package io.jofka.node.broker.forward;
 
 import io.jofka.node.broker.ReplicaDescriptions.Follower;
-import io.jofka.node.broker.ReplicaDescriptions.Led;
+import io.jofka.node.broker.ReplicaDescriptions.LeaderDescription;
 import io.jofka.node.broker.ReplicaDescriptions.LogDirectory;
 import io.jofka.node.broker.forward.proto.Directories;
 import io.jofka.node.broker.forward.proto.Directory;
@@ -16,7 +16,7 @@ import java.util.Optional;
 final class ReplicaDescriptionCodec {
     private ReplicaDescriptionCodec() {}
 
-    static LedPartition of(Optional<Led> described) {
+    static LedPartition of(Optional<LeaderDescription> described) {
         LedPartition.Builder message = LedPartition.newBuilder();
         described.ifPresent(led -> {
             message.setOffsets(ForwardCodec.of(led.offsets()))
@@ -32,9 +32,9 @@ final class ReplicaDescriptionCodec {
         return message.build();
     }
 
-    static Optional<Led> of(LedPartition message) {
+    static Optional<LeaderDescription> of(LedPartition message) {
         return message.hasOffsets()
-                ? Optional.of(new Led(
+                ? Optional.of(new LeaderDescription(
                         ForwardCodec.of(message.getOffsets()),
                         message.getSizeBytes(),
                         message.getOfflineReason(),

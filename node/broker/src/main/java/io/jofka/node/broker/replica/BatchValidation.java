@@ -31,7 +31,7 @@ record BatchValidation(InflationLimits limits) {
         /** {@code batches} is the given buffer or, if rewritten, a new one. */
         record Good(ByteBuffer batches, List<BatchHeader> headers) implements Validated {}
 
-        record Bad(ProduceOutcome.Refused refusal) implements Validated {}
+        record Bad(ProduceOutcome.Rejected rejection) implements Validated {}
     }
 
     /** @param content sees every record; the caller asks for its result */
@@ -42,19 +42,19 @@ record BatchValidation(InflationLimits limits) {
             long nowMs,
             @Nullable RecordCheck content) {
         Validated asSent = check(batches, options, settings, nowMs, content);
-        if (asSent instanceof Validated.Bad(ProduceOutcome.Refused refusal)
+        if (asSent instanceof Validated.Bad(ProduceOutcome.Rejected rejection)
                 && !options.trusted()
-                && (refusal.fault() == Fault.INVALID_RECORD
-                        || (refusal.fault() == Fault.INVALID_TIMESTAMP
+                && (rejection.fault() == Fault.INVALID_RECORD
+                        || (rejection.fault() == Fault.INVALID_TIMESTAMP
                                 && !settings.topic().logAppendTime()))) {
             return IrregularBatches.rebuilt(batches, limits)
-                    .map(rebuilt -> check(joined(rebuilt), options, settings, nowMs, content))
+                    .map(rebuilt -> check(concat(rebuilt), options, settings, nowMs, content))
                     .orElse(asSent);
         }
         return asSent;
     }
 
-    private static ByteBuffer joined(List<ByteBuffer> batches) {
+    private static ByteBuffer concat(List<ByteBuffer> batches) {
         if (batches.size() == 1) {
             return batches.getFirst();
         }
@@ -85,7 +85,8 @@ record BatchValidation(InflationLimits limits) {
             }
             case BatchCheck.Valid v -> headers = v.headers();
         }
-        Optional<Validated> objection = objection(headers, options.transaction().isPresent());
+        Optional<Validated> objection =
+                checkHeaderFlags(headers, options.transaction().isPresent());
         if (objection.isPresent()) {
             return objection.get();
         }
@@ -97,9 +98,9 @@ record BatchValidation(InflationLimits limits) {
             if (records instanceof BatchCheck.Invalid i) {
                 return bad(i.fault(), i.detail());
             }
-            Optional<ProduceOutcome.Refused> refusal = rules.refusal();
-            if (refusal.isPresent()) {
-                return new Validated.Bad(refusal.get());
+            Optional<ProduceOutcome.Rejected> rejection = rules.rejection();
+            if (rejection.isPresent()) {
+                return new Validated.Bad(rejection.get());
             }
             headers = rules.corrected(batches, headers);
         }
@@ -130,7 +131,7 @@ record BatchValidation(InflationLimits limits) {
                 : new BatchCheck.Valid(headers);
     }
 
-    private static Optional<Validated> objection(List<BatchHeader> headers, boolean inTransaction) {
+    private static Optional<Validated> checkHeaderFlags(List<BatchHeader> headers, boolean inTransaction) {
         for (BatchHeader header : headers) {
             if (header.isControl()) {
                 return Optional.of(bad(Fault.INVALID_RECORD, "Clients cannot send control batches."));
@@ -194,11 +195,11 @@ record BatchValidation(InflationLimits limits) {
         } catch (BadBatch e) {
             return bad(e.fault(), e.detail());
         }
-        return new Validated.Good(joined(rewritten), newHeaders);
+        return new Validated.Good(concat(rewritten), newHeaders);
     }
 
     private static Validated bad(Fault fault, String detail) {
-        return new Validated.Bad(new ProduceOutcome.Refused(fault, detail));
+        return new Validated.Bad(new ProduceOutcome.Rejected(fault, detail));
     }
 
     /** Visits every record once: checks keys and timestamps, and finds the largest timestamp of each batch. */
@@ -255,17 +256,17 @@ record BatchValidation(InflationLimits limits) {
             }
         }
 
-        Optional<ProduceOutcome.Refused> refusal() {
+        Optional<ProduceOutcome.Rejected> rejection() {
             if (errors.isEmpty()) {
                 return Optional.empty();
             }
             return Optional.of(
                     badTime
-                            ? new ProduceOutcome.Refused(
+                            ? new ProduceOutcome.Rejected(
                                     Fault.INVALID_TIMESTAMP,
                                     "Record timestamps are outside the topic's allowed range.",
                                     errors)
-                            : new ProduceOutcome.Refused(
+                            : new ProduceOutcome.Rejected(
                                     Fault.INVALID_RECORD,
                                     "Records without a key cannot be stored in a compacted topic.",
                                     errors));

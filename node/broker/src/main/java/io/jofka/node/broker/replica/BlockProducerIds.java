@@ -41,7 +41,7 @@ public final class BlockProducerIds implements ProducerIds {
             }
             if (waiting.size() >= MAX_WAITING) {
                 return CompletableFuture.completedFuture(
-                        new Outcome.Refused<>(Fault.OVERLOADED, "Too many requests are waiting for a producer id."));
+                        new Outcome.Rejected<>(Fault.OVERLOADED, "Too many requests are waiting for a producer id."));
             }
             waiting.add(future);
             if (asking) {
@@ -54,7 +54,7 @@ public final class BlockProducerIds implements ProducerIds {
     }
 
     private void arrived(ProducerIdBlocks.@Nullable Block block, @Nullable Throwable failure) {
-        List<Runnable> answers = new ArrayList<>();
+        List<Runnable> responses = new ArrayList<>();
         boolean more;
         synchronized (this) {
             if (block != null) {
@@ -63,20 +63,20 @@ public final class BlockProducerIds implements ProducerIds {
                 while (next < end && !waiting.isEmpty()) {
                     Outcome<Long> id = new Outcome.Ok<>(next++);
                     CompletableFuture<Outcome<Long>> future = waiting.remove();
-                    answers.add(() -> future.complete(id));
+                    responses.add(() -> future.complete(id));
                 }
             } else {
                 String detail = "No controller can currently assign producer ids"
                         + (failure == null ? "." : ": " + failure.getMessage());
                 for (CompletableFuture<Outcome<Long>> future : waiting) {
-                    answers.add(() -> future.complete(new Outcome.Refused<>(Fault.NOT_CONTROLLER, detail)));
+                    responses.add(() -> future.complete(new Outcome.Rejected<>(Fault.NOT_CONTROLLER, detail)));
                 }
                 waiting.clear();
             }
             more = !waiting.isEmpty();
             asking = more;
         }
-        answers.forEach(Runnable::run);
+        responses.forEach(Runnable::run);
         if (more) {
             var _ = blocks.nextBlock().whenComplete(this::arrived);
         }

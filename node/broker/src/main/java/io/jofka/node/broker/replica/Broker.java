@@ -45,9 +45,9 @@ import java.util.function.ToLongFunction;
 /** The broker layer of a node: created, started and closed once. Its services are thread-safe. */
 public final class Broker {
     private static final ConfigKey MOVE_RATE =
-            NodeConfigKeys.table().key(NodeConfigKeys.MOVE_RATE).orElseThrow();
+            NodeConfigKeys.table().key(NodeConfigKeys.FOLLOWER_THROTTLE_RATE).orElseThrow();
     private static final ConfigKey LEAVE_RATE =
-            NodeConfigKeys.table().key(NodeConfigKeys.LEAVE_RATE).orElseThrow();
+            NodeConfigKeys.table().key(NodeConfigKeys.LEADER_THROTTLE_RATE).orElseThrow();
 
     private static final int REPAIR_MS = 500;
     /** 8 MiB/s. */
@@ -178,8 +178,8 @@ public final class Broker {
     }
 
     /** Sets the listener for replication traffic from this node to its followers. */
-    public void watched(TrafficListener traffic) {
-        service.watched(traffic);
+    public void setTrafficListener(TrafficListener traffic) {
+        service.setTrafficListener(traffic);
     }
 
     /**
@@ -197,10 +197,10 @@ public final class Broker {
         housekeeper.start();
         housekeeper.run("jofka-repair", REPAIR_MS, () -> {
             scrubber.findDeletedFiles(MaintainedLog.all(leaders, followers));
-            repairs.look(MaintainedLog.all(leaders, followers));
+            repairs.repairDamaged(MaintainedLog.all(leaders, followers));
             scrubber.step(MaintainedLog.all(leaders, followers), SCRUB_BYTES);
         });
-        failed.start(fullDisk::look);
+        failed.start(fullDisk::check);
         return leaders.allOpened();
     }
 
@@ -233,13 +233,13 @@ public final class Broker {
     }
 
     /** Sets the coordinators that decide which transactional batches the partitions accept. */
-    public void admitting(TransactionAdmission coordinators) {
-        context.admitting(coordinators);
+    public void setTransactionAdmission(TransactionAdmission coordinators) {
+        context.setTransactionAdmission(coordinators);
     }
 
     /** Connects the object store; call it before {@link #start}. */
-    public void tiering(RemoteReads reads, RemoteCommits commits) {
-        context.tiering(reads, commits);
+    public void setRemoteStorage(RemoteReads reads, RemoteCommits commits) {
+        context.setRemoteStorage(reads, commits);
     }
 
     /** The tiered partitions that this node leads. */
@@ -247,13 +247,13 @@ public final class Broker {
         return leaders.tiered(context::heldFrom);
     }
 
-    /** Has retention and compaction keep each partition from an offset on; call it before {@link #start}. The function must not block. */
+    /** Sets the offset from which retention and compaction must keep each partition; call it before {@link #start}. The function must not block. */
     public void holdRecords(ToLongFunction<TopicPartition> heldFrom) {
         context.holdRecords(heldFrom);
     }
 
     /** Adds a check before each append; call it before {@link #start}. */
-    public void checkAppends(AppendCheck check) {
+    public void addAppendCheck(AppendCheck check) {
         produce.add(check);
     }
 
@@ -263,7 +263,7 @@ public final class Broker {
     }
 
     /** Sets the check of the content of records; a node has only one. */
-    public void checkRecords(RecordCheck.Source source) {
+    public void setRecordCheck(RecordCheck.Source source) {
         produce.checkRecords(source);
     }
 
@@ -278,7 +278,7 @@ public final class Broker {
 
     /** Sets how often the scrubber reads each log; with 0, it does so only on request. */
     public void scrubEvery(long intervalMs) {
-        scrubber.every(intervalMs);
+        scrubber.setInterval(intervalMs);
     }
 
     public PartitionDamage damage() {

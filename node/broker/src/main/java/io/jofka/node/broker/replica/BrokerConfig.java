@@ -45,23 +45,23 @@ public record BrokerConfig(
         long checkpointMs,
         int replicaLagMs) {
     public BrokerConfig {
-        within("queuedCommands", queuedCommands, 1, 1_000_000);
-        within("queuedBytes", queuedBytes, 1 << 10, 1 << 30);
-        within("drainBytes", drainBytes, 64 << 10, 256 << 20);
-        within("drainRounds", drainRounds, 1, 1_000);
-        within("maxInflatedBytes", maxInflatedBytes, 1 << 20, 1 << 30);
-        within("maxInflationRatio", maxInflationRatio, 10, 1_000_000);
-        within("maxProducers", maxProducers, 100, 10_000_000);
-        within("producerExpiryMs", producerExpiryMs, 1_000, Long.MAX_VALUE);
-        within("maxFetchWaiters", maxFetchWaiters, 1, 1_000_000);
-        within("maxWaitMs", maxWaitMs, 1, 600_000);
-        within("highWatermarkWaitMs", highWatermarkWaitMs, 0, 600_000);
-        within("openers", openers, 1, 64);
-        within("tickMs", tickMs, 1, 1_000);
-        within("retentionMs", retentionMs, 100, Long.MAX_VALUE);
-        within("compactionMs", compactionMs, 100, Long.MAX_VALUE);
-        within("checkpointMs", checkpointMs, 100, Long.MAX_VALUE);
-        within("replicaLagMs", replicaLagMs, 100, 3_600_000);
+        requireInRange("queuedCommands", queuedCommands, 1, 1_000_000);
+        requireInRange("queuedBytes", queuedBytes, 1 << 10, 1 << 30);
+        requireInRange("drainBytes", drainBytes, 64 << 10, 256 << 20);
+        requireInRange("drainRounds", drainRounds, 1, 1_000);
+        requireInRange("maxInflatedBytes", maxInflatedBytes, 1 << 20, 1 << 30);
+        requireInRange("maxInflationRatio", maxInflationRatio, 10, 1_000_000);
+        requireInRange("maxProducers", maxProducers, 100, 10_000_000);
+        requireInRange("producerExpiryMs", producerExpiryMs, 1_000, Long.MAX_VALUE);
+        requireInRange("maxFetchWaiters", maxFetchWaiters, 1, 1_000_000);
+        requireInRange("maxWaitMs", maxWaitMs, 1, 600_000);
+        requireInRange("highWatermarkWaitMs", highWatermarkWaitMs, 0, 600_000);
+        requireInRange("openers", openers, 1, 64);
+        requireInRange("tickMs", tickMs, 1, 1_000);
+        requireInRange("retentionMs", retentionMs, 100, Long.MAX_VALUE);
+        requireInRange("compactionMs", compactionMs, 100, Long.MAX_VALUE);
+        requireInRange("checkpointMs", checkpointMs, 100, Long.MAX_VALUE);
+        requireInRange("replicaLagMs", replicaLagMs, 100, 3_600_000);
     }
 
     public static BrokerConfig defaults() {
@@ -85,7 +85,7 @@ public record BrokerConfig(
                 10_000);
     }
 
-    private static void within(String name, long value, long min, long max) {
+    private static void requireInRange(String name, long value, long min, long max) {
         if (value < min || value > max) {
             throw new IllegalArgumentException(name + " is " + value + "; it must be between " + min + " and " + max);
         }

@@ -46,7 +46,7 @@ final class BrokerContext implements LeaderReplica.Context {
     private final BrokerConfig config;
     private final FlatCombiner.Limits limits;
     private final Clock clock;
-    private final FlushQueue forces;
+    private final FlushQueue flushQueue;
     private final IsrProposals isrProposals;
     private final MetadataImages images;
     private final EffectiveConfigs configs;
@@ -56,12 +56,12 @@ final class BrokerContext implements LeaderReplica.Context {
     private final BiConsumer<Fault, String> directoryFailed;
 
     private volatile TransactionAdmission transactions =
-            (partition, producer) -> CompletableFuture.completedFuture(new TransactionAdmission.Answer.Refused(
+            (partition, producer) -> CompletableFuture.completedFuture(new TransactionAdmission.Response.Rejected(
                     Fault.COORDINATOR_NOT_AVAILABLE, "The coordinator of the transaction has not started yet."));
 
     private volatile RemoteReads remoteReads = new MissingStore();
     private volatile RemoteCommits remoteCommits = commits -> CompletableFuture.completedFuture(commits.stream()
-            .map(_ -> Outcome.<Long>refused(Fault.REMOTE_UNAVAILABLE, MissingStore.WHY))
+            .map(_ -> Outcome.<Long>rejected(Fault.REMOTE_UNAVAILABLE, MissingStore.WHY))
             .toList());
 
     private final Set<LeaderReplica> waiting = ConcurrentHashMap.newKeySet();
@@ -69,7 +69,7 @@ final class BrokerContext implements LeaderReplica.Context {
     /** Whether an append has waited since the last check of deadlines. */
     private volatile boolean used;
 
-    /** Whether the next check is late; the first append that waits brings it forward. */
+    /** Whether deadlines are checked at the long idle interval; the first append that waits triggers a check. */
     private volatile boolean quiet;
 
     private volatile Runnable wakeDeadlines = () -> {};
@@ -78,7 +78,7 @@ final class BrokerContext implements LeaderReplica.Context {
     /** Partitions that have rejected records because the disk is full. */
     private final Set<TopicPartition> rejecting = ConcurrentHashMap.newKeySet();
 
-    private final Set<Integer> followersWithRoom = ConcurrentHashMap.newKeySet();
+    private final Set<Integer> followersWithSpace = ConcurrentHashMap.newKeySet();
 
     /**
      * @param handOver runs the work that a draining thread leaves to others
@@ -88,7 +88,7 @@ final class BrokerContext implements LeaderReplica.Context {
     BrokerContext(
             NodeContext node,
             BrokerConfig config,
-            FlushQueue forces,
+            FlushQueue flushQueue,
             ControllerServices controller,
             Executor handOver,
             Consumer<Throwable> bugs,
@@ -97,7 +97,7 @@ final class BrokerContext implements LeaderReplica.Context {
         this.limits =
                 new FlatCombiner.Limits(config.queuedCommands(), config.queuedBytes(), config.drainRounds(), handOver);
         this.clock = node.clock();
-        this.forces = forces;
+        this.flushQueue = flushQueue;
         this.isrProposals = controller.isrProposals();
         this.images = controller.images();
         this.configs = controller.configs();
@@ -138,8 +138,8 @@ final class BrokerContext implements LeaderReplica.Context {
     }
 
     @Override
-    public FlushQueue forces() {
-        return forces;
+    public FlushQueue flushQueue() {
+        return flushQueue;
     }
 
     @Override
@@ -152,7 +152,7 @@ final class BrokerContext implements LeaderReplica.Context {
         return transactions;
     }
 
-    void tiering(RemoteReads reads, RemoteCommits commits) {
+    void setRemoteStorage(RemoteReads reads, RemoteCommits commits) {
         remoteReads = reads;
         remoteCommits = commits;
     }
@@ -175,17 +175,17 @@ final class BrokerContext implements LeaderReplica.Context {
         return BackupPins.pausesCompaction(images.current(), partition.topicId(), clock().wallMs());
     }
 
-    void admitting(TransactionAdmission coordinators) {
+    void setTransactionAdmission(TransactionAdmission coordinators) {
         transactions = coordinators;
     }
 
     @Override
-    public boolean isDoubtful() {
+    public boolean mayBeStaleLeader() {
         return images.contact() != MetadataImages.ControllerContact.CURRENT;
     }
 
     @Override
-    public void waiting(LeaderReplica leader, boolean waits) {
+    public void setWaiting(LeaderReplica leader, boolean waits) {
         if (waits) {
             waiting.add(leader);
             used = true;
@@ -222,7 +222,7 @@ final class BrokerContext implements LeaderReplica.Context {
     }
 
     @Override
-    public String full(TopicPartition partition, StorageFailure failure) {
+    public String reportDiskFull(TopicPartition partition, StorageFailure failure) {
         rejecting.add(partition);
         long now = clock.nanos();
         long last = fullReportedNanos.get();
@@ -252,43 +252,43 @@ final class BrokerContext implements LeaderReplica.Context {
     }
 
     /** The partitions that have rejected records since the last call. */
-    List<TopicPartition> takeRejecting() {
+    List<TopicPartition> takeDiskFullPartitions() {
         List<TopicPartition> taken = List.copyOf(rejecting);
         taken.forEach(rejecting::remove);
         return taken;
     }
 
-    void reportedRoom(int follower, boolean hasRoom) {
+    void updateDiskSpace(int follower, boolean hasRoom) {
         if (hasRoom) {
-            followersWithRoom.add(follower);
+            followersWithSpace.add(follower);
         } else {
-            followersWithRoom.remove(follower);
+            followersWithSpace.remove(follower);
         }
     }
 
     /** Whether the follower's latest fetch said that its disk has space for records. */
-    boolean hasRoom(int follower) {
-        return followersWithRoom.contains(follower);
+    boolean hasDiskSpace(int follower) {
+        return followersWithSpace.contains(follower);
     }
 
     /** Reports that this node asks for another leader. */
-    void resigns(TopicPartition partition, String reason) {
-        String sentence = "This node stops leading partition " + partition + ": " + reason + ".";
-        LOG.log(Level.INFO, sentence);
-        events.publish("leader.resigned", sentence, Map.of("partition", partition.toString(), "reason", reason));
+    void reportResignation(TopicPartition partition, String reason) {
+        String message = "This node stops leading partition " + partition + ": " + reason + ".";
+        LOG.log(Level.INFO, message);
+        events.publish("leader.resigned", message, Map.of("partition", partition.toString(), "reason", reason));
     }
 
     /** Reports that retention deleted records that had just been written. */
-    void expiredEarly(UUID topicId) {
+    void reportEarlyExpiry(UUID topicId) {
         String topic = images.current().topic(topicId).map(TopicImage::name).orElse(topicId.toString());
-        String sentence = "Retention deleted new records of topic " + topic
+        String message = "Retention deleted new records of topic " + topic
                 + " because their timestamps are older than its retention.ms.";
-        LOG.log(Level.WARNING, sentence);
-        events.publish("records.expired", sentence, Map.of("topic", topic));
+        LOG.log(Level.WARNING, message);
+        events.publish("records.expired", message, Map.of("topic", topic));
     }
 
     @Override
-    public void bug(TopicPartition partition, Throwable bug) {
+    public void reportBug(TopicPartition partition, Throwable bug) {
         LOG.log(Level.ERROR, "Partition " + partition + " stopped after an internal error", bug);
         events.publish(
                 "partition.offline",

@@ -11,7 +11,7 @@ final class BrokerMetrics {
     final LongAdder producedRecords;
     final LongAdder producedBatches;
     final LongAdder duplicateBatches;
-    final LongAdder refusedProduces;
+    final LongAdder rejectedProduces;
     final LongAdder unknownProduces;
     final LongAdder fetchedBytes;
     final LongAdder followerBytes;
@@ -24,7 +24,8 @@ final class BrokerMetrics {
         producedRecords = counter(registry, "jofka.broker.produced.records", "Appended records");
         producedBatches = counter(registry, "jofka.broker.produced.batches", "Appended batches");
         duplicateBatches = counter(registry, "jofka.broker.produced.duplicates", "Duplicate batches that were skipped");
-        refusedProduces = counter(registry, "jofka.broker.produce.refused", "Rejected produce requests, per partition");
+        rejectedProduces =
+                counter(registry, "jofka.broker.produce.refused", "Rejected produce requests, per partition");
         unknownProduces = counter(
                 registry, "jofka.broker.produce.unknown", "Produce requests with an unknown outcome, per partition");
         fetchedBytes = counter(registry, "jofka.broker.fetched.bytes", "Bytes returned by fetches");

@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 /** Answers {@link PartitionDamage} for the replicas on this node, and forwards it to other nodes. */
 final class DamageService implements PartitionDamage {
     private static final int TIMEOUT_MS = 3_000;
-    /** A segment of 2 GiB is copied in less. */
+    /** Timeout for accepting a loss; long enough to copy a segment of 2 GiB. */
     private static final int ACCEPT_MS = 25_000;
 
     private static final int OPENING_MS = 1_000;
@@ -47,7 +47,7 @@ final class DamageService implements PartitionDamage {
         this.partitions = partitions;
         this.repairs = repairs;
         this.net = net;
-        net.serve(Network.Call.DAMAGE, (_, request) -> answer(request));
+        net.serve(Network.Call.DAMAGE, (_, request) -> response(request));
     }
 
     @Override
@@ -61,16 +61,16 @@ final class DamageService implements PartitionDamage {
                 .build()
                 .toByteArray();
         int timeoutMs = TIMEOUT_MS + (action == Action.ACCEPT_LOSS ? ACCEPT_MS : 0);
-        return (node == self ? answer(request) : net.call(node, Network.Call.DAMAGE, request, timeoutMs))
+        return (node == self ? response(request) : net.call(node, Network.Call.DAMAGE, request, timeoutMs))
                 .thenApply(bytes -> report(node, bytes))
-                .exceptionally(failure -> new Outcome.Refused<>(
+                .exceptionally(failure -> new Outcome.Rejected<>(
                         action == Action.ACCEPT_LOSS ? Fault.OUTCOME_UNKNOWN : Fault.NODE_SILENT,
                         "Node " + node + ": "
                                 + Objects.requireNonNullElse(failure.getCause(), failure)
                                         .getMessage()));
     }
 
-    private CompletableFuture<byte[]> answer(byte[] bytes) {
+    private CompletableFuture<byte[]> response(byte[] bytes) {
         DamageRequest request;
         try {
             request = DamageRequest.parseFrom(bytes);
@@ -85,33 +85,33 @@ final class DamageService implements PartitionDamage {
                 ? opening.opened()
                         .copy()
                         .completeOnTimeout(found, OPENING_MS, TimeUnit.MILLISECONDS)
-                        .thenComposeAsync(opened -> answer(request, partition, opened))
-                : answer(request, partition, found);
+                        .thenComposeAsync(opened -> response(request, partition, opened))
+                : response(request, partition, found);
     }
 
     /** Why the partition does not serve; empty if it does. */
-    private static Optional<Found.NotHere> refusal(Found found) {
+    private static Optional<Found.NotHere> rejection(Found found) {
         return switch (found) {
             case Found.Here here ->
                 Optional.ofNullable(here.leader().offline()).map(why -> new Found.NotHere(why.fault(), why.detail()));
             case Found.Opening _ ->
                 Optional.of(new Found.NotHere(Fault.LEADER_NOT_AVAILABLE, "The log is being opened."));
-            case Found.NotHere refused -> Optional.of(refused);
+            case Found.NotHere rejected -> Optional.of(rejected);
         };
     }
 
-    private CompletableFuture<byte[]> answer(DamageRequest request, TopicPartition partition, Found found) {
+    private CompletableFuture<byte[]> response(DamageRequest request, TopicPartition partition, Found found) {
         Optional<LogIntegrity> log = store.integrity(partition);
-        Optional<String> offline = refusal(found)
-                .filter(refused -> request.getAcceptLoss() || refused.fault() == Fault.STORAGE_OFFLINE)
+        Optional<String> offline = rejection(found)
+                .filter(rejected -> request.getAcceptLoss() || rejected.fault() == Fault.STORAGE_OFFLINE)
                 .map(Found.NotHere::detail);
         if (offline.isPresent()
                 && log.map(DamageService::damage).orElse(List.of()).isEmpty()) {
-            String sentence = request.getAcceptLoss()
+            String message = request.getAcceptLoss()
                     ? "The partition is offline, and accepting a loss does not cure that. "
                     : "The replica is offline. ";
             return CompletableFuture.completedFuture(DamageResponse.newBuilder()
-                    .setOffline(sentence + offline.get())
+                    .setOffline(message + offline.get())
                     .build()
                     .toByteArray());
         }
@@ -141,7 +141,7 @@ final class DamageService implements PartitionDamage {
 
     private static CompletableFuture<Optional<OpenTransactionsAt>> openTransactions(Found found) {
         return found instanceof Found.Here(LeaderReplica leader) && leader.offline() == null
-                ? leader.ask(owner -> Optional.of(Repairs.openTransactions(
+                ? leader.query(owner -> Optional.of(Repairs.openTransactions(
                         owner.machine().producers(), owner.machine().logEndOffset())))
                 : CompletableFuture.completedFuture(Optional.empty());
     }
@@ -176,15 +176,15 @@ final class DamageService implements PartitionDamage {
 
     private static Outcome<Report> report(int node, byte[] bytes) {
         try {
-            DamageResponse answer = DamageResponse.parseFrom(bytes);
-            if (!answer.getOffline().isEmpty()) {
-                return new Outcome.Refused<>(Fault.STORAGE_OFFLINE, "Node " + node + ": " + answer.getOffline());
+            DamageResponse response = DamageResponse.parseFrom(bytes);
+            if (!response.getOffline().isEmpty()) {
+                return new Outcome.Rejected<>(Fault.STORAGE_OFFLINE, "Node " + node + ": " + response.getOffline());
             }
             return new Outcome.Ok<>(new Report(
-                    ranges(answer.getDamagedList()),
-                    ranges(answer.getGivenUpList()),
-                    answer.getScrubbing(),
-                    answer.getScrubbedMs()));
+                    ranges(response.getDamagedList()),
+                    ranges(response.getGivenUpList()),
+                    response.getScrubbing(),
+                    response.getScrubbedMs()));
         } catch (InvalidProtocolBufferException e) {
             throw new CompletionException(e);
         }

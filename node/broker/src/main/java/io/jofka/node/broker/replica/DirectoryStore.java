@@ -33,8 +33,8 @@ public record DirectoryStore(LogDirectory directory) implements LogStore {
     }
 
     @Override
-    public CompletableFuture<Long> forceSoon(Log log) {
-        return directory.forceSoon(log);
+    public CompletableFuture<Long> flushSoon(Log log) {
+        return directory.flushAsync(log);
     }
 
     @Override
@@ -62,8 +62,8 @@ public record DirectoryStore(LogDirectory directory) implements LogStore {
     }
 
     @Override
-    public boolean hasRoom() {
-        return directory.hasRoom();
+    public boolean hasFreeSpace() {
+        return directory.hasFreeSpace();
     }
 
     @Override

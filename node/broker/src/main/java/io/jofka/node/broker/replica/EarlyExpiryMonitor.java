@@ -76,7 +76,7 @@ final class EarlyExpiryMonitor {
         if (last == null || now - last >= REPORT_NANOS) {
             reported.values().removeIf(told -> now - told >= REPORT_NANOS);
             reported.put(topicId, now);
-            context.expiredEarly(topicId);
+            context.reportEarlyExpiry(topicId);
         }
     }
 }

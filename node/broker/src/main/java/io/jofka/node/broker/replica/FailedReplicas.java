@@ -17,13 +17,13 @@ import java.util.concurrent.TimeUnit;
 /**
  * Recovers replicas of this node that failed while the log directory still works. A failed replica leaves the in-sync
  * replicas, and so loses leadership, if another replica can take over. Its log is reopened after a pause that grows
- * with every failure. One thread calls {@link #look}.
+ * with every failure. One thread calls {@link #check}.
  */
 final class FailedReplicas implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(FailedReplicas.class.getName());
-    private static final int LOOK_MS = 500;
-    private static final long FIRST_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
-    private static final long LAST_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(30);
+    private static final int CHECK_INTERVAL_MS = 500;
+    private static final long MIN_BACKOFF_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+    private static final long MAX_BACKOFF_NANOS = TimeUnit.SECONDS.toNanos(30);
     /** Time after which an undecided proposal is sent to the controller again. */
     private static final long ASK_AGAIN_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
     /** A replica without a failure for this long has recovered: its next failure counts as the first one. */
@@ -42,7 +42,7 @@ final class FailedReplicas implements AutoCloseable {
 
     /** Failure history of a replica. */
     private static final class Failures {
-        long pauseNanos = FIRST_PAUSE_NANOS;
+        long pauseNanos = MIN_BACKOFF_NANOS;
         long reopenNanos;
         long askNanos;
         long failedNanos;
@@ -66,14 +66,15 @@ final class FailedReplicas implements AutoCloseable {
         this.clock = clock;
     }
 
-    /** @param also runs after each look, on the same thread */
+    /** @param also runs after each check, on the same thread */
     void start(Runnable also) {
-        var _ = thread.scheduleWithFixedDelay(() -> guarded(also), LOOK_MS, LOOK_MS, TimeUnit.MILLISECONDS);
+        var _ = thread.scheduleWithFixedDelay(
+                () -> guarded(also), CHECK_INTERVAL_MS, CHECK_INTERVAL_MS, TimeUnit.MILLISECONDS);
     }
 
     private void guarded(Runnable also) {
         try {
-            look();
+            check();
             also.run();
         } catch (RuntimeException e) {
             LOG.log(System.Logger.Level.ERROR, "Internal error while handling failed replicas; retrying", e);
@@ -81,7 +82,7 @@ final class FailedReplicas implements AutoCloseable {
     }
 
     /** Proposes to remove failed replicas from the in-sync replicas, and reopens those whose pause is over. */
-    void look() {
+    void check() {
         Set<TopicPartition> failed = partitions.failed();
         if ((failed.isEmpty() && known.isEmpty()) || !store.offlineReason().isEmpty()) {
             // after a failed write only a restart shows what is on the disk; the controller fences the node
@@ -91,17 +92,17 @@ final class FailedReplicas implements AutoCloseable {
         known.values().removeIf(one -> now - one.failedNanos > FORGET_NANOS);
         known.forEach((id, one) -> one.waits &= failed.contains(id));
         for (TopicPartition id : failed) {
-            look(id, known.computeIfAbsent(id, _ -> new Failures()), now);
+            check(id, known.computeIfAbsent(id, _ -> new Failures()), now);
         }
     }
 
-    private void look(TopicPartition id, Failures one, long now) {
+    private void check(TopicPartition id, Failures one, long now) {
         one.failedNanos = now;
         if (!one.waits) {
             one.waits = true;
             one.askNanos = now;
             one.reopenNanos = now + one.pauseNanos;
-            one.pauseNanos = Math.min(LAST_PAUSE_NANOS, 2 * one.pauseNanos);
+            one.pauseNanos = Math.min(MAX_BACKOFF_NANOS, 2 * one.pauseNanos);
         }
         if (now - one.askNanos >= 0) {
             one.askNanos = now + ASK_AGAIN_NANOS;

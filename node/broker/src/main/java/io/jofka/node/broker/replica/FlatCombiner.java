@@ -73,13 +73,13 @@ final class FlatCombiner<C extends FlatCombiner.Node<C>> {
     }
 
     /** Like {@link #submit}, but ignores the limits; for the few commands that the system itself sends. */
-    void submitAlways(C command) {
+    void submitUnbounded(C command) {
         push(command, true);
         work();
     }
 
-    /** Like {@link #submitAlways}, but the caller does not work off the queue. */
-    void submitElsewhere(C command) {
+    /** Like {@link #submitUnbounded}, but the caller does not work off the queue. */
+    void submitAsync(C command) {
         push(command, true);
         limits.handOver().execute(this::work);
     }

@@ -7,8 +7,8 @@ import java.util.concurrent.CompletableFuture;
 @FunctionalInterface
 public interface FlushQueue {
     /**
-     * Calls {@link Log#force} soon. The future completes with the offset below which all records survive a power
+     * Calls {@link Log#flush} soon. The future completes with the offset below which all records survive a power
      * failure, or fails with a {@code StorageFailure}. A partition requests one flush at a time.
      */
-    CompletableFuture<Long> forceSoon(Log log);
+    CompletableFuture<Long> flushSoon(Log log);
 }

@@ -47,7 +47,7 @@ final class FollowerFetchHandler {
     private static final long COMPARISON_NANOS = 30_000 * NANOS_PER_MS;
 
     private static final int BULK_BYTES = 32 << 10;
-    private static final long GATHER_NANOS = 3 * NANOS_PER_MS;
+    private static final long LINGER_NANOS = 3 * NANOS_PER_MS;
 
     private final PartitionLookup partitions;
     private final MetadataImages images;
@@ -59,7 +59,7 @@ final class FollowerFetchHandler {
 
     private final LongConsumer pause;
 
-    private volatile TrafficListener traffic = TrafficListener.UNWATCHED;
+    private volatile TrafficListener traffic = TrafficListener.NO_OP;
 
     FollowerFetchHandler(PartitionLookup partitions, MetadataImages images, BrokerContext context) {
         this(partitions, images, context, LockSupport::parkNanos);
@@ -75,20 +75,20 @@ final class FollowerFetchHandler {
     }
 
     void serve(Network net) {
-        net.serve(Network.Call.REPLICA, (from, bytes) -> CompletableFuture.completedFuture(answer(from, bytes)));
+        net.serve(Network.Call.REPLICA, (from, bytes) -> CompletableFuture.completedFuture(response(from, bytes)));
     }
 
     /** Sets the listener for traffic to followers. */
-    void watched(TrafficListener by) {
+    void setTrafficListener(TrafficListener by) {
         traffic = by;
     }
 
     /** Limits the total rate for replicas that are being moved away from here and are not in sync yet. */
     void limit(long bytesPerSecond) {
-        throttle.limit(bytesPerSecond, clock.nanos());
+        throttle.setRate(bytesPerSecond, clock.nanos());
     }
 
-    private boolean isLimited(int follower, TopicPartition partition) {
+    private boolean isThrottled(int follower, TopicPartition partition) {
         return throttle.isLimited()
                 && images.current()
                         .partition(partition)
@@ -97,15 +97,15 @@ final class FollowerFetchHandler {
                         .isPresent();
     }
 
-    private byte[] answer(int from, byte[] bytes) {
+    private byte[] response(int from, byte[] bytes) {
         ReplicaFetchRequest request = parse(bytes);
         UUID incarnation = new UUID(request.getIncarnationHigh(), request.getIncarnationLow());
         if (isOtherIncarnation(from, incarnation)) {
-            return refusal(request.getPositionsCount());
+            return rejection(request.getPositionsCount());
         }
-        context.reportedRoom(from, request.getHasRoom());
+        context.updateDiskSpace(from, request.getHasRoom());
         acknowledge(from, incarnation, request);
-        gather(from, request);
+        linger(from, request);
         return waitForRecords(from, request);
     }
 
@@ -134,24 +134,20 @@ final class FollowerFetchHandler {
             if (mustWait(from, leader)) {
                 continue;
             }
-            ReplicaFetchResult objection = PositionCheck.objection(position, leader);
-            if (objection != null) {
-                if (!objection.hasRefused() && (position.getKeepsCommitted() || position.getKeepsLongerLog())) {
+            ReplicaFetchResult error = PositionCheck.validate(position, leader);
+            if (error != null) {
+                if (!error.hasRefused() && (position.getKeepsCommitted() || position.getKeepsLongerLog())) {
                     if (isElectable(from, leader)) {
                         resign(leader, from, position.getKeepsCommitted());
-                    } else if (objection.getDiverged().getNothingCommitted()) {
+                    } else if (error.getDiverged().getNothingCommitted()) {
                         // it has all that this leader began with, and can take over once it is in sync
                         leader.step(fetched(
-                                from,
-                                incarnation,
-                                position,
-                                objection.getDiverged().getEndOffset(),
-                                mayJoin));
+                                from, incarnation, position, error.getDiverged().getEndOffset(), mayJoin));
                     }
                 }
                 continue;
             }
-            if (leader.mayLackEnd() && isElectable(from, leader)) {
+            if (leader.mayHaveLostTail() && isElectable(from, leader)) {
                 leader.endCompared();
             }
             // earlier versions do not report how far they have compacted, and are not waited for
@@ -161,9 +157,10 @@ final class FollowerFetchHandler {
                     .readableFrom(
                             from,
                             position.hasReadable() ? position.getReadable().getStart() : Long.MAX_VALUE);
-            leader.followers().countSettledFetch(from, !position.getDoubtful() && leader.isSettled(leader.offsets()));
+            leader.followers()
+                    .countSettledFetch(from, !position.getDoubtful() && leader.knowsHighWatermark(leader.offsets()));
             // a throttled replica must not count as in sync: acknowledgements would wait for it
-            if (!isLimited(from, leader.partition()) || throttle.available(clock.nanos()) > 0) {
+            if (!isThrottled(from, leader.partition()) || throttle.available(clock.nanos()) > 0) {
                 leader.step(fetched(
                         from, incarnation, position, position.getOffset(), mayJoin && !awaitsHandover(from, leader)));
             }
@@ -186,9 +183,9 @@ final class FollowerFetchHandler {
                 from, incarnation, position.getLeaderEpoch(), offset, clock.nanos(), mayJoin, logStart(position));
     }
 
-    /** With such a follower, the leader could commit records before it has heard of a longer log. */
+    /** Delays a follower that is not electable: its fetches could commit records before a longer log is found. */
     private boolean mustWait(int follower, LeaderReplica leader) {
-        return leader.mayLackEnd()
+        return leader.mayHaveLostTail()
                 && clock.nanos() - leader.startNanos() < COMPARISON_NANOS
                 && !isElectable(follower, leader);
     }
@@ -204,11 +201,11 @@ final class FollowerFetchHandler {
     private void resign(LeaderReplica leader, int follower, boolean committed) {
         String why = "node " + follower
                 + (committed ? " has committed records that this log has lost" : " has a longer log");
-        leader.followers().foundMore(follower);
+        leader.followers().markLongerLog(follower);
         if (committed) {
             context.storageFailed(leader.partition(), new StorageFailure(StorageFailure.Scope.PARTITION, why));
         } else {
-            context.resigns(leader.partition(), why);
+            context.reportResignation(leader.partition(), why);
         }
         leader.fail(committed ? Fault.STORAGE_OFFLINE : Fault.LEADER_NOT_AVAILABLE, "The leader resigns: " + why + ".");
     }
@@ -217,17 +214,17 @@ final class FollowerFetchHandler {
         return position.hasLogStart() ? position.getLogStart() : Long.MAX_VALUE;
     }
 
-    /** Returns the response as soon as it has something to say, or when the request's wait is over. */
+    /** Returns the response as soon as it has data or a state change, or when the request's wait is over. */
     private byte[] waitForRecords(int from, ReplicaFetchRequest request) {
         long deadlineNanos = clock.nanos() + Math.clamp(request.getMaxWaitMs(), 0, MAX_WAIT_MS) * NANOS_PER_MS;
         while (true) {
-            List<LeaderReplica> quiet = new ArrayList<>();
+            List<LeaderReplica> registered = new ArrayList<>();
             FetchWaiter waiter = new FetchWaiter();
-            ReplicaFetchResponse.Builder answer = ReplicaFetchResponse.newBuilder();
+            ReplicaFetchResponse.Builder response = ReplicaFetchResponse.newBuilder();
             Read read;
             try {
-                read = read(from, request, answer, quiet, waiter);
-                if (!read.something()
+                read = read(from, request, response, registered, waiter);
+                if (!read.shouldRespond()
                         && deadlineNanos - clock.nanos() > 0
                         && !Thread.currentThread().isInterrupted()) {
                     // checks again soon: a newer image may show a throttled replica as in sync
@@ -237,10 +234,10 @@ final class FollowerFetchHandler {
                     continue;
                 }
             } finally {
-                quiet.forEach(leader -> leader.unregister(waiter));
+                registered.forEach(leader -> leader.unregister(waiter));
             }
-            byte[] sent = answer.build().toByteArray();
-            if (sent.length >= BULK_BYTES && read.everything()) {
+            byte[] sent = response.build().toByteArray();
+            if (sent.length >= BULK_BYTES && read.reachedLogEnds()) {
                 busy.add(from);
             } else {
                 busy.remove(from);
@@ -255,11 +252,11 @@ final class FollowerFetchHandler {
      * delays no acknowledgement: the follower's offsets are already processed, and a follower that has caught up gets
      * the next batch immediately.
      */
-    private void gather(int from, ReplicaFetchRequest request) {
+    private void linger(int from, ReplicaFetchRequest request) {
         if (request.getMaxWaitMs() > 0
                 && busy.contains(from)
                 && request.getPositionsList().stream().anyMatch(this::isBehind)) {
-            pause.accept(GATHER_NANOS);
+            pause.accept(LINGER_NANOS);
         }
     }
 
@@ -278,7 +275,7 @@ final class FollowerFetchHandler {
                 .isPresent();
     }
 
-    private static byte[] refusal(int positions) {
+    private static byte[] rejection(int positions) {
         ReplicaFetchResult no = ReplicaFetchResult.newBuilder()
                 .setRefused("another incarnation of the node is registered")
                 .build();
@@ -295,17 +292,17 @@ final class FollowerFetchHandler {
     /**
      * Result of reading a request's positions.
      *
-     * @param something whether to send the response immediately
-     * @param everything whether no partition has more than was read
+     * @param shouldRespond whether to send the response immediately
+     * @param reachedLogEnds whether no partition has more than was read
      */
-    private record Read(boolean something, boolean everything) {}
+    private record Read(boolean shouldRespond, boolean reachedLogEnds) {}
 
     /** Reads all positions and registers the waiter with their partitions. */
     private Read read(
             int from,
             ReplicaFetchRequest request,
-            ReplicaFetchResponse.Builder answer,
-            List<LeaderReplica> quiet,
+            ReplicaFetchResponse.Builder response,
+            List<LeaderReplica> registered,
             FetchWaiter waiter) {
         boolean something = false;
         boolean everything = true;
@@ -317,18 +314,19 @@ final class FollowerFetchHandler {
             if (partitions.find(partition(position)) instanceof PartitionLookup.Found.Here(LeaderReplica leader)
                     && !mustWait(from, leader)) {
                 leader.register(waiter);
-                quiet.add(leader);
-                boolean limited = isLimited(from, leader.partition());
+                registered.add(leader);
+                boolean limited = isThrottled(from, leader.partition());
                 boolean held = limited && throttle.available(clock.nanos()) == 0;
-                Room room =
-                        held ? Room.NONE : new Room(Math.min(left, request.getMaxPartitionBytes()), left, left == most);
-                long sent = guarded(from, position, leader, room, part);
+                ByteBudget budget = held
+                        ? ByteBudget.NONE
+                        : new ByteBudget(Math.min(left, request.getMaxPartitionBytes()), left, left == most);
+                long sent = tryReadPartition(from, position, leader, budget, part);
                 if (sent > 0) {
                     traffic.replicated(
                             leader.partition(), from, sent, part.getBatches().size());
                 }
                 if (limited) {
-                    throttle.took(part.getBatches().size(), clock.nanos());
+                    throttle.consume(part.getBatches().size(), clock.nanos());
                 }
                 something |= hasRack && allowReads(from, position, leader, part);
                 everything &= position.getOffset() + sent >= part.getLogEnd();
@@ -342,16 +340,16 @@ final class FollowerFetchHandler {
             int size =
                     part.getBatches().size() + part.getRestart().getProducers().size();
             left = Math.max(0, left - size);
-            boolean refused = part.getOutcomeCase() == ReplicaFetchResult.OutcomeCase.REFUSED;
-            something |= size > 0 || (part.getOutcomeCase() != ReplicaFetchResult.OutcomeCase.BATCHES && !refused);
+            boolean rejected = part.getOutcomeCase() == ReplicaFetchResult.OutcomeCase.REFUSED;
+            something |= size > 0 || (part.getOutcomeCase() != ReplicaFetchResult.OutcomeCase.BATCHES && !rejected);
             // a deletion of records waits for the follower
-            something |= !refused && logStart(position) < part.getLogStart();
-            answer.addParts(part);
+            something |= !rejected && logStart(position) < part.getLogStart();
+            response.addParts(part);
         }
         // a response of rejections only is sent immediately, so that the follower checks its image
         return new Read(
                 something
-                        || answer.getPartsList().stream()
+                        || response.getPartsList().stream()
                                 .allMatch(part -> part.getOutcomeCase() == ReplicaFetchResult.OutcomeCase.REFUSED),
                 everything);
     }
@@ -371,8 +369,8 @@ final class FollowerFetchHandler {
         if (!wanted
                 || !part.hasBatches()
                 || offsets.leaderEpoch() != position.getLeaderEpoch()
-                || !leader.isSettled(offsets)
-                || context.isDoubtful()) {
+                || !leader.knowsHighWatermark(offsets)
+                || context.mayBeStaleLeader()) {
             return false;
         }
         part.setHighWatermark(offsets.highWatermark()).setLastStable(offsets.lastStableOffset());
@@ -383,15 +381,19 @@ final class FollowerFetchHandler {
      * How much of a partition a response takes. One batch may be larger than {@code bytes} if it fits into the rest of
      * the response, or if the response is still empty.
      */
-    private record Room(int bytes, int left, boolean first) {
-        static final Room NONE = new Room(0, 0, false);
+    private record ByteBudget(int bytes, int left, boolean first) {
+        static final ByteBudget NONE = new ByteBudget(0, 0, false);
     }
 
     /**
      * Returns the number of records in the part. A fault affects only this partition: the rest of the response is sent.
      */
-    private long guarded(
-            int from, ReplicaPosition position, LeaderReplica leader, Room room, ReplicaFetchResult.Builder part) {
+    private long tryReadPartition(
+            int from,
+            ReplicaPosition position,
+            LeaderReplica leader,
+            ByteBudget budget,
+            ReplicaFetchResult.Builder part) {
         try {
             if (position.hasCompactedTo()) {
                 long followers = images.current()
@@ -400,16 +402,16 @@ final class FollowerFetchHandler {
                         .orElse(0L);
                 part.setCompactedTo(Math.min(followers, leader.log().integrity().compactedTo()));
             }
-            return one(position, leader, room, part);
+            return readPartition(position, leader, budget, part);
         } catch (DamagedRecords e) {
             // no refusal: the follower would pause between the fetches of all its partitions
-            damaged(leader, from, e);
+            resignIfUncommittedLoss(leader, from, e);
             return 0;
         } catch (StorageFailure e) {
             context.storageFailed(leader.partition(), e);
             leader.fail(Fault.STORAGE_OFFLINE, "A read of the partition failed: " + e.getMessage());
         } catch (RuntimeException e) {
-            context.bug(leader.partition(), e);
+            context.reportBug(leader.partition(), e);
             leader.fail(Fault.INTERNAL, "A read of the partition failed with an internal error: " + e);
         }
         part.setRefused("the leader's storage failed");
@@ -417,24 +419,25 @@ final class FollowerFetchHandler {
     }
 
     /** Records that were damaged before any follower got them were not committed: a follower can lead without them. */
-    private void damaged(LeaderReplica leader, int follower, DamagedRecords damage) {
+    private void resignIfUncommittedLoss(LeaderReplica leader, int follower, DamagedRecords damage) {
         if (damage.range().lost()
                 && damage.range().toOffset() > leader.offsets().highWatermark()
                 && isElectable(follower, leader)) {
-            leader.followers().foundMore(follower);
+            leader.followers().markLongerLog(follower);
             context.storageFailed(leader.partition(), damage);
             leader.fail(Fault.STORAGE_OFFLINE, "The leader resigns: " + damage.getMessage());
         }
     }
 
-    private long one(ReplicaPosition position, LeaderReplica leader, Room room, ReplicaFetchResult.Builder part) {
+    private long readPartition(
+            ReplicaPosition position, LeaderReplica leader, ByteBudget budget, ReplicaFetchResult.Builder part) {
         PartitionOffsets offsets = leader.offsets();
         part.setLogStart(offsets.logStartOffset())
                 .setHighWatermark(offsets.highWatermark())
                 .setLogEnd(offsets.logEndOffset());
-        ReplicaFetchResult objection = PositionCheck.objection(position, leader);
-        if (objection != null) {
-            part.mergeFrom(objection);
+        ReplicaFetchResult error = PositionCheck.validate(position, leader);
+        if (error != null) {
+            part.mergeFrom(error);
             return 0;
         }
         if (position.getDoubtful()
@@ -445,11 +448,12 @@ final class FollowerFetchHandler {
             agreedEpoch(leader).ifPresent(part::setAgreedEpoch);
         }
         part.setBatches(ByteString.EMPTY);
-        if (position.getOffset() >= offsets.logEndOffset() || (room.left() == 0 && !room.first())) {
+        if (position.getOffset() >= offsets.logEndOffset() || (budget.left() == 0 && !budget.first())) {
             return 0;
         }
-        int largest = room.first() ? Integer.MAX_VALUE : room.left();
-        try (LogSlice slice = leader.log().load(position.getOffset(), room.bytes(), offsets.logEndOffset(), largest)) {
+        int largest = budget.first() ? Integer.MAX_VALUE : budget.left();
+        try (LogSlice slice =
+                leader.log().load(position.getOffset(), budget.bytes(), offsets.logEndOffset(), largest)) {
             if (position.getOffset() < leader.localStart()) {
                 // retention has just deleted the offset, and later batches would leave a gap
                 return 0;
@@ -460,7 +464,7 @@ final class FollowerFetchHandler {
     }
 
     private static OptionalInt agreedEpoch(LeaderReplica leader) {
-        return leader.ask(owner -> owner.machine().agreedPartitionEpoch())
+        return leader.query(owner -> owner.machine().agreedPartitionEpoch())
                 .completeOnTimeout(OptionalInt.empty(), ASK_MS, TimeUnit.MILLISECONDS)
                 .exceptionally(_ -> OptionalInt.empty())
                 .join();

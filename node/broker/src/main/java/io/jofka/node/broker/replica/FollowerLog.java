@@ -50,7 +50,7 @@ final class FollowerLog {
     private final EndingTransactions ending = new EndingTransactions();
 
     @GuardedBy("this")
-    private @Nullable CompletableFuture<Long> force;
+    private @Nullable CompletableFuture<Long> runningFlush;
 
     @GuardedBy("this")
     private boolean closed;
@@ -85,7 +85,7 @@ final class FollowerLog {
     }
 
     /** Why the log cannot be written; empty while it can. */
-    String offline() {
+    String offlineReason() {
         return offline;
     }
 
@@ -326,22 +326,22 @@ final class FollowerLog {
     }
 
     /** Whether the log has unflushed records that must survive a power failure once they are acknowledged. */
-    synchronized boolean isUnforced() {
+    synchronized boolean needsFlush() {
         Log now = writable();
-        return now != null && settings.rules().needFlush(now.forcedOffset(), now.logEndOffset(), ending);
+        return now != null && settings.rules().needFlush(now.flushedOffset(), now.logEndOffset(), ending);
     }
 
     /** Starts to flush appended records if the topic's acknowledgements require it; one flush runs at a time. */
-    synchronized Optional<CompletableFuture<Long>> startForce(FlushQueue forces) {
+    synchronized Optional<CompletableFuture<Long>> startFlush(FlushQueue flushQueue) {
         Log now = log;
-        if (now == null || !isUnforced()) {
+        if (now == null || !needsFlush()) {
             return Optional.empty();
         }
-        CompletableFuture<Long> running = force;
+        CompletableFuture<Long> running = runningFlush;
         CompletableFuture<Long> started = running == null || running.isDone()
-                ? forces.forceSoon(now)
-                : running.thenCompose(_ -> forces.forceSoon(now));
-        force = started;
+                ? flushQueue.flushSoon(now)
+                : running.thenCompose(_ -> flushQueue.flushSoon(now));
+        runningFlush = started;
         return Optional.of(started);
     }
 
@@ -363,9 +363,9 @@ final class FollowerLog {
     void checkpoint() {
         if (maintenance.tryLock()) {
             try {
-                Optional<Checkpoint> due = due();
+                Optional<Checkpoint> due = dueCheckpoint();
                 if (due.isPresent()) {
-                    due.get().force();
+                    due.get().flush();
                     store(due.get());
                 }
             } finally {
@@ -376,20 +376,20 @@ final class FollowerLog {
 
     /** The producer state at the log end, and the number of truncations at that time. */
     private record Checkpoint(Log log, StateSnapshot snapshot, int truncations) {
-        void force() {
-            if (log.forcedOffset() < snapshot.offset()) {
-                log.force();
+        void flush() {
+            if (log.flushedOffset() < snapshot.offset()) {
+                log.flush();
             }
         }
     }
 
-    private synchronized Optional<Checkpoint> due() {
+    private synchronized Optional<Checkpoint> dueCheckpoint() {
         Log now = writable();
-        return now == null ? Optional.empty() : due(now);
+        return now == null ? Optional.empty() : dueCheckpoint(now);
     }
 
     @GuardedBy("this")
-    private Optional<Checkpoint> due(Log now) {
+    private Optional<Checkpoint> dueCheckpoint(Log now) {
         long end = now.logEndOffset();
         return !incomplete
                         && end > 0
@@ -431,7 +431,7 @@ final class FollowerLog {
     private boolean end(Consumer<Log> how) {
         CompletableFuture<Long> running;
         synchronized (this) {
-            running = force;
+            running = runningFlush;
         }
         if (running != null) {
             running.handle((offset, failure) -> 0).join();
@@ -454,8 +454,8 @@ final class FollowerLog {
     private synchronized void closeAfterCheckpoint(Log now) {
         try {
             if (offline.isEmpty()) {
-                due(now).ifPresent(last -> {
-                    last.force();
+                dueCheckpoint(now).ifPresent(last -> {
+                    last.flush();
                     store(last);
                 });
             }

@@ -13,7 +13,7 @@ final class FollowerPositions {
     /** The second fetch shows that the response to the first has arrived. */
     private static final int SETTLED_FETCHES = 2;
 
-    private static final class Seen {
+    private static final class LastFetch {
         private volatile long end;
         private volatile long atNanos;
         private volatile long compactedTo;
@@ -21,13 +21,13 @@ final class FollowerPositions {
         private volatile long readableFrom = Long.MAX_VALUE;
     }
 
-    private volatile Map<Integer, Seen> followers = Map.of();
+    private volatile Map<Integer, LastFetch> followers = Map.of();
 
     private volatile int longer = -1;
 
     void fetched(int node, long end, long compactedTo, long nowNanos) {
-        Seen known = followers.get(node);
-        Seen seen = known == null ? add(node) : known;
+        LastFetch known = followers.get(node);
+        LastFetch seen = known == null ? add(node) : known;
         seen.end = end;
         seen.compactedTo = compactedTo;
         seen.atNanos = nowNanos;
@@ -35,7 +35,7 @@ final class FollowerPositions {
 
     /** Called after {@link #fetched} with the first offset that the follower serves to consumers. */
     void readableFrom(int node, long offset) {
-        Seen seen = followers.get(node);
+        LastFetch seen = followers.get(node);
         if (seen != null) {
             seen.readableFrom = offset;
         }
@@ -43,29 +43,29 @@ final class FollowerPositions {
 
     /** Whether a consumer at this offset can read from the follower. */
     boolean serves(int node, long offset, long nowNanos) {
-        Seen seen = followers.get(node);
+        LastFetch seen = followers.get(node);
         return seen != null && offset >= seen.readableFrom && !isSilent(node, nowNanos, FollowerView.SILENT_NANOS);
     }
 
-    private synchronized Seen add(int node) {
-        Seen known = followers.get(node);
+    private synchronized LastFetch add(int node) {
+        LastFetch known = followers.get(node);
         if (known != null) {
             return known;
         }
-        Seen seen = new Seen();
-        Map<Integer, Seen> more = new HashMap<>(followers);
+        LastFetch seen = new LastFetch();
+        Map<Integer, LastFetch> more = new HashMap<>(followers);
         more.put(node, seen);
         followers = Map.copyOf(more);
         return seen;
     }
 
     /** Called when a follower has records that the leader lacks and that may be committed. */
-    void foundMore(int node) {
+    void markLongerLog(int node) {
         longer = node;
     }
 
     /** Whether such a follower can still be elected. */
-    boolean haveMore(PartitionImage partition) {
+    boolean hasElectableLongerLog(PartitionImage partition) {
         return partition.isElectable(longer);
     }
 
@@ -74,7 +74,7 @@ final class FollowerPositions {
         long lowest = Long.MAX_VALUE;
         for (int node : partition.replicas()) {
             if (node != partition.leader()) {
-                Seen seen = followers.get(node);
+                LastFetch seen = followers.get(node);
                 lowest = Math.min(lowest, seen == null ? 0 : seen.compactedTo);
             }
         }
@@ -83,7 +83,7 @@ final class FollowerPositions {
 
     /** @param settled whether the response will decide all appends that the follower made as an earlier leader */
     void countSettledFetch(int node, boolean settled) {
-        Seen seen = followers.get(node);
+        LastFetch seen = followers.get(node);
         if (seen != null) {
             int before = seen.settledFetches;
             seen.settledFetches = settled ? Math.min(before + 1, SETTLED_FETCHES) : 0;
@@ -95,7 +95,7 @@ final class FollowerPositions {
         return partition.removing().stream()
                 .filter(node -> node != partition.leader() && partition.isr().contains(node))
                 .allMatch(node -> {
-                    Seen seen = followers.get(node);
+                    LastFetch seen = followers.get(node);
                     return seen != null && seen.settledFetches == SETTLED_FETCHES;
                 });
     }
@@ -107,7 +107,7 @@ final class FollowerPositions {
 
     /** Whether the node has not fetched for {@code forNanos}, or never. */
     boolean isSilent(int node, long nowNanos, long forNanos) {
-        Seen seen = followers.get(node);
+        LastFetch seen = followers.get(node);
         return seen == null || nowNanos - seen.atNanos > forNanos;
     }
 
@@ -115,7 +115,7 @@ final class FollowerPositions {
     List<Follower> all(long nowNanos) {
         List<Follower> all = new ArrayList<>();
         followers.entrySet().stream().sorted(Map.Entry.comparingByKey()).forEach(entry -> {
-            Seen seen = entry.getValue();
+            LastFetch seen = entry.getValue();
             long ago = Math.max(0, TimeUnit.NANOSECONDS.toMillis(nowNanos - seen.atNanos));
             all.add(new Follower(entry.getKey(), seen.end, ago));
         });

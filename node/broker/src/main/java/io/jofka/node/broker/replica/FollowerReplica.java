@@ -49,7 +49,7 @@ final class FollowerReplica {
 
     private long busyNanos;
     private long servedNanos;
-    private boolean resting;
+    private boolean idle;
     private boolean damaged;
     private Kept kept = Kept.NOTHING;
     private long keptFrom;
@@ -72,7 +72,7 @@ final class FollowerReplica {
         return partition;
     }
 
-    /** Returns true to the first caller only, which must complete {@link #left}. */
+    /** Returns true to the first caller only, which must complete {@link #whenReleased}. */
     synchronized boolean beginLeaving() {
         boolean first = !leaving;
         leaving = true;
@@ -83,7 +83,7 @@ final class FollowerReplica {
         return leaving;
     }
 
-    CompletableFuture<@Nullable Void> left() {
+    CompletableFuture<@Nullable Void> whenReleased() {
         return left;
     }
 
@@ -92,21 +92,21 @@ final class FollowerReplica {
     }
 
     /** Whether the replica is being moved to this node and is not in sync yet. */
-    synchronized boolean isArriving() {
+    synchronized boolean isBeingAdded() {
         return image.adding().contains(opener.self()) && !image.isr().contains(opener.self());
     }
 
     /**
      * Whether the replica has been idle for some time, see {@link ReplicaFetchers}; ends with the next batch or leader.
      */
-    synchronized boolean isResting() {
-        return resting;
+    synchronized boolean isIdle() {
+        return idle;
     }
 
-    /** Lets the replica rest if it has been idle since the given time; returns whether it rests. */
-    synchronized boolean restIfIdle(long sinceNanos) {
-        resting |= busyNanos - sinceNanos < 0 && !image.isMoving() && position().isPresent();
-        return resting;
+    /** Marks the replica as idle if it has been inactive since the given time; returns whether it is idle. */
+    synchronized boolean markIdleIfInactive(long sinceNanos) {
+        idle |= busyNanos - sinceNanos < 0 && !image.isMoving() && position().isPresent();
+        return idle;
     }
 
     /** When the leader last sent a batch, whether or not it could be appended. */
@@ -118,8 +118,8 @@ final class FollowerReplica {
         servedNanos = opener.nowNanos();
     }
 
-    private void busy() {
-        resting = false;
+    private void markActive() {
+        idle = false;
         busyNanos = opener.nowNanos();
     }
 
@@ -133,8 +133,8 @@ final class FollowerReplica {
     }
 
     /** Why the replica does not follow; empty while it does. */
-    String offline() {
-        return stored.offline();
+    String offlineReason() {
+        return stored.offlineReason();
     }
 
     @Nullable
@@ -142,8 +142,8 @@ final class FollowerReplica {
         return stored.log();
     }
 
-    /** The log and the work on it besides following. */
-    FollowerLog stored() {
+    /** Returns the log with its producer state, retention, compaction and checkpoints. */
+    FollowerLog followerLog() {
         return stored;
     }
 
@@ -171,7 +171,7 @@ final class FollowerReplica {
         return kept;
     }
 
-    /** Called before the replica becomes the leader. After an unclean election, its end counts whatever others have. */
+    /** Called before the replica becomes the leader. After an unclean election, its log end is authoritative. */
     synchronized void elected() {
         Log now = stored.log();
         if (now != null && !isElectable()) {
@@ -192,9 +192,9 @@ final class FollowerReplica {
             view.clear();
             kept = Kept.NOTHING;
         }
-        boolean wakes = moved || (resting && newImage.isMoving());
+        boolean wakes = moved || (idle && newImage.isMoving());
         if (wakes) {
-            busy();
+            markActive();
         }
         image = newImage;
         stored.configure(newSettings);
@@ -209,12 +209,12 @@ final class FollowerReplica {
     synchronized void adopt(List<OrphanedAppend> appends) {
         waiting.add(appends);
         if (stored.isClosed() || stored.log() != null) {
-            waiting.unknown();
+            waiting.completeAllUnknown();
         }
     }
 
     synchronized boolean hasOrphanedAppends() {
-        return waiting.any();
+        return waiting.hasPending();
     }
 
     /** Answers orphaned appends whose deadline has passed. */
@@ -223,8 +223,8 @@ final class FollowerReplica {
     }
 
     /** Whether producers wait for confirmation that no other replica has the records truncated here. */
-    synchronized boolean isDoubtful() {
-        return waiting.someCut();
+    synchronized boolean hasTruncatedAppends() {
+        return waiting.hasTruncated();
     }
 
     /**
@@ -232,9 +232,9 @@ final class FollowerReplica {
      * is not in sync can have more, and may still lead (KIP-966); one that leaves the in-sync replicas later cannot.
      * The leader has also checked the replicas that are being added.
      */
-    synchronized void agreed(Position asked, int partitionEpoch) {
-        if (current(asked) != null && image.partitionEpoch() >= partitionEpoch && allFollow()) {
-            waiting.agreed();
+    synchronized void confirmTruncation(Position asked, int partitionEpoch) {
+        if (logIfCurrent(asked) != null && image.partitionEpoch() >= partitionEpoch && allFollow()) {
+            waiting.rejectTruncated();
         }
     }
 
@@ -246,7 +246,7 @@ final class FollowerReplica {
     }
 
     synchronized void fail(String why) {
-        waiting.unknown();
+        waiting.completeAllUnknown();
         stored.fail(why);
     }
 
@@ -265,7 +265,7 @@ final class FollowerReplica {
     }
 
     /** The log, or null if a response to this position is stale. */
-    private @Nullable Log current(Position asked) {
+    private @Nullable Log logIfCurrent(Position asked) {
         Optional<Position> here = position();
         return here.isPresent() && here.get().equals(asked) ? stored.log() : null;
     }
@@ -276,7 +276,7 @@ final class FollowerReplica {
      * @throws BadBatch if the bytes are not whole batches that continue this log; nothing is appended then
      */
     synchronized boolean append(Position asked, ByteBuffer batches, long leaderHighWatermark, long leaderStart) {
-        Log now = current(asked);
+        Log now = logIfCurrent(asked);
         if (now == null) {
             return false;
         }
@@ -284,16 +284,16 @@ final class FollowerReplica {
                 && asked.lastEpoch() < asked.leaderEpoch()
                 && Math.max(highWatermark(), now.logStartOffset()) < leaderStart) {
             // the leader has deleted these offsets with their epochs, and may have had other records there
-            waiting.unknown();
+            waiting.completeAllUnknown();
             stored.clear();
         }
         boolean empty = now.logStartOffset() == now.logEndOffset();
         List<BatchHeader> headers = FetchedBatches.headers(batches, asked, empty);
         if (!headers.isEmpty()) {
             stored.append(batches, headers);
-            busy();
+            markActive();
         }
-        now.integrity().committed(leaderHighWatermark);
+        now.integrity().advanceHighWatermark(leaderHighWatermark);
         long highWatermark = highWatermark();
         var _ = stored.ended(highWatermark);
         waiting.committed(highWatermark, leaderStart);
@@ -320,7 +320,7 @@ final class FollowerReplica {
      */
     synchronized void diverged(
             Position asked, EpochEnd leaders, long leaderStart, boolean unconfirmed, boolean nothingCommitted) {
-        Log now = current(asked);
+        Log now = logIfCurrent(asked);
         if (now == null) {
             return;
         }
@@ -333,12 +333,12 @@ final class FollowerReplica {
                 || common < leaders.endOffset()
                 || common >= now.logEndOffset()
                 || isInsideBatch(now, common)) {
-            cut(now, common);
+            truncateIfSafe(now, common);
         } else if (own.epoch() == leaders.epoch() || ownEnd >= now.logEndOffset()) {
             long readableEnd = readableEnd(now, Math.max(common, highWatermark()));
             if (readableEnd < now.logEndOffset()) {
                 // as the leader, it could send these records to no follower
-                cut(now, readableEnd);
+                truncateIfSafe(now, readableEnd);
                 return;
             }
             kept = isCommitted(now, common) ? Kept.COMMITTED : Kept.LONGER_LOG;
@@ -349,7 +349,7 @@ final class FollowerReplica {
             }
         } else {
             // the logs diverge earlier, which the next request finds out
-            cut(now, ownEnd);
+            truncateIfSafe(now, ownEnd);
         }
     }
 
@@ -373,33 +373,33 @@ final class FollowerReplica {
 
     /** Called when the object store has the records that this log lacks, or that the leader cannot compare with it. */
     synchronized void restart(Position asked, StateSnapshot base) {
-        if (current(asked) != null) {
-            waiting.unknown();
+        if (logIfCurrent(asked) != null) {
+            waiting.completeAllUnknown();
             kept = Kept.NOTHING;
             stored.restartAt(base);
-            busy();
+            markActive();
         }
     }
 
     /** Called when the end of this log lies outside of the leader's log. */
     synchronized void outOfRange(Position asked, long leaderStart, long leaderEnd) {
-        Log now = current(asked);
+        Log now = logIfCurrent(asked);
         if (now == null) {
             return;
         }
         if (now.logEndOffset() < leaderStart) {
-            waiting.unknown();
+            waiting.completeAllUnknown();
             stored.restartAt(leaderStart);
         } else {
-            cut(now, now.logEndOffset() > leaderEnd ? leaderEnd : leaderStart);
+            truncateIfSafe(now, now.logEndOffset() > leaderEnd ? leaderEnd : leaderStart);
         }
     }
 
     /**
      * With {@code durability=forced}, every leader must have what is committed. One that does not has lost files, and
-     * resigns when it learns that. A replica that cannot be elected obeys: an operator may have accepted the loss.
+     * resigns when it learns that. A replica that cannot be elected truncates: an operator may have accepted the loss.
      */
-    private void cut(Log now, long offset) {
+    private void truncateIfSafe(Log now, long offset) {
         kept = isElectable() && isCommitted(now, offset) ? Kept.COMMITTED : Kept.NOTHING;
         if (kept == Kept.COMMITTED) {
             keptFrom = offset;
@@ -413,7 +413,7 @@ final class FollowerReplica {
                     Long.toString(offset));
         }
         if (offset < now.logEndOffset()) {
-            waiting.cut(offset, opener.nowNanos());
+            waiting.onTruncation(offset, opener.nowNanos());
             stored.truncateTo(Math.max(offset, 0));
         } else {
             // removes an epoch in which this node led and wrote nothing
@@ -445,7 +445,7 @@ final class FollowerReplica {
         boolean first = stored.beginClose();
         view.clear();
         if (first) {
-            waiting.unknown();
+            waiting.completeAllUnknown();
         }
         return first;
     }

@@ -60,7 +60,7 @@ final class FollowerReplicas {
     /** Replicas that have failed and are not being closed. */
     Set<TopicPartition> failed() {
         return replicas.values().stream()
-                .filter(replica -> !replica.offline().isEmpty() && !replica.isLeaving())
+                .filter(replica -> !replica.offlineReason().isEmpty() && !replica.isLeaving())
                 .map(FollowerReplica::partition)
                 .collect(Collectors.toCollection(HashSet::new));
     }
@@ -99,7 +99,7 @@ final class FollowerReplicas {
     void forgetExpected(TopicPartition partition) {
         List<OrphanedAppend> left = expected.remove(partition);
         if (left != null) {
-            left.forEach(OrphanedAppend::unknown);
+            left.forEach(OrphanedAppend::completeUnknown);
         }
     }
 
@@ -161,11 +161,11 @@ final class FollowerReplicas {
                     }
                 });
                 replicas.remove(replica.partition(), replica);
-                replica.left().complete(null);
+                replica.whenReleased().complete(null);
                 closed.accept(replica.role());
             });
         }
-        return replica.left();
+        return replica.whenReleased();
     }
 
     /** Called when the topic was deleted. */

@@ -38,7 +38,7 @@ final class FollowerView {
         long end = part.getHighWatermark();
         if (part.hasLastStable()
                 && replica.highWatermark() >= end
-                && replica.stored().isComplete()) {
+                && replica.followerLog().isComplete()) {
             PartitionOffsets offsets =
                     new PartitionOffsets(part.getLogStart(), part.getLastStable(), end, end, leaderEpoch);
             report = new Report(offsets, nanos.getAsLong());
@@ -69,7 +69,7 @@ final class FollowerView {
     /** The range that the next request announces to the leader. */
     Optional<ReadableRange> announce() {
         PartitionOffsets offsets = offsets();
-        Log log = offsets == null ? null : replica.stored().writable();
+        Log log = offsets == null ? null : replica.followerLog().writable();
         if (offsets == null || log == null) {
             return Optional.empty();
         }

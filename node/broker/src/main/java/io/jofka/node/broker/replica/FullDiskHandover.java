@@ -8,14 +8,15 @@ import java.util.Map;
 
 /**
  * Gives up the leadership of partitions that reject records because this node's disk is full, if the other in-sync
- * replicas can take the records. One thread calls {@link #look}.
+ * replicas can take the records. One thread calls {@link #check}.
  */
 record FullDiskHandover(
         int self, LogStore store, PartitionLookup partitions, MetadataImages images, BrokerContext context) {
-    void look() {
-        for (TopicPartition id : context.takeRejecting()) {
+    void check() {
+        for (TopicPartition id : context.takeDiskFullPartitions()) {
             // only from a node without room to nodes with room, so that leadership does not go back and forth
-            if (!store.hasRoom() && partitions.find(id) instanceof PartitionLookup.Found.Here(LeaderReplica leader)) {
+            if (!store.hasFreeSpace()
+                    && partitions.find(id) instanceof PartitionLookup.Found.Here(LeaderReplica leader)) {
                 images.current()
                         .partition(id)
                         .filter(image -> image.leader() == self)
@@ -28,8 +29,8 @@ record FullDiskHandover(
         List<Integer> others = image.isr().stream().filter(node -> node != self).toList();
         int needed = Math.min(
                 leader.settings().topic().minInsyncReplicas(), image.replicas().size());
-        if (others.size() >= needed && others.stream().allMatch(context::hasRoom)) {
-            context.resigns(leader.partition(), "its disk is full");
+        if (others.size() >= needed && others.stream().allMatch(context::hasDiskSpace)) {
+            context.reportResignation(leader.partition(), "its disk is full");
             // a rejection needs no handling: the next rejected records cause another proposal
             context.isrProposals()
                     .propose(

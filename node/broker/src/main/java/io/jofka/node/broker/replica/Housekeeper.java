@@ -26,7 +26,7 @@ final class Housekeeper implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(Housekeeper.class.getName());
 
     /** After a compaction the thread rests for as long as it worked, up to this limit. */
-    private static final long MAX_REST_NANOS = 5_000_000_000L;
+    private static final long MAX_THROTTLE_NANOS = 5_000_000_000L;
 
     private static final int MAX_REVIEW_MS = 2_500;
     private static final int LOCAL_RETENTION_MS = 1_000;
@@ -45,7 +45,7 @@ final class Housekeeper implements AutoCloseable {
     private final PeriodicThread deadlines = new PeriodicThread("jofka-deadlines", this::checkDeadlines);
     private final List<ScheduledExecutorService> threads = new ArrayList<>();
 
-    /** Open once the rounds are to end. They are not interrupted: an interrupt would close the files they work on. */
+    /** Signals shutdown to the periodic tasks. They are not interrupted: an interrupt would close the files they work on. */
     private final CountDownLatch ending = new CountDownLatch(1);
 
     Housekeeper(
@@ -65,7 +65,7 @@ final class Housekeeper implements AutoCloseable {
     void start() {
         context.wakeDeadlinesBy(deadlines::wake);
         deadlines.start();
-        every("jofka-isr", Math.min(MAX_REVIEW_MS, Math.max(10, config.replicaLagMs() / 2)), this::review);
+        every("jofka-isr", Math.min(MAX_REVIEW_MS, Math.max(10, config.replicaLagMs() / 2)), this::shrinkIsrs);
         ScheduledExecutorService housekeeper = every("jofka-housekeeper", config.retentionMs(), this::retention);
         schedule(housekeeper, config.checkpointMs(), this::checkpoint);
         schedule(housekeeper, LOCAL_RETENTION_MS, this::localRetention);
@@ -147,7 +147,7 @@ final class Housekeeper implements AutoCloseable {
             if (isEnding()) {
                 return;
             }
-            if (replica.stored().settings().remote().isEmpty()) {
+            if (replica.followerLog().settings().remote().isEmpty()) {
                 maintain(
                         replica,
                         (log, highWatermark) -> log.applyRetention(
@@ -168,7 +168,7 @@ final class Housekeeper implements AutoCloseable {
             }
         }
         for (FollowerReplica replica : followers.all()) {
-            FollowerLog stored = replica.stored();
+            FollowerLog stored = replica.followerLog();
             if (stored.settings().remote().isPresent() && !isEnding()) {
                 maintain(
                         replica,
@@ -183,12 +183,12 @@ final class Housekeeper implements AutoCloseable {
             guarded(leader.partition(), leader::checkpoint, why -> leader.fail(Fault.STORAGE_OFFLINE, why));
         }
         for (FollowerReplica replica : followers.all()) {
-            guarded(replica.partition(), replica.stored()::checkpoint, replica::fail);
+            guarded(replica.partition(), replica.followerLog()::checkpoint, replica::fail);
         }
     }
 
     /** Removes lagging followers from the in-sync replicas. */
-    void review() {
+    void shrinkIsrs() {
         long nowNanos = context.clock().nanos();
         long lagNanos = TimeUnit.MILLISECONDS.toNanos(config.replicaLagMs());
         partitions.get().forEach(leader -> leader.reviewFollowers(nowNanos, lagNanos));
@@ -214,14 +214,14 @@ final class Housekeeper implements AutoCloseable {
                                 nowMs,
                                 Math.min(stable, highWatermark),
                                 context.followersCompactedTo(leader)));
-                rest(freed[0], began);
+                throttleCompaction(freed[0], began);
             }
         }
         for (FollowerReplica replica : followers.all()) {
             if (isEnding()) {
                 return;
             }
-            if (replica.stored().settings().log().compact()) {
+            if (replica.followerLog().settings().log().compact()) {
                 long nowMs = context.clock().wallMs();
                 maintain(
                         replica,
@@ -229,15 +229,15 @@ final class Housekeeper implements AutoCloseable {
                                 replica.partition(),
                                 log,
                                 nowMs,
-                                replica.stored().compactableTo(highWatermark),
-                                replica.stored().allCompactedTo()));
+                                replica.followerLog().compactableTo(highWatermark),
+                                replica.followerLog().allCompactedTo()));
             }
         }
     }
 
     /** Tombstones and markers stay until the other replicas have applied them: one that is away would miss them. */
     private long compact(TopicPartition partition, Log log, long nowMs, long endOffset, long othersCompactedTo) {
-        // the end offset was read before, so it is within the cut of any later pin
+        // the end offset was read before this check, so any backup that pins the topic later includes it
         if (context.isCompactionPaused(partition)) {
             return 0;
         }
@@ -245,10 +245,11 @@ final class Housekeeper implements AutoCloseable {
         return log.compact(nowMs, Math.min(endOffset, context.heldFrom(partition)), this::isEnding);
     }
 
-    private void rest(long freed, long began) {
+    private void throttleCompaction(long freed, long began) {
         if (freed > 0) {
             try {
-                var _ = ending.await(Math.min(MAX_REST_NANOS, context.clock().nanos() - began), TimeUnit.NANOSECONDS);
+                var _ = ending.await(
+                        Math.min(MAX_THROTTLE_NANOS, context.clock().nanos() - began), TimeUnit.NANOSECONDS);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }
@@ -263,7 +264,7 @@ final class Housekeeper implements AutoCloseable {
     }
 
     private void maintain(FollowerReplica replica, ObjLongConsumer<Log> work) {
-        replica.stored()
+        replica.followerLog()
                 .maintain(log ->
                         guarded(replica.partition(), () -> work.accept(log, replica.highWatermark()), replica::fail));
     }
@@ -276,7 +277,7 @@ final class Housekeeper implements AutoCloseable {
             LOG.log(System.Logger.Level.DEBUG, "Housekeeping continues after the repair", e);
         } catch (StorageFailure e) {
             if (e.scope() == StorageFailure.Scope.FULL) {
-                context.full(partition, e);
+                context.reportDiskFull(partition, e);
             } else {
                 context.storageFailed(partition, e);
                 fail.accept("Housekeeping of the partition failed: " + e.getMessage());

@@ -33,7 +33,7 @@ final class LateRetry implements Log.BatchVisitor {
 
     /** Replaces {@code DUPLICATE_SEQUENCE} with the outcome of the original batch, if that can be found. */
     static ProduceOutcome resolve(LeaderReplica leader, BatchHeader retry, ProduceOutcome outcome) {
-        if (!(outcome instanceof ProduceOutcome.Refused refused) || refused.fault() != Fault.DUPLICATE_SEQUENCE) {
+        if (!(outcome instanceof ProduceOutcome.Rejected rejected) || rejected.fault() != Fault.DUPLICATE_SEQUENCE) {
             return outcome;
         }
         PartitionOffsets offsets = leader.offsets();

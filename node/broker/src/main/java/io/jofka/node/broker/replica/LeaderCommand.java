@@ -143,15 +143,15 @@ abstract sealed class LeaderCommand extends FlatCombiner.Node<LeaderCommand> {
     }
 
     /** Reads the owner's state. */
-    static final class Ask<R> extends LeaderCommand {
+    static final class Query<R> extends LeaderCommand {
         final Function<LeaderExecutor, R> question;
         final CompletableFuture<R> future = new CompletableFuture<>();
 
-        Ask(Function<LeaderExecutor, R> question) {
+        Query(Function<LeaderExecutor, R> question) {
             this.question = question;
         }
 
-        void answer(LeaderExecutor owner) {
+        void respond(LeaderExecutor owner) {
             future.complete(question.apply(owner));
         }
     }

@@ -11,7 +11,7 @@ import io.jofka.node.broker.replica.LeaderCommand.DeleteRecords;
 import io.jofka.node.common.Invariant;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.metadata.PartitionImage;
-import io.jofka.node.partition.AppendAnswer;
+import io.jofka.node.partition.AppendResponse;
 import io.jofka.node.partition.CommittedReplicas;
 import io.jofka.node.partition.LeaderEffect;
 import io.jofka.node.partition.LeaderEvent;
@@ -47,7 +47,7 @@ final class LeaderExecutor {
     private final List<BatchHeader> headers = new ArrayList<>();
     private long gatheredBytes;
 
-    private boolean forcing;
+    private boolean flushing;
     private long snapshotOffset;
     /** Producer state to store once the log is flushed up to its offset. */
     private @Nullable StateSnapshot pendingSnapshot;
@@ -85,15 +85,15 @@ final class LeaderExecutor {
         while (command != null) {
             LeaderCommand next = command.next();
             try {
-                carryOut(command);
+                execute(command);
                 if (next == null) {
-                    flush();
+                    writeGathered();
                 }
             } catch (StorageFailure e) {
                 storageFailed(e);
                 abandon(command);
             } catch (RuntimeException e) {
-                context.bug(leader.partition(), e);
+                context.reportBug(leader.partition(), e);
                 fail(Fault.INTERNAL, "The partition stopped after an internal error: " + e.getMessage());
                 abandon(command);
             }
@@ -102,30 +102,30 @@ final class LeaderExecutor {
         boolean waiting = machine.isWaiting();
         if (waiting != inWaitingList) {
             inWaitingList = waiting;
-            context.waiting(leader, waiting);
+            context.setWaiting(leader, waiting);
         }
     }
 
-    private void carryOut(LeaderCommand command) {
+    private void execute(LeaderCommand command) {
         switch (command) {
             case Append a -> append(a);
             case DeleteRecords d -> {
-                flush();
+                writeGathered();
                 if (leader.offline() == null) {
-                    step(new LeaderEvent.StartAsked<>(d, d.beforeOffset, d.deadlineNanos));
+                    step(new LeaderEvent.DeleteRequested<>(d, d.beforeOffset, d.deadlineNanos));
                 } else {
-                    refuse(d);
+                    reject(d);
                 }
             }
             case LeaderCommand.Step s -> {
-                flush();
+                writeGathered();
                 if (!finished && !failed) {
                     step(s.event);
                 }
             }
             case LeaderCommand.Run r -> r.action.accept(this);
             case LeaderCommand.Finish f -> finish(f);
-            case LeaderCommand.Ask<?> a -> a.answer(this);
+            case LeaderCommand.Query<?> a -> a.respond(this);
         }
     }
 
@@ -139,7 +139,7 @@ final class LeaderExecutor {
 
     /** @param image a newer image of the partition, which this node still leads */
     void reassign(PartitionImage image) {
-        flush();
+        writeGathered();
         if (finished || failed) {
             return;
         }
@@ -151,7 +151,7 @@ final class LeaderExecutor {
     }
 
     void configure(PartitionSettings settings) {
-        flush();
+        writeGathered();
         if (finished || failed) {
             return;
         }
@@ -162,25 +162,25 @@ final class LeaderExecutor {
         log.configure(settings.log());
         step(new LeaderEvent.RulesChanged<>(settings.rules()));
         step(new LeaderEvent.StartMoved<>(Math.min(leader.tier().logStart(), machine.highWatermark())));
-        leader.tier().follow(settings, machine);
+        leader.tier().applyRemotePointer(settings, machine);
     }
 
     /** Flushes the log and stores the producer state, if anything has changed since the last checkpoint. */
     void checkpointIfServing() {
-        flush();
+        writeGathered();
         if (leader.offline() == null) {
             checkpoint();
         }
     }
 
     void expireProducers(long nowMs, long expiryMs) {
-        flush();
+        writeGathered();
         machine.producers().expire(nowMs, expiryMs);
     }
 
     /** Retention or compaction has ended on the housekeeper's thread; the log start may have moved. */
     void maintenanceEnded() {
-        flush();
+        writeGathered();
         if (!finished) {
             step(new LeaderEvent.StartMoved<>(Math.min(leader.tier().logStart(), machine.highWatermark())));
         }
@@ -192,41 +192,41 @@ final class LeaderExecutor {
         if (command instanceof LeaderCommand.Finish f && finishing != f) {
             finish(f);
         } else {
-            refuse(command);
+            reject(command);
         }
     }
 
     /** Rejects a command; has no effect if it was already answered. */
-    private void refuse(LeaderCommand command) {
+    private void reject(LeaderCommand command) {
         LeaderReplica.Offline why = leader.offline();
         Fault fault = why == null ? Fault.INTERNAL : why.fault();
         String detail = why == null ? "The partition stopped." : why.detail();
         if (command instanceof Append a) {
-            a.future.complete(new ProduceOutcome.Refused(fault, detail));
+            a.future.complete(new ProduceOutcome.Rejected(fault, detail));
         } else if (command instanceof DeleteRecords d) {
-            d.future.complete(new Outcome.Refused<>(fault, detail));
-        } else if (command instanceof LeaderCommand.Ask<?> ask) {
+            d.future.complete(new Outcome.Rejected<>(fault, detail));
+        } else if (command instanceof LeaderCommand.Query<?> ask) {
             ask.future.completeExceptionally(new IllegalStateException(detail));
         }
     }
 
     private void append(Append append) {
         if (leader.offline() != null) {
-            refuse(append);
+            reject(append);
             return;
         }
         if (append.duplicateOnly
                 || (gatheredBytes > 0
                         && gatheredBytes + append.sizeBytes() > context.config().drainBytes())) {
-            flush();
+            writeGathered();
         }
         if (append.duplicateOnly && !machine.producers().hasStored(append.headers.getFirst())) {
-            append.future.complete(new ProduceOutcome.Refused(Fault.INVALID_RECORD, "The batch is not a duplicate."));
+            append.future.complete(new ProduceOutcome.Rejected(Fault.INVALID_RECORD, "The batch is not a duplicate."));
             return;
         }
         var first = append.firstSequence(leader, machine);
         if (first.isEmpty()) {
-            append.future.complete(new ProduceOutcome.Refused(
+            append.future.complete(new ProduceOutcome.Rejected(
                     Fault.UNKNOWN_PRODUCER_ID, "An earlier batch of the producer may be missing; retry in order."));
             return;
         }
@@ -234,7 +234,7 @@ final class LeaderExecutor {
     }
 
     /** Writes the gathered batches with one append. */
-    private void flush() {
+    private void writeGathered() {
         if (!machine.isPlanning()) {
             return;
         }
@@ -247,7 +247,8 @@ final class LeaderExecutor {
             if (e.scope() != StorageFailure.Scope.FULL) {
                 throw e;
             }
-            outcome = new LeaderEvent.WriteFailed<>(Fault.DISK_FULL, context.full(leader.partition(), e), true);
+            outcome =
+                    new LeaderEvent.WriteFailed<>(Fault.DISK_FULL, context.reportDiskFull(leader.partition(), e), true);
         } finally {
             buffers.clear();
             headers.clear();
@@ -260,28 +261,28 @@ final class LeaderExecutor {
         int from = effects.size();
         machine.step(event, effects);
         for (int i = from; i < effects.size(); i++) {
-            carryOut(effects.get(i));
+            execute(effects.get(i));
         }
         effects.subList(from, effects.size()).clear();
     }
 
-    private void carryOut(LeaderEffect<LeaderCommand> effect) {
+    private void execute(LeaderEffect<LeaderCommand> effect) {
         switch (effect) {
             case LeaderEffect.Store<LeaderCommand> e -> gather((Append) e.ticket(), e.batches());
             case LeaderEffect.Admit<LeaderCommand> e -> remote.admit(e);
             case LeaderEffect.Aborted<LeaderCommand> e -> log.addAborted(e.transaction());
-            case LeaderEffect.Moved<LeaderCommand> e -> leader.publish(positions());
-            case LeaderEffect.Answer<LeaderCommand> e -> answer((Append) e.ticket(), e.answer());
-            case LeaderEffect.Force<LeaderCommand> e -> {
-                forcing = true;
-                var _ = context.forces().forceSoon(log).whenComplete(leader::forceEnded);
+            case LeaderEffect.OffsetsChanged<LeaderCommand> e -> leader.publish(positions());
+            case LeaderEffect.Response<LeaderCommand> e -> respond((Append) e.ticket(), e.response());
+            case LeaderEffect.Flush<LeaderCommand> e -> {
+                flushing = true;
+                var _ = context.flushQueue().flushSoon(log).whenComplete(leader::onFlushEnded);
             }
             case LeaderEffect.ProposeIsr<LeaderCommand> e -> remote.propose(e);
             case LeaderEffect.MoveStart<LeaderCommand> e -> moveStart((DeleteRecords) e.ticket(), e.offset());
             case LeaderEffect.StartConfirmed<LeaderCommand> e ->
                 ((DeleteRecords) e.ticket()).future.complete(new Outcome.Ok<>(e.offset()));
-            case LeaderEffect.StartRefused<LeaderCommand> e ->
-                ((DeleteRecords) e.ticket()).future.complete(new Outcome.Refused<>(e.fault(), e.detail()));
+            case LeaderEffect.StartRejected<LeaderCommand> e ->
+                ((DeleteRecords) e.ticket()).future.complete(new Outcome.Rejected<>(e.fault(), e.detail()));
         }
     }
 
@@ -292,11 +293,12 @@ final class LeaderExecutor {
             if (e.scope() != StorageFailure.Scope.FULL) {
                 throw e;
             }
-            command.future.complete(new Outcome.Refused<>(Fault.DISK_FULL, context.full(leader.partition(), e)));
+            command.future.complete(
+                    new Outcome.Rejected<>(Fault.DISK_FULL, context.reportDiskFull(leader.partition(), e)));
             return;
         }
         step(new LeaderEvent.StartMoved<>(offset));
-        step(new LeaderEvent.StartAsked<>(command, offset, command.deadlineNanos));
+        step(new LeaderEvent.DeleteRequested<>(command, offset, command.deadlineNanos));
     }
 
     /**
@@ -327,16 +329,13 @@ final class LeaderExecutor {
         return ByteBuffer.allocate(bytes.remaining()).put(bytes.duplicate()).flip();
     }
 
-    /**
-     * Keeps a written but unacknowledged append for the follower that this node becomes; false if it is to be answered
-     * now.
-     */
-    private boolean orphan(Append append, AppendAnswer answer) {
+    /** Hands an unacknowledged append to the follower that this node becomes; false if it needs a response now. */
+    private boolean orphan(Append append, AppendResponse response) {
         LeaderCommand.Finish finish = finishing;
         if (finish == null
                 || finish.delete
                 || finish.fault != Fault.NOT_LEADER
-                || !(answer instanceof AppendAnswer.Unknown unknown)
+                || !(response instanceof AppendResponse.Unknown unknown)
                 || unknown.written().isEmpty()) {
             return false;
         }
@@ -348,15 +347,17 @@ final class LeaderExecutor {
         return true;
     }
 
-    private void answer(Append append, AppendAnswer answer) {
-        if (orphan(append, answer)) {
+    private void respond(Append append, AppendResponse response) {
+        if (orphan(append, response)) {
             return;
         }
-        if (answer instanceof AppendAnswer.Done d && d.lastOffset() >= machine.highWatermark() && machine.isAlone()) {
+        if (response instanceof AppendResponse.Done d
+                && d.lastOffset() >= machine.highWatermark()
+                && machine.isSoleInSyncReplica()) {
             leader.acknowledgedBeforeFlush(d.lastOffset() + 1);
         }
-        append.future.complete(
-                AppendOutcomes.of(answer, machine.logStartOffset(), leader.mayLackEnd(), context::isDoubtful));
+        append.future.complete(AppendOutcomes.of(
+                response, machine.logStartOffset(), leader.mayHaveLostTail(), context::mayBeStaleLeader));
     }
 
     PartitionOffsets positions() {
@@ -368,9 +369,9 @@ final class LeaderExecutor {
                 machine.epoch());
     }
 
-    void forceEnded(long offset, @Nullable Throwable failure) {
-        forcing = false;
-        flush();
+    void onFlushEnded(long offset, @Nullable Throwable failure) {
+        flushing = false;
+        writeGathered();
 
         if (failed || finished) {
             finishIfIdle();
@@ -379,10 +380,10 @@ final class LeaderExecutor {
         if (failure instanceof StorageFailure e) {
             storageFailed(e);
         } else if (failure != null) {
-            context.bug(leader.partition(), failure);
+            context.reportBug(leader.partition(), failure);
             fail(Fault.INTERNAL, "A flush failed with an internal error: " + failure);
         } else {
-            step(new LeaderEvent.Forced<>(offset));
+            step(new LeaderEvent.Flushed<>(offset));
             storePendingSnapshot();
         }
         finishIfIdle();
@@ -393,13 +394,13 @@ final class LeaderExecutor {
         if (end > snapshotOffset && pendingSnapshot == null) {
             pendingSnapshot = new StateSnapshot(end, ProducerSnapshot.encode(machine.producers(), end));
         }
-        step(new LeaderEvent.ForceAsked<>());
+        step(new LeaderEvent.FlushRequested<>());
         storePendingSnapshot();
     }
 
     private void storePendingSnapshot() {
         StateSnapshot snapshot = pendingSnapshot;
-        if (snapshot != null && snapshot.offset() <= machine.forcedOffset()) {
+        if (snapshot != null && snapshot.offset() <= machine.flushedOffset()) {
             pendingSnapshot = null;
             try {
                 log.writeSnapshot(snapshot);
@@ -408,14 +409,14 @@ final class LeaderExecutor {
                 if (e.scope() != StorageFailure.Scope.FULL) {
                     throw e;
                 }
-                context.full(
+                context.reportDiskFull(
                         leader.partition(), e); // the next checkpoint tries again; until then recovery replays more
             }
         }
     }
 
     private void finish(LeaderCommand.Finish finish) {
-        flush();
+        writeGathered();
         if (finished) {
             finish.future.complete(null);
             return;
@@ -439,7 +440,7 @@ final class LeaderExecutor {
     /** Closes or deletes the log once neither a flush nor maintenance works on it. */
     private void finishIfIdle() {
         LeaderCommand.Finish finish = finishing;
-        if (finish == null || finished || forcing || !leader.endMaintenanceForGood()) {
+        if (finish == null || finished || flushing || !leader.endMaintenanceForGood()) {
             return;
         }
         finished = true;
@@ -481,13 +482,15 @@ final class LeaderExecutor {
         leader.takeOffline(fault, detail);
         machine.step(new LeaderEvent.Stopped<>(fault, detail), effects);
         for (LeaderEffect<LeaderCommand> effect : effects) {
-            if (effect instanceof LeaderEffect.Answer<LeaderCommand> a) {
-                answer(
+            if (effect instanceof LeaderEffect.Response<LeaderCommand> a) {
+                respond(
                         (Append) a.ticket(),
-                        a.answer() instanceof AppendAnswer.Done ? new AppendAnswer.Unknown(fault, detail) : a.answer());
-            } else if (effect instanceof LeaderEffect.StartRefused<?>
+                        a.response() instanceof AppendResponse.Done
+                                ? new AppendResponse.Unknown(fault, detail)
+                                : a.response());
+            } else if (effect instanceof LeaderEffect.StartRejected<?>
                     || effect instanceof LeaderEffect.StartConfirmed<?>) {
-                carryOut(effect);
+                execute(effect);
             }
         }
         effects.clear();

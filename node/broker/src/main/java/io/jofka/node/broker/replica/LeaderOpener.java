@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 
 /** Creates a leader from a log on disk: rebuilds its state from snapshot and log. Thread-safe. */
 record LeaderOpener(int self, LeaderReplica.Context context, Repair repair, Preparation preparation) {
-    /** More than there can be between the high watermark and the end of a log. */
+    /** Upper bound on the ended transactions between the high watermark and the end of a log. */
     private static final int MAX_ENDED = 10_000;
 
     /** Repairs a log that is being opened. */
@@ -84,9 +84,9 @@ record LeaderOpener(int self, LeaderReplica.Context context, Repair repair, Prep
                 : Stream.concat(state.ended().stream(), previous.ended().stream())
                         .toList();
         boolean hasMarkers = settings.rules().forcedMarkers() && !ended.isEmpty();
-        if ((settings.rules().forced() || hasMarkers) && log.forcedOffset() < end) {
+        if ((settings.rules().forced() || hasMarkers) && log.flushedOffset() < end) {
             // records acknowledged before a kill must be readable from the first moment on
-            log.force();
+            log.flush();
         }
         log.assignEpoch(image.leaderEpoch());
         boolean mayLackEnd = image.leaderEpoch() > 0 && !log.integrity().isEndConfirmed();
@@ -96,7 +96,7 @@ record LeaderOpener(int self, LeaderReplica.Context context, Repair repair, Prep
                         image.leaderEpoch(),
                         settings.logStart(log.logStartOffset()),
                         end,
-                        log.forcedOffset(),
+                        log.flushedOffset(),
                         Math.clamp(highWatermark, log.logStartOffset(), end),
                         awaitedReplicas(image, previous, mayLackEnd),
                         ended),
@@ -107,7 +107,7 @@ record LeaderOpener(int self, LeaderReplica.Context context, Repair repair, Prep
         if (mayLackEnd) {
             leader.compareEndWith(image);
         }
-        leader.tier().follow(settings, machine);
+        leader.tier().applyRemotePointer(settings, machine);
         settings.remote()
                 .filter(remote -> remote.hasRecords() && (state.partial() || BaseSnapshots.isMissing(log, remote)))
                 .ifPresent(leader.tier()::loadProducers);
@@ -199,7 +199,7 @@ record LeaderOpener(int self, LeaderReplica.Context context, Repair repair, Prep
         long from = base.isPresent() ? start : Math.max(first, snapshotOffset);
         boolean partial = first > 0 && base.isEmpty() && decoded.isEmpty();
         if (partial) {
-            producers.batchesAreGone();
+            producers.markIncomplete();
         }
         Deque<EndedTransaction> ended = new ArrayDeque<>();
         if (from < end) {
@@ -220,7 +220,7 @@ record LeaderOpener(int self, LeaderReplica.Context context, Repair repair, Prep
 
     /** Replays the batches of a log from an offset on, and reports the transactions that end there. */
     private void replay(Log log, ProducerState producers, long from, Consumer<EndedTransaction> reports) {
-        log.scan(from, replaying(log, producers, from, reports));
+        log.scan(from, replayVisitor(log, producers, from, reports));
     }
 
     /** The same for batches that were just appended at this offset, whose headers need not be read again. */
@@ -230,17 +230,17 @@ record LeaderOpener(int self, LeaderReplica.Context context, Repair repair, Prep
             long from,
             List<BatchHeader> appended,
             Consumer<EndedTransaction> reports) {
-        Log.BatchVisitor replaying = replaying(log, producers, from, reports);
+        Log.BatchVisitor replaying = replayVisitor(log, producers, from, reports);
         appended.forEach(replaying::visit);
     }
 
-    private Log.BatchVisitor replaying(
+    private Log.BatchVisitor replayVisitor(
             Log log, ProducerState producers, long from, Consumer<EndedTransaction> reports) {
         long nowMs = context.clock().wallMs();
         long[] next = {from};
         return header -> {
             if (header.baseOffset() > next[0]) {
-                producers.batchesAreGone();
+                producers.markIncomplete();
             }
             next[0] = header.nextOffset();
             if (header.lastOffset() >= from && header.hasProducerId()) {

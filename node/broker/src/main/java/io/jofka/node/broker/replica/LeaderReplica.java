@@ -42,7 +42,7 @@ import org.jspecify.annotations.Nullable;
  * next flush covers them together. Futures complete on the owner's thread, in log order.
  */
 public final class LeaderReplica {
-    /** Less than the time that REST and other nodes wait for the answer. */
+    /** Timeout for deleting records; shorter than the timeouts of REST and of forwarding nodes. */
     private static final long DELETION_NANOS = 8_000_000_000L;
 
     record Offline(Fault fault, String detail) {}
@@ -55,7 +55,7 @@ public final class LeaderReplica {
 
         Clock clock();
 
-        FlushQueue forces();
+        FlushQueue flushQueue();
 
         IsrProposals isrProposals();
 
@@ -69,19 +69,19 @@ public final class LeaderReplica {
          * Whether another node may already lead partitions that this node's image assigns to it; producer state may be
          * stale.
          */
-        boolean isDoubtful();
+        boolean mayBeStaleLeader();
 
         /** Called when appends start or stop waiting for the high watermark, so that their deadlines are checked. */
-        void waiting(LeaderReplica leader, boolean waiting);
+        void setWaiting(LeaderReplica leader, boolean waiting);
 
         /** Reports a full disk; returns the message for the sender. */
-        String full(TopicPartition partition, StorageFailure failure);
+        String reportDiskFull(TopicPartition partition, StorageFailure failure);
 
         /** Reports a storage failure of the partition or, depending on its scope, of the whole directory. */
         void storageFailed(TopicPartition partition, StorageFailure failure);
 
         /** Reports an internal error. */
-        void bug(TopicPartition partition, Throwable bug);
+        void reportBug(TopicPartition partition, Throwable bug);
     }
 
     private static final int MAINTENANCE_NONE = 0;
@@ -96,14 +96,14 @@ public final class LeaderReplica {
     private final FetchWaiters waiters = new FetchWaiters();
     private final FollowerPositions followers = new FollowerPositions();
     private final AtomicInteger maintenance = new AtomicInteger(MAINTENANCE_NONE);
-    private final AtomicReference<LeaderCommand.@Nullable Ask<Boolean>> roomAsked = new AtomicReference<>();
+    private final AtomicReference<LeaderCommand.@Nullable Query<Boolean>> drainQuery = new AtomicReference<>();
     private volatile PartitionSettings settings;
     private volatile PartitionOffsets offsets;
     private volatile long acknowledgedEnd;
     /** Log end offset when this node became leader. */
     private final long inheritedEnd;
 
-    /** See {@link #mayLackEnd}. */
+    /** See {@link #mayHaveLostTail}. */
     private volatile boolean endUncompared;
 
     private volatile boolean hasInSyncFollowers;
@@ -130,7 +130,7 @@ public final class LeaderReplica {
         this.owner = new LeaderExecutor(this, context, log, machine, snapshotOffset);
         this.tier = new LeaderTier(this, context);
         this.offsets = owner.positions();
-        log.integrity().committed(offsets.highWatermark());
+        log.integrity().advanceHighWatermark(offsets.highWatermark());
         this.inheritedEnd = offsets.logEndOffset();
         this.clock = context.clock();
         this.startNanos = clock.nanos();
@@ -150,20 +150,20 @@ public final class LeaderReplica {
      * Whether the high watermark covers everything that the previous leader may have exposed. A new leader learns it
      * from its followers shortly after its election (KIP-207).
      */
-    boolean isSettled(PartitionOffsets at) {
+    boolean knowsHighWatermark(PartitionOffsets at) {
         return at.highWatermark() >= inheritedEnd && !awaitsComparison();
     }
 
-    /** Whether an in-sync follower is about to show whether this log {@linkplain #mayLackEnd lacks its end}. */
+    /** Whether an in-sync follower is about to show whether this log {@linkplain #mayHaveLostTail lacks its end}. */
     boolean awaitsComparison() {
-        return hasInSyncFollowers && mayLackEnd();
+        return hasInSyncFollowers && mayHaveLostTail();
     }
 
     /**
      * Whether another electable replica may turn out to have records that this log has lost. Readers beyond the end are
      * then asked to retry.
      */
-    boolean mayLackEnd() {
+    boolean mayHaveLostTail() {
         return endUncompared && offsets.highWatermark() <= inheritedEnd;
     }
 
@@ -187,9 +187,9 @@ public final class LeaderReplica {
         waiters.wakeAll();
     }
 
-    /** Waits until this leader {@linkplain #isSettled is settled} or offline, the deadline, or an interrupt. */
-    void awaitSettled(long deadlineNanos) {
-        await(() -> isSettled(offsets), deadlineNanos);
+    /** Waits until this leader {@linkplain #knowsHighWatermark is settled} or offline, the deadline, or an interrupt. */
+    void awaitKnownHighWatermark(long deadlineNanos) {
+        await(() -> knowsHighWatermark(offsets), deadlineNanos);
     }
 
     /** Waits until the high watermark has reached the offset, this leader is offline, the deadline, or an interrupt. */
@@ -287,14 +287,14 @@ public final class LeaderReplica {
     private CompletableFuture<ProduceOutcome> submit(LeaderCommand.Append append) {
         Offline why = offline;
         if (why != null) {
-            return CompletableFuture.completedFuture(new ProduceOutcome.Refused(why.fault(), why.detail()));
+            return CompletableFuture.completedFuture(new ProduceOutcome.Rejected(why.fault(), why.detail()));
         }
         if (tier.isLoading() && append.headers.getFirst().hasProducerId()) {
             return CompletableFuture.completedFuture(LeaderTier.LOADING);
         }
         if (!commands.submit(append)) {
             return CompletableFuture.completedFuture(
-                    new ProduceOutcome.Refused(Fault.OVERLOADED, "The queue of this partition is full."));
+                    new ProduceOutcome.Rejected(Fault.OVERLOADED, "The queue of this partition is full."));
         }
         return append.future;
     }
@@ -302,16 +302,16 @@ public final class LeaderReplica {
     /**
      * Completes when everything queued now is executed. All callers share one command, since the queue is already full.
      */
-    CompletableFuture<Boolean> room() {
-        LeaderCommand.Ask<Boolean> known = roomAsked.get();
+    CompletableFuture<Boolean> whenQueueDrained() {
+        LeaderCommand.Query<Boolean> known = drainQuery.get();
         if (known != null && !known.future.isDone()) {
             return known.future;
         }
-        LeaderCommand.Ask<Boolean> ask = new LeaderCommand.Ask<>(owner -> true);
-        if (!roomAsked.compareAndSet(known, ask)) {
-            return room();
+        LeaderCommand.Query<Boolean> ask = new LeaderCommand.Query<>(owner -> true);
+        if (!drainQuery.compareAndSet(known, ask)) {
+            return whenQueueDrained();
         }
-        commands.submitAlways(ask);
+        commands.submitUnbounded(ask);
         return ask.future;
     }
 
@@ -330,18 +330,18 @@ public final class LeaderReplica {
         LeaderCommand.DeleteRecords command = new LeaderCommand.DeleteRecords(beforeOffset, deadlineNanos);
         if (!commands.submit(command)) {
             return CompletableFuture.completedFuture(
-                    new Outcome.Refused<>(Fault.OVERLOADED, "The queue of this partition is full."));
+                    new Outcome.Rejected<>(Fault.OVERLOADED, "The queue of this partition is full."));
         }
         return command.future;
     }
 
     /** Submits an event of the replication protocol or the transaction coordinator. */
     void step(LeaderEvent<LeaderCommand> event) {
-        commands.submitAlways(new LeaderCommand.Step(event));
+        commands.submitUnbounded(new LeaderCommand.Step(event));
     }
 
     void run(Consumer<LeaderExecutor> action) {
-        commands.submitAlways(new LeaderCommand.Run(action));
+        commands.submitUnbounded(new LeaderCommand.Run(action));
     }
 
     /** Removes followers that lag. After a restart, nodes that start at the same time first get a chance to show a longer log. */
@@ -364,9 +364,9 @@ public final class LeaderReplica {
         LeaderCommand.Run configure = new LeaderCommand.Run(executor -> executor.configure(settings));
         if (tier.logStart() > localStart()) {
             // moving the local start flushes a file, which must not delay the next image
-            commands.submitElsewhere(configure);
+            commands.submitAsync(configure);
         } else {
-            commands.submitAlways(configure);
+            commands.submitUnbounded(configure);
         }
     }
 
@@ -384,7 +384,7 @@ public final class LeaderReplica {
         run(executor -> executor.fail(fault, detail));
     }
 
-    /** Returns what the reader is told. Takes the partition offline, unless the cause is a passing shortage. */
+    /** Returns the error for the reader. Takes the partition offline, unless a resource is only temporarily exhausted. */
     Offline readFailed(StorageFailure failure, Context context) {
         if (failure.scope() == StorageFailure.Scope.FULL) {
             return new Offline(Fault.OVERLOADED, String.valueOf(failure.getMessage()));
@@ -399,7 +399,7 @@ public final class LeaderReplica {
      */
     CompletableFuture<@Nullable Void> close(Fault fault, String detail) {
         LeaderCommand.Finish finish = new LeaderCommand.Finish(false, fault, detail);
-        commands.submitAlways(finish);
+        commands.submitUnbounded(finish);
         return finish.future;
     }
 
@@ -407,14 +407,14 @@ public final class LeaderReplica {
     CompletableFuture<@Nullable Void> delete() {
         LeaderCommand.Finish finish =
                 new LeaderCommand.Finish(true, Fault.UNKNOWN_TOPIC_OR_PARTITION, "The topic was deleted.");
-        commands.submitAlways(finish);
+        commands.submitUnbounded(finish);
         return finish.future;
     }
 
     /** Evaluates a function on the owner's state; the result must not keep a reference to it. */
-    <R> CompletableFuture<R> ask(Function<LeaderExecutor, R> question) {
-        LeaderCommand.Ask<R> ask = new LeaderCommand.Ask<>(question);
-        commands.submitAlways(ask);
+    <R> CompletableFuture<R> query(Function<LeaderExecutor, R> question) {
+        LeaderCommand.Query<R> ask = new LeaderCommand.Query<>(question);
+        commands.submitUnbounded(ask);
         return ask.future;
     }
 
@@ -441,22 +441,22 @@ public final class LeaderReplica {
     }
 
     /** Called on a flush thread, which other partitions wait for: it must not be the one that closes the log. */
-    void forceEnded(@Nullable Long offset, @Nullable Throwable failure) {
+    void onFlushEnded(@Nullable Long offset, @Nullable Throwable failure) {
         Throwable cause =
                 failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
         LeaderCommand.Run ended =
-                new LeaderCommand.Run(executor -> executor.forceEnded(offset == null ? -1 : offset, cause));
+                new LeaderCommand.Run(executor -> executor.onFlushEnded(offset == null ? -1 : offset, cause));
         if (offline == null) {
-            commands.submitAlways(ended);
+            commands.submitUnbounded(ended);
         } else {
-            commands.submitElsewhere(ended);
+            commands.submitAsync(ended);
         }
     }
 
     /** Called by the owner to make new offsets visible to readers. */
     void publish(PartitionOffsets moved) {
         offsets = moved;
-        log.integrity().committed(moved.highWatermark());
+        log.integrity().advanceHighWatermark(moved.highWatermark());
         waiters.wakeAll();
     }
 

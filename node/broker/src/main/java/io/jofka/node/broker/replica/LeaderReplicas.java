@@ -71,7 +71,7 @@ final class LeaderReplicas {
                 .toList();
     }
 
-    /** Equal objects stand for the same leadership. */
+    /** Returns the tiered partitions led here. Two elements are equal if they belong to the same leadership. */
     List<TieredLeader> tiered(ToLongFunction<TopicPartition> holds) {
         return open().stream()
                 .filter(leader -> leader.offline() == null && leader.remote().isPresent())
@@ -95,7 +95,7 @@ final class LeaderReplicas {
         public PartitionOffsets offsets() {
             PartitionOffsets at = leader.offsets();
             // until then, a transaction may seem ended by a marker that is not committed
-            return leader.isSettled(at)
+            return leader.knowsHighWatermark(at)
                     ? at
                     : new PartitionOffsets(
                             at.logStartOffset(),

@@ -23,7 +23,7 @@ final class LeaderTier {
     private static final System.Logger LOG = System.getLogger(LeaderTier.class.getName());
     private static final long MAX_LOADING_NANOS = 5_000_000_000L;
     static final ProduceOutcome LOADING =
-            new ProduceOutcome.Refused(Fault.LEADER_NOT_AVAILABLE, "The new leader is loading its producer state.");
+            new ProduceOutcome.Rejected(Fault.LEADER_NOT_AVAILABLE, "The new leader is loading its producer state.");
 
     private final LeaderReplica leader;
     private final LeaderReplica.Context context;
@@ -40,8 +40,8 @@ final class LeaderTier {
         this.context = context;
     }
 
-    /** Called by the owner with each pointer. */
-    void follow(PartitionSettings settings, LeaderMachine<?> machine) {
+    /** Called by the partition's owner thread whenever the metadata of the remote log may have changed. */
+    void applyRemotePointer(PartitionSettings settings, LeaderMachine<?> machine) {
         long remoteEnd = settings.remoteEnd();
         base = remoteEnd == 0 ? null : BaseSnapshots.at(remoteEnd, machine.producers());
         try {
@@ -118,7 +118,7 @@ final class LeaderTier {
         PartitionOffsets offsets = leader.offsets();
         long to = beforeOffset == -1 ? offsets.highWatermark() : beforeOffset;
         if (to > offsets.highWatermark()) {
-            return CompletableFuture.completedFuture(Outcome.refused(
+            return CompletableFuture.completedFuture(Outcome.rejected(
                     Fault.OFFSET_OUT_OF_RANGE,
                     "Records before " + to + " cannot be deleted: the high watermark is " + offsets.highWatermark()
                             + "."));
@@ -127,19 +127,19 @@ final class LeaderTier {
             return leader.deleteOnReplicas(to, deadlineNanos);
         }
         return context.remoteCommits()
-                .commit(List.of(RemoteCommit.start(leader.partition(), offsets.leaderEpoch(), remote.folder(), to)))
+                .commit(List.of(RemoteCommit.start(leader.partition(), offsets.leaderEpoch(), remote.directory(), to)))
                 .thenComposeAsync(
-                        outcomes -> outcomes.getFirst() instanceof Outcome.Refused<Long> refused
-                                ? CompletableFuture.completedFuture(retriable(refused))
+                        outcomes -> outcomes.getFirst() instanceof Outcome.Rejected<Long> rejected
+                                ? CompletableFuture.completedFuture(retriable(rejected))
                                 : leader.deleteOnReplicas(to, deadlineNanos),
                         context.limits().handOver());
     }
 
     /** A failed precondition means that this leader's image is stale. */
-    private static Outcome<Long> retriable(Outcome.Refused<Long> refused) {
-        return refused.fault() == Fault.PRECONDITION_FAILED
-                ? Outcome.refused(Fault.LEADER_NOT_AVAILABLE, refused.detail())
-                : refused;
+    private static Outcome<Long> retriable(Outcome.Rejected<Long> rejected) {
+        return rejected.fault() == Fault.PRECONDITION_FAILED
+                ? Outcome.rejected(Fault.LEADER_NOT_AVAILABLE, rejected.detail())
+                : rejected;
     }
 
     /** Where a follower has to restart with an empty log; null if it continues its own. */

@@ -49,7 +49,7 @@ final class LocalFetchService implements FetchService {
     }
 
     /** One position of a request in progress. */
-    private static final class Reading {
+    private static final class PartitionRead {
         final FetchPosition position;
         final ReplicaReads.Routing routing;
 
@@ -63,10 +63,10 @@ final class LocalFetchService implements FetchService {
 
         FetchOutcome outcome;
 
-        Reading(FetchPosition position, ReplicaReads.Routing routing) {
+        PartitionRead(FetchPosition position, ReplicaReads.Routing routing) {
             this.routing = routing;
             this.position = position;
-            this.outcome = new FetchOutcome.Refused(Fault.NOT_LEADER, "", PartitionOffsets.UNKNOWN);
+            this.outcome = new FetchOutcome.Rejected(Fault.NOT_LEADER, "", PartitionOffsets.UNKNOWN);
         }
     }
 
@@ -80,9 +80,9 @@ final class LocalFetchService implements FetchService {
         int waitMs = Math.clamp(request.maxWaitMs(), 0, context.config().maxWaitMs());
         long startNanos = clock.nanos();
         long deadlineNanos = startNanos + waitMs * NANOS_PER_MS;
-        List<Reading> readings = new ArrayList<>(request.positions().size());
+        List<PartitionRead> readings = new ArrayList<>(request.positions().size());
         for (FetchPosition position : request.positions()) {
-            readings.add(new Reading(position, routing));
+            readings.add(new PartitionRead(position, routing));
         }
         RemoteFetch remote = new RemoteFetch(remoteBytes);
         boolean enough = read(request, readings, remote, deadlineNanos);
@@ -91,7 +91,7 @@ final class LocalFetchService implements FetchService {
                 while (!enough
                         && deadlineNanos - clock.nanos() > 0
                         && !Thread.currentThread().isInterrupted()) {
-                    awaitMove(readings, remote, deadlineNanos);
+                    awaitOffsetChange(readings, remote, deadlineNanos);
                     closeAll(readings);
                     remote = new RemoteFetch(remoteBytes);
                     enough = read(request, readings, remote, deadlineNanos)
@@ -102,7 +102,7 @@ final class LocalFetchService implements FetchService {
             }
         }
         List<FetchOutcome> outcomes = new ArrayList<>(readings.size());
-        for (Reading reading : readings) {
+        for (PartitionRead reading : readings) {
             outcomes.add(reading.outcome);
             if (reading.outcome instanceof FetchOutcome.Data data) {
                 metrics.fetchedBytes.add(data.slice().sizeBytes());
@@ -111,11 +111,11 @@ final class LocalFetchService implements FetchService {
         return outcomes;
     }
 
-    private void awaitMove(List<Reading> readings, RemoteFetch remote, long deadlineNanos) {
+    private void awaitOffsetChange(List<PartitionRead> readings, RemoteFetch remote, long deadlineNanos) {
         metrics.fetchWaits.increment();
         FetchWaiter waiter = new FetchWaiter();
         try {
-            for (Reading reading : readings) {
+            for (PartitionRead reading : readings) {
                 if (reading.routed != null) {
                     reading.routed.register(waiter);
                 }
@@ -129,7 +129,7 @@ final class LocalFetchService implements FetchService {
             }
             remote.await(waiter, deadlineNanos - clock.nanos());
         } finally {
-            for (Reading reading : readings) {
+            for (PartitionRead reading : readings) {
                 if (reading.routed != null) {
                     reading.routed.unregister(waiter);
                 }
@@ -142,11 +142,11 @@ final class LocalFetchService implements FetchService {
     }
 
     /** Reads all positions once; returns true if the response should be sent. */
-    private boolean read(FetchRequest request, List<Reading> readings, RemoteFetch remote, long deadlineNanos) {
+    private boolean read(FetchRequest request, List<PartitionRead> readings, RemoteFetch remote, long deadlineNanos) {
         long bytes = 0;
         boolean enough = readings.isEmpty();
         try {
-            for (Reading reading : readings) {
+            for (PartitionRead reading : readings) {
                 long left = Math.max(0, request.maxBytes() - bytes);
                 enough |= readOne(reading, remote, (int) left, bytes == 0, request.isolation(), deadlineNanos);
                 if (reading.outcome instanceof FetchOutcome.Data data) {
@@ -160,8 +160,8 @@ final class LocalFetchService implements FetchService {
         return enough || bytes >= request.minBytes();
     }
 
-    private static void closeAll(List<Reading> readings) {
-        for (Reading reading : readings) {
+    private static void closeAll(List<PartitionRead> readings) {
+        for (PartitionRead reading : readings) {
             if (reading.outcome instanceof FetchOutcome.Data data) {
                 data.slice().close();
                 reading.outcome = new FetchOutcome.Data(
@@ -172,14 +172,14 @@ final class LocalFetchService implements FetchService {
 
     /** Reads one position; returns true if its outcome alone requires a response. */
     private boolean readOne(
-            Reading reading,
+            PartitionRead reading,
             RemoteFetch remote,
             int bytesLeft,
-            boolean nothingYet,
+            boolean atLeastOne,
             Isolation isolation,
             long deadlineNanos) {
         reading.routed =
-                reading.routing.read(reading.position, Math.min(bytesLeft, reading.position.maxBytes()), nothingYet);
+                reading.routing.read(reading.position, Math.min(bytesLeft, reading.position.maxBytes()), atLeastOne);
         if (reading.routed != null) {
             reading.leader = null;
             reading.outcome = reading.routed.outcome();
@@ -194,39 +194,39 @@ final class LocalFetchService implements FetchService {
                     ? n
                     : new PartitionLookup.Found.NotHere(Fault.LEADER_NOT_AVAILABLE, "The partition is being opened.");
             reading.leader = null;
-            reading.outcome = new FetchOutcome.Refused(not.fault(), not.detail(), PartitionOffsets.UNKNOWN);
+            reading.outcome = new FetchOutcome.Rejected(not.fault(), not.detail(), PartitionOffsets.UNKNOWN);
             return true;
         }
         LeaderReplica leader = here.leader();
         if (isWaitingForFollowers(leader, leader.offsets())) {
             long untilNanos = waitEndNanos(leader);
-            leader.awaitSettled(untilNanos - deadlineNanos < 0 ? untilNanos : deadlineNanos);
+            leader.awaitKnownHighWatermark(untilNanos - deadlineNanos < 0 ? untilNanos : deadlineNanos);
         }
         PartitionOffsets offsets = leader.offsets();
         reading.leader = leader;
         reading.seen = offsets;
-        Optional<FetchOutcome> objection = objection(reading.position, leader, offsets, remote);
+        Optional<FetchOutcome> objection = validatePosition(reading.position, leader, offsets, remote);
         if (objection.isPresent()) {
             reading.outcome = objection.get();
             return !reading.outcome.needsStore();
         }
         try {
-            return readData(reading, remote, leader, offsets, bytesLeft, nothingYet, isolation);
+            return readData(reading, remote, leader, offsets, bytesLeft, atLeastOne, isolation);
         } catch (DamagedRecords e) {
-            DamageRefusal why = DamageRefusal.of(e, offsets.highWatermark());
-            reading.outcome = new FetchOutcome.Refused(why.fault(), why.detail(), offsets);
+            DamageRejection why = DamageRejection.of(e, offsets.highWatermark());
+            reading.outcome = new FetchOutcome.Rejected(why.fault(), why.detail(), offsets);
             return true;
         } catch (StorageFailure e) {
             LeaderReplica.Offline offline = leader.offline();
             LeaderReplica.Offline why = offline == null ? leader.readFailed(e, context) : offline;
-            reading.outcome = new FetchOutcome.Refused(why.fault(), why.detail(), offsets);
+            reading.outcome = new FetchOutcome.Rejected(why.fault(), why.detail(), offsets);
             return true;
         }
     }
 
     /** See {@link UnsettledLeader}. */
     private boolean isWaitingForFollowers(LeaderReplica leader, PartitionOffsets offsets) {
-        return !leader.isSettled(offsets) && waitEndNanos(leader) - clock.nanos() > 0;
+        return !leader.knowsHighWatermark(offsets) && waitEndNanos(leader) - clock.nanos() > 0;
     }
 
     private long waitEndNanos(LeaderReplica leader) {
@@ -244,19 +244,19 @@ final class LocalFetchService implements FetchService {
         return opening;
     }
 
-    private Optional<FetchOutcome> objection(
+    private Optional<FetchOutcome> validatePosition(
             FetchPosition position, LeaderReplica leader, PartitionOffsets offsets, RemoteFetch remote) {
         LeaderReplica.Offline why = leader.offline();
         if (why != null) {
-            return Optional.of(new FetchOutcome.Refused(why.fault(), why.detail(), offsets));
+            return Optional.of(new FetchOutcome.Rejected(why.fault(), why.detail(), offsets));
         }
         Optional<Fault> fence = EpochFence.check(position.currentLeaderEpoch(), offsets.leaderEpoch());
         if (fence.isPresent()) {
             String detail = EpochFence.detail(position.currentLeaderEpoch(), offsets.leaderEpoch());
-            return Optional.of(new FetchOutcome.Refused(fence.get(), detail, offsets));
+            return Optional.of(new FetchOutcome.Rejected(fence.get(), detail, offsets));
         }
         if (isWaitingForFollowers(leader, offsets)
-                || (leader.mayLackEnd() && position.offset() > leader.inheritedEnd())) {
+                || (leader.mayHaveLostTail() && position.offset() > leader.inheritedEnd())) {
             return Optional.of(UnsettledLeader.fetchRejected(offsets));
         }
         if (position.lastFetchedEpoch() >= 0) {
@@ -272,9 +272,9 @@ final class LocalFetchService implements FetchService {
                 return Optional.of(new FetchOutcome.Diverged(end, offsets));
             }
         }
-        if (position.offset() > offsets.logEndOffset() && context.isDoubtful()) {
+        if (position.offset() > offsets.logEndOffset() && context.mayBeStaleLeader()) {
             // isolated: another leader may have appended records from here on
-            return Optional.of(new FetchOutcome.Refused(
+            return Optional.of(new FetchOutcome.Rejected(
                     Fault.LEADER_NOT_AVAILABLE,
                     "Offset " + position.offset()
                             + " is beyond the end of the log, and no controller has confirmed recently that this node"
@@ -288,7 +288,7 @@ final class LocalFetchService implements FetchService {
     }
 
     private static FetchOutcome outOfRange(FetchPosition position, PartitionOffsets offsets) {
-        return new FetchOutcome.Refused(
+        return new FetchOutcome.Rejected(
                 Fault.OFFSET_OUT_OF_RANGE,
                 "Offset " + position.offset() + " is out of range; the log has " + offsets.logStartOffset() + " to "
                         + offsets.logEndOffset() + ".",
@@ -296,16 +296,16 @@ final class LocalFetchService implements FetchService {
     }
 
     private boolean readData(
-            Reading reading,
+            PartitionRead reading,
             RemoteFetch remote,
             LeaderReplica leader,
             PartitionOffsets offsets,
             int bytesLeft,
-            boolean nothingYet,
+            boolean atLeastOne,
             Isolation isolation) {
         FetchPosition position = reading.position;
         long end = isolation == Isolation.READ_COMMITTED ? offsets.lastStableOffset() : offsets.highWatermark();
-        if (!leader.isSettled(offsets)) {
+        if (!leader.knowsHighWatermark(offsets)) {
             end = position.offset() < end ? UnsettledLeader.readableEnd(leader.log(), end) : end;
             if (position.offset() >= end) {
                 reading.outcome = UnsettledLeader.endUnknown(offsets);
@@ -313,14 +313,14 @@ final class LocalFetchService implements FetchService {
             }
         }
         int bytes = Math.min(position.maxBytes(), bytesLeft);
-        if (position.offset() >= end || (bytes == 0 && !nothingYet)) {
+        if (position.offset() >= end || (bytes == 0 && !atLeastOne)) {
             reading.outcome = new FetchOutcome.Data(LogSlice.empty(position.offset()), offsets, List.of());
             return false;
         }
         long from = position.offset();
         while (true) {
             if (from >= leader.localStart()) {
-                reading.outcome = readLocal(leader.log(), from, end, bytes, nothingYet, isolation, offsets);
+                reading.outcome = readLocal(leader.log(), from, end, bytes, atLeastOne, isolation, offsets);
                 // retention may have deleted the segment or its aborted transactions meanwhile
                 if (from >= leader.localStart()) {
                     break;
@@ -340,7 +340,7 @@ final class LocalFetchService implements FetchService {
                                 offsets.leaderEpoch()));
                 return true;
             }
-            reading.outcome = remote.read(part, from, end, bytes, nothingYet, isolation, offsets);
+            reading.outcome = remote.read(part, from, end, bytes, atLeastOne, isolation, offsets);
             from = part.log().remoteEnd();
             if (!(reading.outcome instanceof FetchOutcome.Data gap
                     && gap.slice().isEmpty()
@@ -359,10 +359,10 @@ final class LocalFetchService implements FetchService {
             long from,
             long end,
             int bytes,
-            boolean nothingYet,
+            boolean atLeastOne,
             Isolation isolation,
             PartitionOffsets offsets) {
-        LogSlice slice = log.read(from, bytes, end, nothingYet);
+        LogSlice slice = log.read(from, bytes, end, atLeastOne);
         try {
             List<AbortedTransaction> aborted = isolation == Isolation.READ_COMMITTED && !slice.isEmpty()
                     ? log.abortedIn(slice.baseOffset(), slice.nextOffset())

@@ -30,20 +30,21 @@ record LocalOffsetService(PartitionLookup partitions, LeaderReplica.Context cont
 
     @Override
     public Outcome<PartitionOffsets> offsets(TopicPartition partition, int currentLeaderEpoch) {
-        return with(
+        return withLeader(
                 partition,
                 currentLeaderEpoch,
-                (leader, offsets) ->
-                        leader.isSettled(offsets) ? new Outcome.Ok<>(offsets) : UnsettledLeader.lookupRejected());
+                (leader, offsets) -> leader.knowsHighWatermark(offsets)
+                        ? new Outcome.Ok<>(offsets)
+                        : UnsettledLeader.lookupRejected());
     }
 
     @Override
     public Outcome<TimestampedOffset> find(
             TopicPartition partition, Query query, Isolation isolation, int currentLeaderEpoch) {
         if ((query instanceof Query.AtTime || query instanceof Query.MaxTimestamp) && !awaitLogStart(partition)) {
-            return new Outcome.Refused<>(Fault.LEADER_NOT_AVAILABLE, "The leader is deleting records.");
+            return new Outcome.Rejected<>(Fault.LEADER_NOT_AVAILABLE, "The leader is deleting records.");
         }
-        return with(partition, currentLeaderEpoch, (leader, offsets) -> {
+        return withLeader(partition, currentLeaderEpoch, (leader, offsets) -> {
             long end = isolation == Isolation.READ_COMMITTED ? offsets.lastStableOffset() : offsets.highWatermark();
             Outcome<TimestampedOffset> outcome = await(find(leader, query, offsets, end));
             boolean dependsOnEnd = switch (query) {
@@ -52,7 +53,7 @@ record LocalOffsetService(PartitionLookup partitions, LeaderReplica.Context cont
                 case Query.AtTime _ ->
                     outcome instanceof Outcome.Ok<TimestampedOffset>(var found) && found.offset() < 0;
             };
-            return dependsOnEnd && !leader.isSettled(offsets) ? UnsettledLeader.lookupRejected() : outcome;
+            return dependsOnEnd && !leader.knowsHighWatermark(offsets) ? UnsettledLeader.lookupRejected() : outcome;
         });
     }
 
@@ -61,7 +62,7 @@ record LocalOffsetService(PartitionLookup partitions, LeaderReplica.Context cont
         return !(partitions.find(partition) instanceof PartitionLookup.Found.Here(LeaderReplica leader))
                 || leader.offline() != null
                 || leader.tier().logStart() <= leader.localStart()
-                || await(leader.ask(_ -> true)) instanceof Outcome.Ok<Boolean>;
+                || await(leader.query(_ -> true)) instanceof Outcome.Ok<Boolean>;
     }
 
     private CompletableFuture<TimestampedOffset> find(
@@ -109,9 +110,9 @@ record LocalOffsetService(PartitionLookup partitions, LeaderReplica.Context cont
         }
         return switch (lookup.state()) {
             case SUCCESS -> new Outcome.Ok<>(lookup.resultNow());
-            case FAILED -> new Outcome.Refused<>(Fault.REMOTE_UNAVAILABLE, RemotePart.detail(lookup));
+            case FAILED -> new Outcome.Rejected<>(Fault.REMOTE_UNAVAILABLE, RemotePart.detail(lookup));
             case RUNNING, CANCELLED ->
-                new Outcome.Refused<>(Fault.REMOTE_UNAVAILABLE, FetchService.FetchOutcome.LOADING);
+                new Outcome.Rejected<>(Fault.REMOTE_UNAVAILABLE, FetchService.FetchOutcome.LOADING);
         };
     }
 
@@ -140,7 +141,7 @@ record LocalOffsetService(PartitionLookup partitions, LeaderReplica.Context cont
 
     @Override
     public Outcome<EpochEnd> endOffsetFor(TopicPartition partition, int leaderEpoch, int currentLeaderEpoch) {
-        return with(
+        return withLeader(
                 partition,
                 currentLeaderEpoch,
                 (leader, offsets) -> leader.awaitsComparison()
@@ -158,19 +159,20 @@ record LocalOffsetService(PartitionLookup partitions, LeaderReplica.Context cont
     private CompletableFuture<Outcome<Long>> deleteRecords(PartitionLookup.Found found, long beforeOffset) {
         return switch (found) {
             case PartitionLookup.Found.Opening o -> o.opened().thenCompose(later -> deleteRecords(later, beforeOffset));
-            case PartitionLookup.Found.NotHere n -> refused(n.fault(), n.detail());
+            case PartitionLookup.Found.NotHere n -> rejected(n.fault(), n.detail());
             case PartitionLookup.Found.Here h -> {
                 PartitionSettings settings = h.leader().settings();
                 if (settings.log().compact() && !settings.log().delete()) {
-                    yield refused(
+                    yield rejected(
                             Fault.POLICY_VIOLATION,
                             "Records of a topic with cleanup.policy=compact cannot be deleted.");
                 }
                 if (beforeOffset < -1) {
-                    yield refused(Fault.OFFSET_OUT_OF_RANGE, "Records before " + beforeOffset + " cannot be deleted.");
+                    yield rejected(Fault.OFFSET_OUT_OF_RANGE, "Records before " + beforeOffset + " cannot be deleted.");
                 }
                 PartitionOffsets offsets = h.leader().offsets();
-                if (!h.leader().isSettled(offsets) && (beforeOffset == -1 || beforeOffset > offsets.highWatermark())) {
+                if (!h.leader().knowsHighWatermark(offsets)
+                        && (beforeOffset == -1 || beforeOffset > offsets.highWatermark())) {
                     yield CompletableFuture.completedFuture(UnsettledLeader.lookupRejected());
                 }
                 yield h.leader().deleteRecords(beforeOffset);
@@ -178,43 +180,43 @@ record LocalOffsetService(PartitionLookup partitions, LeaderReplica.Context cont
         };
     }
 
-    private static CompletableFuture<Outcome<Long>> refused(Fault fault, String detail) {
-        return CompletableFuture.completedFuture(new Outcome.Refused<>(fault, detail));
+    private static CompletableFuture<Outcome<Long>> rejected(Fault fault, String detail) {
+        return CompletableFuture.completedFuture(new Outcome.Rejected<>(fault, detail));
     }
 
-    private <T> Outcome<T> with(
+    private <T> Outcome<T> withLeader(
             TopicPartition partition,
             int currentLeaderEpoch,
             BiFunction<LeaderReplica, PartitionOffsets, Outcome<T>> look) {
         return switch (partitions.find(partition)) {
             case PartitionLookup.Found.Opening o ->
-                new Outcome.Refused<>(Fault.LEADER_NOT_AVAILABLE, "The partition is being opened.");
-            case PartitionLookup.Found.NotHere n -> new Outcome.Refused<>(n.fault(), n.detail());
-            case PartitionLookup.Found.Here h -> look(h.leader(), currentLeaderEpoch, look);
+                new Outcome.Rejected<>(Fault.LEADER_NOT_AVAILABLE, "The partition is being opened.");
+            case PartitionLookup.Found.NotHere n -> new Outcome.Rejected<>(n.fault(), n.detail());
+            case PartitionLookup.Found.Here h -> runLookup(h.leader(), currentLeaderEpoch, look);
         };
     }
 
-    private <T> Outcome<T> look(
+    private <T> Outcome<T> runLookup(
             LeaderReplica leader,
             int currentLeaderEpoch,
             BiFunction<LeaderReplica, PartitionOffsets, Outcome<T>> look) {
         LeaderReplica.@Nullable Offline why = leader.offline();
         if (why != null) {
-            return new Outcome.Refused<>(why.fault(), why.detail());
+            return new Outcome.Rejected<>(why.fault(), why.detail());
         }
         PartitionOffsets offsets = leader.offsets();
         Optional<Fault> fence = EpochFence.check(currentLeaderEpoch, offsets.leaderEpoch());
         if (fence.isPresent()) {
-            return new Outcome.Refused<>(fence.get(), EpochFence.detail(currentLeaderEpoch, offsets.leaderEpoch()));
+            return new Outcome.Rejected<>(fence.get(), EpochFence.detail(currentLeaderEpoch, offsets.leaderEpoch()));
         }
         try {
             return look.apply(leader, offsets);
         } catch (DamagedRecords e) {
-            DamageRefusal refusal = DamageRefusal.of(e, offsets.highWatermark());
-            return new Outcome.Refused<>(refusal.fault(), refusal.detail());
+            DamageRejection rejection = DamageRejection.of(e, offsets.highWatermark());
+            return new Outcome.Rejected<>(rejection.fault(), rejection.detail());
         } catch (StorageFailure e) {
-            LeaderReplica.Offline refusal = leader.readFailed(e, context);
-            return new Outcome.Refused<>(refusal.fault(), refusal.detail());
+            LeaderReplica.Offline rejection = leader.readFailed(e, context);
+            return new Outcome.Rejected<>(rejection.fault(), rejection.detail());
         }
     }
 }

@@ -18,12 +18,12 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Asks the owners of the partitions. */
+/** Finds open transactions in the producer state of the partitions that this node leads. */
 record LocalOpenTransactions(PartitionLookup partitions, Supplier<List<LeaderReplica>> leaders, Clock clock)
         implements OpenTransactions {
     @Override
     public CompletableFuture<List<OpenTransaction>> idleFor(long ms) {
-        return all(LocalOpenTransactions::mayHaveSome, (_, _) -> true)
+        return all(LocalOpenTransactions::mayHaveOpenTransactions, (_, _) -> true)
                 .thenApply(
                         open -> open.stream().filter(one -> one.idleMs() >= ms).toList());
     }
@@ -31,7 +31,8 @@ record LocalOpenTransactions(PartitionLookup partitions, Supplier<List<LeaderRep
     @Override
     public CompletableFuture<List<OpenTransaction>> inherited() {
         return all(
-                leader -> mayHaveSome(leader) && leader.offsets().lastStableOffset() < leader.inheritedEnd(),
+                leader ->
+                        mayHaveOpenTransactions(leader) && leader.offsets().lastStableOffset() < leader.inheritedEnd(),
                 (leader, producer) -> producer.openTransactionStart() < leader.inheritedEnd());
     }
 
@@ -51,7 +52,7 @@ record LocalOpenTransactions(PartitionLookup partitions, Supplier<List<LeaderRep
     }
 
     /** Only an open transaction keeps the last stable offset below the high watermark for long. */
-    private static boolean mayHaveSome(LeaderReplica leader) {
+    private static boolean mayHaveOpenTransactions(LeaderReplica leader) {
         PartitionOffsets offsets = leader.offsets();
         return offsets.lastStableOffset() < offsets.highWatermark();
     }
@@ -69,7 +70,7 @@ record LocalOpenTransactions(PartitionLookup partitions, Supplier<List<LeaderRep
 
     private CompletableFuture<List<OpenTransaction>> open(
             LeaderReplica leader, Function<LeaderExecutor, Stream<ProducerEntry>> producers) {
-        return leader.ask(owner -> producers
+        return leader.query(owner -> producers
                         .apply(owner)
                         .filter(one -> one.openTransactionStart() >= 0)
                         .map(one -> new OpenTransaction(
@@ -88,7 +89,7 @@ record LocalOpenTransactions(PartitionLookup partitions, Supplier<List<LeaderRep
     public CompletableFuture<ProduceOutcome> end(OpenTransaction seen, Marker marker, int timeoutMs) {
         return partitions.find(seen.partition()) instanceof Found.Here here
                 ? LocalTransactionMarkers.write(here.leader(), marker, seen.lastOffset(), timeoutMs, clock)
-                : CompletableFuture.completedFuture(new ProduceOutcome.Refused(
+                : CompletableFuture.completedFuture(new ProduceOutcome.Rejected(
                         Fault.NOT_LEADER, "This node does not lead the partition any more."));
     }
 }

@@ -173,7 +173,7 @@ final class LocalPartitions implements PartitionLookup, MetadataImages.Listener 
         PartitionSettings settings = cache.computeIfAbsent(topic.configs(), own -> settings(after, own));
         for (PartitionImage partition : topic.partitions()) {
             TopicPartition id = new TopicPartition(topic.id(), partition.partition());
-            settle(id, partition, withPointer(after, id, settings), PreviousRole.NONE);
+            applyRole(id, partition, withPointer(after, id, settings), PreviousRole.NONE);
         }
     }
 
@@ -183,7 +183,7 @@ final class LocalPartitions implements PartitionLookup, MetadataImages.Listener 
      * thread: the thread that completes the close may hold the lock of the partition, which elsewhere is taken after
      * the lock of this object.
      */
-    private synchronized void settle(
+    private synchronized void applyRole(
             TopicPartition id, PartitionImage partition, PartitionSettings settings, PreviousRole previous) {
         LedPartition here = leaders.get(id);
         FollowerReplica follower = followers.get(id);
@@ -207,12 +207,12 @@ final class LocalPartitions implements PartitionLookup, MetadataImages.Listener 
 
     private void release(LedPartition here, Fault fault, String detail) {
         TopicPartition id = here.partition();
-        leaders.release(here, fault, detail, () -> isMovedAway(id), previous -> settleNewest(id, previous));
+        leaders.release(here, fault, detail, () -> isMovedAway(id), previous -> applyNewestRole(id, previous));
     }
 
     private void release(FollowerReplica follower) {
         TopicPartition id = follower.partition();
-        var _ = followers.release(follower, () -> isMovedAway(id), previous -> settleNewest(id, previous));
+        var _ = followers.release(follower, () -> isMovedAway(id), previous -> applyNewestRole(id, previous));
     }
 
     /** Leaders and followers that have failed and are not being closed. */
@@ -234,7 +234,7 @@ final class LocalPartitions implements PartitionLookup, MetadataImages.Listener 
                 ? store.integrity(id).filter(LocalPartitions::lacksEnd).isPresent()
                 : images.current()
                         .partition(id)
-                        .filter(leader.followers()::haveMore)
+                        .filter(leader.followers()::hasElectableLongerLog)
                         .isPresent();
     }
 
@@ -253,7 +253,7 @@ final class LocalPartitions implements PartitionLookup, MetadataImages.Listener 
         }
         if (here != null && here.isOffline() && !here.isClosed()) {
             release(here, Fault.LEADER_NOT_AVAILABLE, "The partition is being reopened.");
-        } else if (here == null && follower != null && !follower.offline().isEmpty()) {
+        } else if (here == null && follower != null && !follower.offlineReason().isEmpty()) {
             release(follower);
         }
     }
@@ -268,12 +268,12 @@ final class LocalPartitions implements PartitionLookup, MetadataImages.Listener 
                         .isEmpty();
     }
 
-    private synchronized void settleNewest(TopicPartition id, PreviousRole previous) {
+    private synchronized void applyNewestRole(TopicPartition id, PreviousRole previous) {
         ClusterImage newest = image;
         if (newest != null && !stopped) {
             newest.topic(id.topicId())
                     .ifPresent(topic -> topic.partition(id.partition())
-                            .ifPresent(partition -> settle(
+                            .ifPresent(partition -> applyRole(
                                     id,
                                     partition,
                                     withPointer(newest, id, settings(newest, topic.configs())),

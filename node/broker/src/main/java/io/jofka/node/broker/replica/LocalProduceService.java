@@ -61,9 +61,9 @@ final class LocalProduceService implements ProduceService {
     }
 
     @Override
-    public CompletableFuture<?> room(TopicPartition partition) {
+    public CompletableFuture<?> whenQueueDrained(TopicPartition partition) {
         return partitions.find(partition) instanceof PartitionLookup.Found.Here here
-                ? here.leader().room()
+                ? here.leader().whenQueueDrained()
                 : CompletableFuture.completedFuture(true);
     }
 
@@ -75,11 +75,11 @@ final class LocalProduceService implements ProduceService {
             boolean mayBlock) {
         return switch (found) {
             case PartitionLookup.Found.Here h -> append(h.leader(), batches, options, deadlineNanos, mayBlock);
-            case PartitionLookup.Found.NotHere n -> refused(new ProduceOutcome.Refused(n.fault(), n.detail()));
+            case PartitionLookup.Found.NotHere n -> rejected(new ProduceOutcome.Rejected(n.fault(), n.detail()));
             case PartitionLookup.Found.Opening o ->
                 o.opened().thenCompose(later -> {
                     if (deadlineNanos - clock.nanos() <= 0) {
-                        return refused(new ProduceOutcome.Refused(
+                        return rejected(new ProduceOutcome.Rejected(
                                 Fault.LEADER_NOT_AVAILABLE, "The partition did not open in time."));
                     }
                     return produce(later, batches, options.delayed(options.timeoutMs()), deadlineNanos, false);
@@ -96,7 +96,7 @@ final class LocalProduceService implements ProduceService {
             LeaderReplica leader, ByteBuffer batches, ProduceOptions options, long deadlineNanos, boolean mayBlock) {
         if (options.acks() == Acks.ALL && isolation.isIsolated(leader)) {
             notStored(leader.partition(), batches, options);
-            return refused(new ProduceOutcome.Refused(
+            return rejected(new ProduceOutcome.Rejected(
                     Fault.LEADER_NOT_AVAILABLE,
                     "The leader is isolated from the controllers and from at least one in-sync replica."));
         }
@@ -104,17 +104,17 @@ final class LocalProduceService implements ProduceService {
         Validated validated;
         try {
             content = recordChecks.begin(leader.partition(), mayBlock);
-            validated =
-                    checked(leader, validation.validate(batches, options, leader.settings(), clock.wallMs(), content));
+            validated = runAppendChecks(
+                    leader, validation.validate(batches, options, leader.settings(), clock.wallMs(), content));
         } catch (RuntimeException bug) {
             LOGGER.log(System.Logger.Level.ERROR, "checking records for " + leader.partition() + " failed", bug);
             validated =
-                    new Validated.Bad(new ProduceOutcome.Refused(Fault.INTERNAL, "The records could not be checked."));
+                    new Validated.Bad(new ProduceOutcome.Rejected(Fault.INTERNAL, "The records could not be checked."));
         }
         return switch (validated) {
-            case Validated.Bad(ProduceOutcome.Refused why) -> {
+            case Validated.Bad(ProduceOutcome.Rejected why) -> {
                 notStored(leader.partition(), batches, options);
-                yield refused(withLogStart(leader, why));
+                yield rejected(withLogStart(leader, why));
             }
             case Validated.Good good ->
                 content == null || options.duplicateOnly()
@@ -130,21 +130,21 @@ final class LocalProduceService implements ProduceService {
             ProduceOptions options,
             long deadlineNanos,
             RecordCheck content) {
-        ProduceOutcome.Refused why = content.refusal().orElse(null);
+        ProduceOutcome.Rejected why = content.rejection().orElse(null);
         if (why == null) {
             return submit(leader, good, options, deadlineNanos);
         }
         return submit(leader, good, options.asDuplicateOnly(), deadlineNanos).thenApply(outcome -> {
-            if (outcome instanceof ProduceOutcome.Refused refused && refused.fault() == Fault.INVALID_RECORD) {
-                content.refused();
+            if (outcome instanceof ProduceOutcome.Rejected rejected && rejected.fault() == Fault.INVALID_RECORD) {
+                content.rejected();
                 return withLogStart(leader, why);
             }
             return outcome;
         });
     }
 
-    private static ProduceOutcome.Refused withLogStart(LeaderReplica leader, ProduceOutcome.Refused why) {
-        return new ProduceOutcome.Refused(
+    private static ProduceOutcome.Rejected withLogStart(LeaderReplica leader, ProduceOutcome.Rejected why) {
+        return new ProduceOutcome.Rejected(
                 why.fault(), why.detail(), why.recordErrors(), leader.offsets().logStartOffset());
     }
 
@@ -158,9 +158,9 @@ final class LocalProduceService implements ProduceService {
             future = future.thenApply(outcome -> LateRetry.resolve(leader, first, outcome));
         }
         if (future.isDone()) {
-            ended(leader, options, future.resultNow(), bytes, good.headers());
+            recordOutcome(leader, options, future.resultNow(), bytes, good.headers());
         } else {
-            var _ = future.thenAccept(outcome -> ended(leader, options, outcome, bytes, good.headers()));
+            var _ = future.thenAccept(outcome -> recordOutcome(leader, options, outcome, bytes, good.headers()));
         }
         return future;
     }
@@ -173,21 +173,21 @@ final class LocalProduceService implements ProduceService {
         recordChecks = source;
     }
 
-    private Validated checked(LeaderReplica leader, Validated validated) {
+    private Validated runAppendChecks(LeaderReplica leader, Validated validated) {
         if (checks.isEmpty() || !(validated instanceof Validated.Good good)) {
             return validated;
         }
         for (AppendCheck check : checks) {
-            Optional<ProduceOutcome.Refused> refusal =
-                    check.refusal(leader.partition(), good.batches().asReadOnlyBuffer());
-            if (refusal.isPresent()) {
-                return new Validated.Bad(refusal.get());
+            Optional<ProduceOutcome.Rejected> rejection =
+                    check.rejection(leader.partition(), good.batches().asReadOnlyBuffer());
+            if (rejection.isPresent()) {
+                return new Validated.Bad(rejection.get());
             }
         }
         return good;
     }
 
-    private void ended(
+    private void recordOutcome(
             LeaderReplica leader,
             ProduceOptions options,
             ProduceOutcome outcome,
@@ -211,13 +211,13 @@ final class LocalProduceService implements ProduceService {
                     metrics.producedBatches.add(headers.size());
                 }
             }
-            case ProduceOutcome.Refused r -> metrics.refusedProduces.increment();
+            case ProduceOutcome.Rejected r -> metrics.rejectedProduces.increment();
             case ProduceOutcome.Unknown u -> metrics.unknownProduces.increment();
         }
     }
 
-    private CompletableFuture<ProduceOutcome> refused(ProduceOutcome.Refused refusal) {
-        metrics.refusedProduces.increment();
-        return CompletableFuture.completedFuture(refusal);
+    private CompletableFuture<ProduceOutcome> rejected(ProduceOutcome.Rejected rejection) {
+        metrics.rejectedProduces.increment();
+        return CompletableFuture.completedFuture(rejection);
     }
 }

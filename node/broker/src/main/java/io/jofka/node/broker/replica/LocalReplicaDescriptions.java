@@ -51,10 +51,10 @@ record LocalReplicaDescriptions(
 
     private static Replica describe(FollowerReplica follower) {
         Log log = follower.log();
-        if (log == null || !follower.offline().isEmpty()) {
+        if (log == null || !follower.offlineReason().isEmpty()) {
             return notServing(
                     follower.partition(),
-                    follower.offline().isEmpty() ? "The replica is being opened." : follower.offline());
+                    follower.offlineReason().isEmpty() ? "The replica is being opened." : follower.offlineReason());
         }
         try {
             long highWatermark = follower.highWatermark();
@@ -66,7 +66,7 @@ record LocalReplicaDescriptions(
                             highWatermark,
                             log.logEndOffset(),
                             follower.leaderEpoch()),
-                    log.forcedOffset(),
+                    log.flushedOffset(),
                     log.sizeBytes(),
                     log.segments(),
                     "");
@@ -81,7 +81,7 @@ record LocalReplicaDescriptions(
         try {
             Log log = leader.log();
             return new Replica(
-                    leader.partition(), leader.offsets(), log.forcedOffset(), log.sizeBytes(), log.segments(), reason);
+                    leader.partition(), leader.offsets(), log.flushedOffset(), log.sizeBytes(), log.segments(), reason);
         } catch (StorageFailure e) {
             return notServing(leader.partition(), reason.isEmpty() ? String.valueOf(e.getMessage()) : reason);
         }
@@ -89,7 +89,7 @@ record LocalReplicaDescriptions(
 
     /** A follower may have restarted beyond the remote end of its own image. */
     private static long logStart(FollowerReplica follower, Log log) {
-        return follower.stored()
+        return follower.followerLog()
                 .settings()
                 .remote()
                 .filter(RemoteLog::hasRecords)
@@ -119,11 +119,14 @@ record LocalReplicaDescriptions(
     public List<ProducerEntry> producers(TopicPartition partition) {
         if (!(partitions.find(partition) instanceof Found.Here here)) {
             FollowerReplica follower = followers.get(partition);
-            return follower == null ? List.of() : shown(follower.stored().producers());
+            return follower == null
+                    ? List.of()
+                    : describeProducers(follower.followerLog().producers());
         }
         try {
             return here.leader()
-                    .ask(owner -> shown(owner.machine().producers().entries()))
+                    .query(owner ->
+                            describeProducers(owner.machine().producers().entries()))
                     .get(ASK_TIMEOUT_MS, TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -134,11 +137,11 @@ record LocalReplicaDescriptions(
     }
 
     @Override
-    public List<Optional<Led>> led(List<TopicPartition> asked) {
-        return asked.stream().map(this::led).toList();
+    public List<Optional<LeaderDescription>> describeLeaders(List<TopicPartition> asked) {
+        return asked.stream().map(this::describeLeaders).toList();
     }
 
-    private Optional<Led> led(TopicPartition partition) {
+    private Optional<LeaderDescription> describeLeaders(TopicPartition partition) {
         if (!(partitions.find(partition) instanceof Found.Here here)) {
             return Optional.empty();
         }
@@ -150,7 +153,7 @@ record LocalReplicaDescriptions(
         } catch (StorageFailure e) {
             size = 0;
         }
-        return Optional.of(new Led(
+        return Optional.of(new LeaderDescription(
                 leader.offsets(),
                 size,
                 why == null ? "" : why.detail(),
@@ -174,7 +177,7 @@ record LocalReplicaDescriptions(
                         here.leader().offsets().highWatermark()));
             }
             FollowerReplica follower = followers.get(partition);
-            Log log = follower == null || !follower.offline().isEmpty() ? null : follower.log();
+            Log log = follower == null || !follower.offlineReason().isEmpty() ? null : follower.log();
             return follower == null || log == null
                     ? Optional.empty()
                     : Optional.of(new LogEnd(
@@ -182,7 +185,7 @@ record LocalReplicaDescriptions(
                             log.logEndOffset(),
                             log.latestEpoch(),
                             follower.highWatermark(),
-                            follower.stored().producers().stream()
+                            follower.followerLog().producers().stream()
                                     .mapToLong(producer -> producer.openTransactionStart())
                                     .filter(start -> start >= 0)
                                     .reduce(log.logEndOffset(), Math::min)));
@@ -191,7 +194,7 @@ record LocalReplicaDescriptions(
         }
     }
 
-    private static List<ProducerEntry> shown(Collection<io.jofka.node.partition.ProducerEntry> producers) {
+    private static List<ProducerEntry> describeProducers(Collection<io.jofka.node.partition.ProducerEntry> producers) {
         return producers.stream()
                 .map(e -> new ProducerEntry(
                         e.producerId(),

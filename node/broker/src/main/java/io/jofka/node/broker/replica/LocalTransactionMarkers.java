@@ -20,7 +20,7 @@ record LocalTransactionMarkers(PartitionLookup partitions, Clock clock) implemen
             TopicPartition partition, int leaderEpoch, Marker marker, int timeoutMs) {
         if (!(partitions.find(partition) instanceof PartitionLookup.Found.Here here)
                 || here.leader().offsets().leaderEpoch() != leaderEpoch) {
-            return CompletableFuture.completedFuture(new ProduceOutcome.Refused(
+            return CompletableFuture.completedFuture(new ProduceOutcome.Rejected(
                     Fault.NOT_LEADER, "This node does not lead the partition in epoch " + leaderEpoch + "."));
         }
         return write(here.leader(), marker, ANY, timeoutMs, clock);

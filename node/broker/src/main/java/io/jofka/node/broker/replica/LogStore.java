@@ -37,7 +37,7 @@ public interface LogStore extends FlushQueue {
     long usableBytes();
 
     /** Whether the disk has space for records. */
-    boolean hasRoom();
+    boolean hasFreeSpace();
 
     /** Lets these partitions use a part of the space that other records leave free. */
     void exemptFromReserve(Predicate<TopicPartition> partitions);

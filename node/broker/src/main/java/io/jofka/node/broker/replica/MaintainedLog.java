@@ -26,7 +26,7 @@ record MaintainedLog(TopicPartition partition, Log log, Consumer<Consumer<Log>> 
     }
 
     private static Stream<MaintainedLog> of(FollowerReplica follower) {
-        FollowerLog stored = follower.stored();
+        FollowerLog stored = follower.followerLog();
         return Stream.ofNullable(stored.writable())
                 .map(log -> new MaintainedLog(follower.partition(), log, stored::maintain, stored::isClosed));
     }

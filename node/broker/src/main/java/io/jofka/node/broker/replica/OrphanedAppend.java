@@ -2,7 +2,7 @@ package io.jofka.node.broker.replica;
 
 import io.jofka.api.fault.Fault;
 import io.jofka.node.broker.ProduceOutcome;
-import io.jofka.node.partition.AppendAnswer;
+import io.jofka.node.partition.AppendResponse;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
@@ -13,7 +13,7 @@ import java.util.concurrent.Executor;
  * @param callers completes the future, since callers must not continue on the thread that holds the replica's lock
  */
 record OrphanedAppend(
-        CompletableFuture<ProduceOutcome> future, AppendAnswer.Done written, long deadlineNanos, Executor callers) {
+        CompletableFuture<ProduceOutcome> future, AppendResponse.Done written, long deadlineNanos, Executor callers) {
     private static final ProduceOutcome UNKNOWN = new ProduceOutcome.Unknown(
             Fault.NOT_LEADER, "Another node leads the partition; it is unknown whether the records were kept.");
 
@@ -30,17 +30,17 @@ record OrphanedAppend(
                 written.baseOffset(), written.lastOffset(), written.appendTimeMs(), logStart, written.duplicate()));
     }
 
-    void unknown() {
+    void completeUnknown() {
         complete(UNKNOWN);
     }
 
     /** The records can safely be sent again. */
-    void refused() {
-        complete(new ProduceOutcome.Refused(Fault.NOT_LEADER, GONE));
+    void rejected() {
+        complete(new ProduceOutcome.Rejected(Fault.NOT_LEADER, GONE));
     }
 
     /** The deadline of the request has passed. */
-    void late() {
+    void completeTimedOut() {
         complete(new ProduceOutcome.Unknown(
                 Fault.OUTCOME_UNKNOWN,
                 "The records from offset " + written.baseOffset()

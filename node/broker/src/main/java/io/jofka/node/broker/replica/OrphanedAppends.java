@@ -12,11 +12,11 @@ final class OrphanedAppends {
     /** How long a planned change of the leader may take on busy nodes. */
     static final long HANDOVER_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long CONFIRM_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final List<OrphanedAppend> waiting = new ArrayList<>();
     /** Truncated here, since the new leader does not have them; another replica may still have them and lead next. */
-    private final List<OrphanedAppend> cut = new ArrayList<>();
+    private final List<OrphanedAppend> truncated = new ArrayList<>();
 
     private long cutNanos;
 
@@ -25,15 +25,15 @@ final class OrphanedAppends {
     }
 
     /** Whether any caller still waits. */
-    boolean any() {
+    boolean hasPending() {
         waiting.removeIf(append -> append.future().isDone());
-        return !waiting.isEmpty() || someCut();
+        return !waiting.isEmpty() || hasTruncated();
     }
 
     /** Whether any caller waits for confirmation that no replica has its records any more. */
-    boolean someCut() {
-        cut.removeIf(append -> append.future().isDone());
-        return !cut.isEmpty();
+    boolean hasTruncated() {
+        truncated.removeIf(append -> append.future().isDone());
+        return !truncated.isEmpty();
     }
 
     /** Acknowledges everything below the high watermark. */
@@ -51,11 +51,11 @@ final class OrphanedAppends {
     }
 
     /** Called when the log is truncated to the offset. */
-    void cut(long offset, long nowNanos) {
+    void onTruncation(long offset, long nowNanos) {
         waiting.removeIf(append -> {
             boolean gone = append.lastOffset() >= offset;
             if (gone) {
-                cut.add(append);
+                truncated.add(append);
                 cutNanos = nowNanos;
             }
             return gone;
@@ -64,14 +64,14 @@ final class OrphanedAppends {
 
     /** Called when another replica leads: it may have the records that this one truncated for the leader before. */
     void leaderChanged() {
-        cut.forEach(OrphanedAppend::unknown);
-        cut.clear();
+        truncated.forEach(OrphanedAppend::completeUnknown);
+        truncated.clear();
     }
 
     /** Called when no electable replica has the truncated records. */
-    void agreed() {
-        cut.forEach(OrphanedAppend::refused);
-        cut.clear();
+    void rejectTruncated() {
+        truncated.forEach(OrphanedAppend::rejected);
+        truncated.clear();
     }
 
     /**
@@ -84,21 +84,21 @@ final class OrphanedAppends {
         waiting.removeIf(append -> {
             boolean late = nowNanos - append.deadlineNanos() >= 0;
             if (late) {
-                append.late();
+                append.completeTimedOut();
             }
             return late;
         });
-        if (nowNanos - cutNanos > (allFollow ? HANDOVER_NANOS : PATIENCE_NANOS)) {
-            cut.forEach(OrphanedAppend::unknown);
-            cut.clear();
+        if (nowNanos - cutNanos > (allFollow ? HANDOVER_NANOS : CONFIRM_TIMEOUT_NANOS)) {
+            truncated.forEach(OrphanedAppend::completeUnknown);
+            truncated.clear();
         }
     }
 
     /** Called when this node can no longer learn the outcome. */
-    void unknown() {
-        waiting.forEach(OrphanedAppend::unknown);
+    void completeAllUnknown() {
+        waiting.forEach(OrphanedAppend::completeUnknown);
         waiting.clear();
-        cut.forEach(OrphanedAppend::unknown);
-        cut.clear();
+        truncated.forEach(OrphanedAppend::completeUnknown);
+        truncated.clear();
     }
 }

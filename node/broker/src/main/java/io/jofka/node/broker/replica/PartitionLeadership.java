@@ -33,9 +33,9 @@ public final class PartitionLeadership {
      * Waits until everything acknowledged before this leadership is committed, the leadership is over, or the thread is
      * interrupted. A new leader learns the high watermark from its followers shortly after its election.
      */
-    public void awaitSettled() {
+    public void awaitKnownHighWatermark() {
         // the latest deadline that nanosecond arithmetic can express
-        leader.awaitSettled(leader.startNanos() + Long.MAX_VALUE);
+        leader.awaitKnownHighWatermark(leader.startNanos() + Long.MAX_VALUE);
     }
 
     /** Like {@code ProduceService.produce}, for batches that this node built; acknowledged by all in-sync replicas. */

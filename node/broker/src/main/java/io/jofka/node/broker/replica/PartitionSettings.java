@@ -14,7 +14,7 @@ import java.util.Optional;
  *
  * @param compression codec of stored batches; empty keeps the producer's
  * @param compressionLevel level of that codec, -1 for its default
- * @param remote the pointer of one partition, if its topic is tiered
+ * @param remote the metadata of the partition's remote log, if its topic is tiered
  */
 public record PartitionSettings(
         TopicSettings topic,

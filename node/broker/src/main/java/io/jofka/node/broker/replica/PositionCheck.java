@@ -13,7 +13,7 @@ final class PositionCheck {
     private PositionCheck() {}
 
     /** Why a position cannot be read; null if it can. */
-    static @Nullable ReplicaFetchResult objection(ReplicaPosition position, LeaderReplica leader) {
+    static @Nullable ReplicaFetchResult validate(ReplicaPosition position, LeaderReplica leader) {
         PartitionOffsets offsets = leader.offsets();
         if (leader.offline() != null || position.getLeaderEpoch() != offsets.leaderEpoch()) {
             return ReplicaFetchResult.newBuilder()

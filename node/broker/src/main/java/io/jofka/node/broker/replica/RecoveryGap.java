@@ -46,7 +46,7 @@ record RecoveryGap(Clock clock, MetadataImages images, EffectiveConfigs configs,
                         || OffsetGaps.of(image, partition).stream()
                                 .anyMatch(gap -> gap.start() == log.logEndOffset()))) {
             append(log, LostRecords.placeholder(log.logEndOffset(), leaderEpoch));
-            log.force();
+            log.flush();
         }
         if (internal.isPresent()
                 || image.table(TierTables.RESTORING)
@@ -104,6 +104,6 @@ record RecoveryGap(Clock clock, MetadataImages images, EffectiveConfigs configs,
             builder.skip((int) Math.min(BATCH_OFFSETS, end - log.logEndOffset()));
             append(log, builder.build(log.logEndOffset(), leaderEpoch));
         }
-        log.force();
+        log.flush();
     }
 }

@@ -3,7 +3,7 @@ package io.jofka.node.broker.replica;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.broker.ProduceService.Transaction;
 import io.jofka.node.broker.TransactionAdmission;
-import io.jofka.node.broker.TransactionAdmission.Answer;
+import io.jofka.node.broker.TransactionAdmission.Response;
 import io.jofka.node.partition.LeaderEffect;
 import io.jofka.node.partition.LeaderEvent;
 
@@ -20,7 +20,7 @@ record RemoteDecisions(LeaderReplica leader, LeaderReplica.Context context) {
                         e.partitionEpoch(),
                         e.isr().stream().sorted().toList(),
                         e.joining(),
-                        (certain, why) -> leader.step(new LeaderEvent.IsrRefused<>(
+                        (certain, why) -> leader.step(new LeaderEvent.IsrRejected<>(
                                 e.partitionEpoch(), certain, context.clock().nanos())));
     }
 
@@ -34,10 +34,10 @@ record RemoteDecisions(LeaderReplica leader, LeaderReplica.Context context) {
                         leader.partition(),
                         new TransactionAdmission.Producer(
                                 transaction.transactionalId(), e.producerId(), e.producerEpoch(), transaction.adds()))
-                .thenAccept(answer -> leader.step(
-                        switch (answer) {
-                            case Answer.Admitted(long number) -> new LeaderEvent.Admitted<>(e.request(), number);
-                            case Answer.Refused(Fault fault, String detail) ->
+                .thenAccept(response -> leader.step(
+                        switch (response) {
+                            case Response.Admitted(long number) -> new LeaderEvent.Admitted<>(e.request(), number);
+                            case Response.Rejected(Fault fault, String detail) ->
                                 new LeaderEvent.NotAdmitted<>(e.request(), fault, detail);
                         }));
     }

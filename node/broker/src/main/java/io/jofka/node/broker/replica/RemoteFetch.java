@@ -21,12 +21,12 @@ import java.util.concurrent.atomic.AtomicLong;
  * slice is closed, so slow clients make responses smaller instead of filling the heap. Owned by one thread.
  */
 final class RemoteFetch {
-    /** The blocks of more partitions might be evicted before their turn. */
+    /** Limits concurrent loads: with more, blocks might be evicted from the cache before they are read. */
     private static final int MAX_LOADS = 64;
     /** A fetch may take this fraction of the free memory. */
     private static final int SHARES = 8;
 
-    /** Beyond the limit, so that slow readers of large batches cannot block those of smaller ones. */
+    /** Extra memory beyond the budget, so that slow readers of large batches cannot block those of smaller ones. */
     static final int RESERVE_BYTES = 16 << 20;
 
     private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
@@ -99,7 +99,7 @@ final class RemoteFetch {
         maxWaitNanos = Math.min(maxWaitNanos, RETRY_NANOS);
         if (load.isCompletedExceptionally()) {
             failures++;
-            return new FetchOutcome.Refused(Fault.REMOTE_UNAVAILABLE, RemotePart.detail(load), offsets);
+            return new FetchOutcome.Rejected(Fault.REMOTE_UNAVAILABLE, RemotePart.detail(load), offsets);
         }
         // without the result, which would keep evicted blocks in memory
         loads.add(load.thenRun(() -> {}));

@@ -29,12 +29,13 @@ record RemotePart(RemoteReads reads, RemoteLog log) {
         long start = Math.max(pointer.logStart(), leader.offsets().logStartOffset());
         return start < localStart
                 ? new RemotePart(
-                        context.remoteReads(), new RemoteLog(pointer.folder(), start, localStart, pointer.manifest()))
+                        context.remoteReads(),
+                        new RemoteLog(pointer.directory(), start, localStart, pointer.manifest()))
                 : null;
     }
 
     RemoteLog before(long end) {
-        return new RemoteLog(log.folder(), log.logStart(), Math.min(end, log.remoteEnd()), log.manifest());
+        return new RemoteLog(log.directory(), log.logStart(), Math.min(end, log.remoteEnd()), log.manifest());
     }
 
     /** Corrects the answer of the local log, which has forgotten the epochs of deleted segments. */
@@ -80,7 +81,7 @@ record RemotePart(RemoteReads reads, RemoteLog log) {
                 : reads.findByTimestamp(before(end), timestampMs).thenApply(found -> found.orElse(local));
     }
 
-    /** Opens a remote block only if it can beat the local record. */
+    /** Opens a remote block only if its timestamps reach that of the local record. */
     CompletableFuture<TimestampedOffset> maxTimestamp(long end, TimestampedOffset local) {
         return findByTimestamp(Math.max(0, local.timestampMs()), end, local)
                 .thenCompose(first -> first.equals(local)
@@ -92,7 +93,7 @@ record RemotePart(RemoteReads reads, RemoteLog log) {
         return log.manifest().summary().newestMs() < timestampMs;
     }
 
-    /** For the client of a load that has failed. */
+    /** Returns the error message that a client gets for a failed load. */
     static String detail(Future<?> failed) {
         Throwable cause = failed.exceptionNow();
         return "The records cannot be read from the object store: "

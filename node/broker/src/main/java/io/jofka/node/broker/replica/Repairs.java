@@ -25,12 +25,12 @@ import java.util.stream.Stream;
 
 /**
  * Repairs the damaged logs of this node from the other replicas, while they lead or follow. Attempts that fail are
- * repeated after growing pauses. One thread calls {@link #look}; the other methods are thread-safe.
+ * repeated after growing pauses. One thread calls {@link #repairDamaged}; the other methods are thread-safe.
  */
 final class Repairs implements LeaderOpener.Repair {
     private static final System.Logger LOG = System.getLogger(Repairs.class.getName());
-    private static final long FIRST_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
-    private static final long LAST_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(10);
+    private static final long MIN_BACKOFF_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+    private static final long MAX_BACKOFF_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private record Pause(long nanos, long endNanos) {}
 
@@ -51,7 +51,7 @@ final class Repairs implements LeaderOpener.Repair {
     }
 
     /** Makes one attempt on each log that needs it. */
-    void look(Stream<MaintainedLog> logs) {
+    void repairDamaged(Stream<MaintainedLog> logs) {
         List<MaintainedLog> damaged =
                 logs.filter(one -> one.log().integrity().needsRepair()).toList();
         pauses.keySet().retainAll(damaged.stream().map(MaintainedLog::partition).collect(Collectors.toSet()));
@@ -62,7 +62,7 @@ final class Repairs implements LeaderOpener.Repair {
                     if (attempt(one.partition(), log, one.isClosing())) {
                         pauses.remove(one.partition());
                     } else {
-                        long nanos = pause == null ? FIRST_PAUSE_NANOS : Math.min(LAST_PAUSE_NANOS, 2 * pause.nanos());
+                        long nanos = pause == null ? MIN_BACKOFF_NANOS : Math.min(MAX_BACKOFF_NANOS, 2 * pause.nanos());
                         pauses.put(one.partition(), new Pause(nanos, clock.nanos() + nanos));
                     }
                 });

@@ -33,10 +33,10 @@ final class ReplicaCopies {
         this.store = store;
         this.images = images;
         this.net = net;
-        net.serve(Network.Call.REPAIR, (_, request) -> CompletableFuture.completedFuture(answer(request)));
+        net.serve(Network.Call.REPAIR, (_, request) -> CompletableFuture.completedFuture(response(request)));
     }
 
-    private byte[] answer(byte[] bytes) {
+    private byte[] response(byte[] bytes) {
         CopyRequest request;
         try {
             request = CopyRequest.parseFrom(bytes);
@@ -90,15 +90,15 @@ final class ReplicaCopies {
                 .setOffset(offset)
                 .build();
         try {
-            CopyResponse answer =
+            CopyResponse response =
                     CopyResponse.parseFrom(net.call(node, Network.Call.REPAIR, request.toByteArray(), TIMEOUT_MS)
                             .join());
             return Optional.of(new LogIntegrity.Copy(
-                    ByteStrings.buffer(answer.getBatches()),
-                    answer.getAvailableFrom(),
-                    answer.getLogStart(),
-                    answer.getHighWatermark(),
-                    answer.getAbortedList().stream()
+                    ByteStrings.buffer(response.getBatches()),
+                    response.getAvailableFrom(),
+                    response.getLogStart(),
+                    response.getHighWatermark(),
+                    response.getAbortedList().stream()
                             .map(one -> new Log.AbortedTransaction(
                                     one.getProducerId(),
                                     one.getFirstOffset(),

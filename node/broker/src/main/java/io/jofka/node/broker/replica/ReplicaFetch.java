@@ -32,7 +32,7 @@ final class ReplicaFetch {
      * Maximum wait while producers depend on truncated records: other replicas may follow the new leader a moment
      * later.
      */
-    private static final int DOUBTFUL_MS = 10;
+    private static final int TRUNCATION_WAIT_MS = 10;
 
     private final FollowerReplicas followers;
     private final List<FetchedReplica> asked;
@@ -47,12 +47,12 @@ final class ReplicaFetch {
             FollowerReplica replica, FollowerReplica.Position position, boolean arriving, long servedNanos) {}
 
     /**
-     * @param good whether the next request may follow without a pause
+     * @param succeeded whether the next request may follow without a pause
      * @param idle whether no partition has new records, and all followers know the high watermark
      * @param arrivedBytes bytes received for replicas that are being moved here
-     * @param forced completes when the appended records are as durable as the next request claims; never fails
+     * @param flushed completes when the appended records are as durable as the next request claims; never fails
      */
-    record Taken(boolean good, boolean idle, long arrivedBytes, CompletableFuture<Void> forced) {}
+    record Result(boolean succeeded, boolean idle, long arrivedBytes, CompletableFuture<Void> flushed) {}
 
     private ReplicaFetch(FollowerReplicas followers, List<FetchedReplica> asked) {
         this.followers = followers;
@@ -77,7 +77,7 @@ final class ReplicaFetch {
         List<FetchedReplica> arriving = new ArrayList<>();
         for (FollowerReplica replica : some) {
             if (replica.leader() == leader) {
-                boolean arrives = replica.isArriving();
+                boolean arrives = replica.isBeingAdded();
                 Optional<FollowerReplica.Position> position = replica.position();
                 position.ifPresent(at -> (arrives ? arriving : asked)
                         .add(new FetchedReplica(replica, at, arrives, replica.servedNanos())));
@@ -112,11 +112,11 @@ final class ReplicaFetch {
      * may not be after a kill, or if the leader changed during a flush. Returns empty if no flush is missing; otherwise
      * the caller drops this request and creates a new one when the flushes are done.
      */
-    Optional<CompletableFuture<Void>> startForces(FlushQueue forces) {
-        List<FetchedReplica> unforced = asked.stream()
-                .filter(one -> one.replica().stored().isUnforced())
+    Optional<CompletableFuture<Void>> startFlushes(FlushQueue flushQueue) {
+        List<FetchedReplica> unflushed = asked.stream()
+                .filter(one -> one.replica().followerLog().needsFlush())
                 .toList();
-        return unforced.isEmpty() ? Optional.empty() : Optional.of(force(unforced, forces));
+        return unflushed.isEmpty() ? Optional.empty() : Optional.of(flush(unflushed, flushQueue));
     }
 
     /**
@@ -125,11 +125,11 @@ final class ReplicaFetch {
      * @param hasRoom whether the disk of this node has space for records
      */
     byte[] request(UUID incarnation, int waitMs, boolean hasRoom) {
-        boolean doubtful = asked.stream().anyMatch(one -> one.replica().isDoubtful());
+        boolean doubtful = asked.stream().anyMatch(one -> one.replica().hasTruncatedAppends());
         ReplicaFetchRequest.Builder ask = ReplicaFetchRequest.newBuilder()
                 .setIncarnationHigh(incarnation.getMostSignificantBits())
                 .setIncarnationLow(incarnation.getLeastSignificantBits())
-                .setMaxWaitMs(doubtful ? Math.min(waitMs, DOUBTFUL_MS) : waitMs)
+                .setMaxWaitMs(doubtful ? Math.min(waitMs, TRUNCATION_WAIT_MS) : waitMs)
                 .setHasRoom(hasRoom)
                 .setMaxBytes(MAX_BYTES)
                 .setMaxPartitionBytes(MAX_PARTITION_BYTES);
@@ -140,7 +140,7 @@ final class ReplicaFetch {
     private static ReplicaPosition position(FetchedReplica one) {
         FollowerReplica.Position at = one.position();
         ReplicaPosition.Builder position = ReplicaPosition.newBuilder();
-        one.replica().stored().compactedTo().ifPresent(position::setCompactedTo);
+        one.replica().followerLog().compactedTo().ifPresent(position::setCompactedTo);
         one.replica().view().announce().ifPresent(position::setReadable);
         return position.setTopicHigh(one.replica().partition().topicId().getMostSignificantBits())
                 .setTopicLow(one.replica().partition().topicId().getLeastSignificantBits())
@@ -149,50 +149,50 @@ final class ReplicaFetch {
                 .setOffset(at.offset())
                 .setLastEpoch(at.lastEpoch())
                 .setLogStart(one.replica().logStart())
-                .setDoubtful(one.replica().isDoubtful())
+                .setDoubtful(one.replica().hasTruncatedAppends())
                 .setKeepsCommitted(one.replica().kept() == FollowerReplica.Kept.COMMITTED)
                 .setKeepsLongerLog(one.replica().kept() == FollowerReplica.Kept.LONGER_LOG)
                 .build();
     }
 
     /** Processes the response: appends, truncates and starts flushes. */
-    Taken take(byte[] bytes, FlushQueue forces) throws InvalidProtocolBufferException {
-        ReplicaFetchResponse answer = parse(bytes);
-        if (answer.getPartsCount() != asked.size()) {
-            throw new InvalidProtocolBufferException("a response with " + answer.getPartsCount() + " parts");
+    Result applyResponse(byte[] bytes, FlushQueue flushQueue) throws InvalidProtocolBufferException {
+        ReplicaFetchResponse response = parse(bytes);
+        if (response.getPartsCount() != asked.size()) {
+            throw new InvalidProtocolBufferException("a response with " + response.getPartsCount() + " parts");
         }
-        boolean refused = false;
+        boolean rejected = false;
         boolean committed = true;
         long arrivedBytes = 0;
         List<FetchedReplica> taken = new ArrayList<>();
         for (int i = 0; i < asked.size(); i++) {
             FetchedReplica one = asked.get(i);
-            ReplicaFetchResult part = answer.getParts(i);
+            ReplicaFetchResult part = response.getParts(i);
             committed &= part.getHighWatermark() == part.getLogEnd();
             arrivedBytes += one.arriving() ? part.getBatches().size() : 0;
             try {
-                refused |= part.getOutcomeCase() == ReplicaFetchResult.OutcomeCase.REFUSED;
-                if (take(one, part)) {
+                rejected |= part.getOutcomeCase() == ReplicaFetchResult.OutcomeCase.REFUSED;
+                if (applyResponse(one, part)) {
                     taken.add(one);
                 }
-                refused |= one.replica().kept() != FollowerReplica.Kept.NOTHING;
+                rejected |= one.replica().kept() != FollowerReplica.Kept.NOTHING;
             } catch (BadBatch e) {
                 LOG.log(
                         System.Logger.Level.WARNING,
                         "{0}: batches from the leader were not appended: {1}",
                         one.replica().partition(),
                         e.getMessage());
-                refused = true;
+                rejected = true;
             } catch (RuntimeException e) {
                 // a fault affects only this replica: the others continue
                 if (!(e instanceof StorageFailure full) || full.scope() != StorageFailure.Scope.FULL) {
                     followers.failed(one.replica(), e);
                 }
-                refused = true;
+                rejected = true;
             }
         }
         this.appended = !taken.isEmpty();
-        return new Taken(!refused, !appended && committed, arrivedBytes, force(taken, forces));
+        return new Result(!rejected, !appended && committed, arrivedBytes, flush(taken, flushQueue));
     }
 
     /** Parses without copying the batches, which make up most of the response. */
@@ -209,16 +209,16 @@ final class ReplicaFetch {
     }
 
     /** Returns whether anything was appended. */
-    private static boolean take(FetchedReplica one, ReplicaFetchResult part) {
+    private static boolean applyResponse(FetchedReplica one, ReplicaFetchResult part) {
         FollowerReplica replica = one.replica();
         if (part.hasBatches()) {
-            replica.stored().allCompactedTo(part.hasCompactedTo() ? part.getCompactedTo() : Long.MAX_VALUE);
+            replica.followerLog().allCompactedTo(part.hasCompactedTo() ? part.getCompactedTo() : Long.MAX_VALUE);
         }
         if (!part.hasBatches()) {
             replica.view().clear();
         }
         if (part.hasAgreedEpoch()) {
-            replica.agreed(one.position(), part.getAgreedEpoch());
+            replica.confirmTruncation(one.position(), part.getAgreedEpoch());
         }
         if (!part.getBatches().isEmpty()) {
             // a replica that cannot append, for example because the disk is full, must not stay in first place
@@ -262,12 +262,12 @@ final class ReplicaFetch {
         };
     }
 
-    private CompletableFuture<Void> force(List<FetchedReplica> appended, FlushQueue forces) {
+    private CompletableFuture<Void> flush(List<FetchedReplica> appended, FlushQueue flushQueue) {
         List<CompletableFuture<?>> running = new ArrayList<>();
         for (FetchedReplica one : appended) {
             one.replica()
-                    .stored()
-                    .startForce(forces)
+                    .followerLog()
+                    .startFlush(flushQueue)
                     .ifPresent(force -> running.add(force.handle((offset, failure) -> {
                         if (failure != null) {
                             Throwable cause = failure.getCause() == null ? failure : failure.getCause();

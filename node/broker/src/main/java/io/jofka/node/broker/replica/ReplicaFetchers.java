@@ -26,25 +26,25 @@ final class ReplicaFetchers {
     private static final int WAIT_MS = 500;
     /** The same while nothing changes: each request of an idle cluster costs both nodes several wake-ups. */
     private static final int IDLE_WAIT_MS = 1_500;
-    /** Requests in the time after which a follower leaves the in-sync replicas. */
+    /** Number of fetches that an idle follower aims to send within {@code replica.lag.time.max.ms}. */
     private static final int REQUESTS_IN_LAG = 5;
 
     private static final int TIMEOUT_MS = 3_000;
-    private static final int FIRST_PAUSE_MS = 20;
-    private static final int LAST_PAUSE_MS = 500;
+    private static final int MIN_BACKOFF_MS = 20;
+    private static final int MAX_BACKOFF_MS = 500;
     /** Partitions whose request costs both nodes about a millisecond of work. */
     private static final int PARTITIONS_IN_MS = 100;
     /** Partitions of a leader above which idle ones are fetched separately. */
-    private static final int MANY = 100;
+    private static final int IDLE_SPLIT_PARTITIONS = 100;
 
-    /** So many requests within {@link #QUIET_MS} are a load, under which even a few idle partitions are fetched separately. */
+    /** This many requests within {@link #QUIET_MS} count as high load, under which even a few idle partitions are fetched separately. */
     private static final int REQUESTS_UNDER_LOAD = 25;
 
     /** Time without records after which a partition is idle. */
     private static final int QUIET_MS = 1_000;
 
     /** Interval at which the quiet thread checks a leader of few partitions, unless partitions are added before. */
-    private static final int FEW_MS = 60_000;
+    private static final int IDLE_SPLIT_CHECK_MS = 60_000;
 
     private final UUID incarnation;
     private final FollowerReplicas followers;
@@ -72,7 +72,7 @@ final class ReplicaFetchers {
 
     /** Limits the total rate for replicas that are being moved to this node. */
     void limit(long bytesPerSecond) {
-        if (throttle.limit(bytesPerSecond, clock.nanos())) {
+        if (throttle.setRate(bytesPerSecond, clock.nanos())) {
             leaders.values().forEach(Leader::changed);
         }
     }
@@ -147,7 +147,7 @@ final class ReplicaFetchers {
                                 System.Logger.Level.ERROR,
                                 "Internal error while fetching from node " + node + "; retrying",
                                 e);
-                        await(changes, LAST_PAUSE_MS);
+                        await(changes, MAX_BACKOFF_MS);
                     }
                 }
             } catch (InterruptedException e) {
@@ -156,22 +156,22 @@ final class ReplicaFetchers {
         }
 
         private void fetchBusy() throws InterruptedException {
-            int pauseMs = FIRST_PAUSE_MS;
+            int pauseMs = MIN_BACKOFF_MS;
             int waitMs = WAIT_MS;
             CompletableFuture<@Nullable Void> known = CompletableFuture.completedFuture(null);
             List<FollowerReplica> replicas = List.of();
             for (int turn = 0; !stopped; turn++) {
                 if (known.isDone()) {
                     known = changes;
-                    replicas = led(false);
+                    replicas = followedReplicas(false);
                 }
                 ReplicaFetch asked =
                         ReplicaFetch.with(node, followers, replicas, throttle.available(clock.nanos()), turn);
-                Optional<CompletableFuture<Void>> unforced = asked.startForces(store);
-                if (unforced.isPresent()) {
-                    unforced.get().join();
+                Optional<CompletableFuture<Void>> flushes = asked.startFlushes(store);
+                if (flushes.isPresent()) {
+                    flushes.get().join();
                 } else if (asked.isEmpty()) {
-                    await(known, waitMs(LAST_PAUSE_MS));
+                    await(known, waitMs(MAX_BACKOFF_MS));
                 } else {
                     Round round = round(node, asked, waitMs, known);
                     if (asked.hasAppended()) {
@@ -180,10 +180,10 @@ final class ReplicaFetchers {
                     waitMs = round == Round.IDLE ? idleWaitMs : WAIT_MS;
                     if (round == Round.FAILED) {
                         await(known, pauseMs);
-                        pauseMs = Math.min(LAST_PAUSE_MS, 2 * pauseMs);
+                        pauseMs = Math.min(MAX_BACKOFF_MS, 2 * pauseMs);
                         continue;
                     }
-                    pauseMs = FIRST_PAUSE_MS;
+                    pauseMs = MIN_BACKOFF_MS;
                     if (known.isDone()) {
                         // changes come in bursts, and a round over many partitions is expensive
                         LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(asked.size() / PARTITIONS_IN_MS));
@@ -199,7 +199,7 @@ final class ReplicaFetchers {
             long now = clock.nanos();
             long quietNanos = TimeUnit.MILLISECONDS.toNanos(QUIET_MS);
             if (now - countedSinceNanos < quietNanos) {
-                boolean began = !isLoaded();
+                boolean began = !isUnderLoad();
                 loadedUntilNanos = now + quietNanos;
                 if (began) {
                     changed();
@@ -209,7 +209,7 @@ final class ReplicaFetchers {
             countedSinceNanos = now;
         }
 
-        private boolean isLoaded() {
+        private boolean isUnderLoad() {
             return loadedUntilNanos - clock.nanos() > 0;
         }
 
@@ -217,25 +217,26 @@ final class ReplicaFetchers {
             CompletableFuture<@Nullable Void> never = new CompletableFuture<>();
             while (!stopped) {
                 CompletableFuture<@Nullable Void> known = changes;
-                List<FollowerReplica> more = led(false);
-                boolean many = more.size() > MANY || isLoaded();
+                List<FollowerReplica> more = followedReplicas(false);
+                boolean many = more.size() > IDLE_SPLIT_PARTITIONS || isUnderLoad();
                 if (many) {
                     long since = clock.nanos() - TimeUnit.MILLISECONDS.toNanos(QUIET_MS);
                     if (more.stream()
-                                    .filter(replica -> replica.restIfIdle(since))
+                                    .filter(replica -> replica.markIdleIfInactive(since))
                                     .count()
                             > 0) {
                         changed();
                     }
                 }
-                ReplicaFetch asked = ReplicaFetch.with(node, followers, led(true), ReplicaThrottle.UNLIMITED, 0);
-                Optional<CompletableFuture<Void>> unforced = asked.startForces(store);
-                if (unforced.isPresent()) {
-                    unforced.get().join();
+                ReplicaFetch asked =
+                        ReplicaFetch.with(node, followers, followedReplicas(true), ReplicaThrottle.UNLIMITED, 0);
+                Optional<CompletableFuture<Void>> flushes = asked.startFlushes(store);
+                if (flushes.isPresent()) {
+                    flushes.get().join();
                 } else if (asked.isEmpty()) {
-                    await(many ? never : known, many ? QUIET_MS : FEW_MS);
+                    await(many ? never : known, many ? QUIET_MS : IDLE_SPLIT_CHECK_MS);
                 } else if (round(node, asked, idleWaitMs, never) == Round.FAILED) {
-                    await(never, LAST_PAUSE_MS);
+                    await(never, MAX_BACKOFF_MS);
                 }
                 if (asked.hasAppended()) {
                     changed();
@@ -243,9 +244,9 @@ final class ReplicaFetchers {
             }
         }
 
-        private List<FollowerReplica> led(boolean resting) {
+        private List<FollowerReplica> followedReplicas(boolean idle) {
             return followers.all().stream()
-                    .filter(replica -> replica.leader() == node && replica.isResting() == resting)
+                    .filter(replica -> replica.leader() == node && replica.isIdle() == idle)
                     .toList();
         }
     }
@@ -271,24 +272,24 @@ final class ReplicaFetchers {
      */
     private int waitMs(int otherwiseMs) {
         long waitMs = throttle.waitMs(clock.nanos());
-        return waitMs == 0 ? otherwiseMs : Math.clamp(waitMs, 1, LAST_PAUSE_MS);
+        return waitMs == 0 ? otherwiseMs : Math.clamp(waitMs, 1, MAX_BACKOFF_MS);
     }
 
     /** Sends one request, for whose answer the leader may wait so long. */
     private Round round(int leader, ReplicaFetch asked, int longestMs, CompletableFuture<?> changed)
             throws InterruptedException {
         int waitMs = waitMs(longestMs);
-        byte[] request = asked.request(incarnation, waitMs, store.hasRoom());
+        byte[] request = asked.request(incarnation, waitMs, store.hasFreeSpace());
         CompletableFuture<byte[]> call = net.call(leader, Network.Call.REPLICA, request, waitMs + TIMEOUT_MS);
         await(CompletableFuture.anyOf(call, changed), waitMs + 2 * TIMEOUT_MS);
         if (!call.isDone()) {
             return Round.CHANGED;
         }
         try {
-            ReplicaFetch.Taken taken = asked.take(call.join(), store);
-            throttle.took(taken.arrivedBytes(), clock.nanos());
-            taken.forced().join();
-            return !taken.good() ? Round.FAILED : taken.idle() ? Round.IDLE : Round.CHANGED;
+            ReplicaFetch.Result taken = asked.applyResponse(call.join(), store);
+            throttle.consume(taken.arrivedBytes(), clock.nanos());
+            taken.flushed().join();
+            return !taken.succeeded() ? Round.FAILED : taken.idle() ? Round.IDLE : Round.CHANGED;
         } catch (CompletionException e) {
             LOG.log(System.Logger.Level.DEBUG, "fetching from node {0} failed: {1}", leader, e.getMessage());
             return Round.FAILED;

@@ -27,7 +27,7 @@ record ReplicaReads(
         Clock clock,
         BrokerMetrics metrics)
         implements FetchService {
-    private static final FetchOutcome ASK_LEADER = new FetchOutcome.Refused(
+    private static final FetchOutcome ASK_LEADER = new FetchOutcome.Rejected(
             Fault.NOT_LEADER, "The replica on this node cannot serve the offset.", PartitionOffsets.UNKNOWN);
 
     /** Answers the positions of a fetch that are not read from a leader on this node. */
@@ -36,7 +36,7 @@ record ReplicaReads(
 
         /** Null if the leader is to be read. */
         @Nullable
-        Routed read(FetchPosition position, int maxBytes, boolean nothingYet);
+        Routed read(FetchPosition position, int maxBytes, boolean atLeastOne);
     }
 
     /** @param view wakes the fetch when its offsets are no longer those of the outcome */
@@ -69,26 +69,28 @@ record ReplicaReads(
     }
 
     @Override
-    public List<FetchOutcome> fetchHere(FetchRequest request) {
-        return led.fetch(request, (position, maxBytes, nothingYet) -> {
+    public List<FetchOutcome> fetchLocal(FetchRequest request) {
+        return led.fetch(request, (position, maxBytes, atLeastOne) -> {
             FollowerReplica follower = followers.get(position.partition());
-            return follower == null ? null : new Routed(compared(position, follower, maxBytes, nothingYet), null);
+            return follower == null
+                    ? null
+                    : new Routed(readLocalReplica(position, follower, maxBytes, atLeastOne), null);
         });
     }
 
     @Override
-    public List<FetchOutcome> fetchNear(FetchRequest request, IntPredicate near) {
+    public List<FetchOutcome> fetchRackAware(FetchRequest request, IntPredicate near) {
         if (!near.test(self)) {
             return led.fetch(pastDeletedGaps(request), (position, _, _) -> toFollower(position, near));
         }
-        return led.fetch(pastDeletedGaps(request), (position, maxBytes, nothingYet) -> {
+        return led.fetch(pastDeletedGaps(request), (position, maxBytes, atLeastOne) -> {
             int leader = images.current()
                     .partition(position.partition())
                     .map(PartitionImage::leader)
                     .orElse(-1);
             return leader < 0 || leader == self
                     ? null
-                    : followed(position, leader, maxBytes, nothingYet, request.isolation());
+                    : readFromFollower(position, leader, maxBytes, atLeastOne, request.isolation());
         });
     }
 
@@ -134,7 +136,7 @@ record ReplicaReads(
         return null;
     }
 
-    /** Everything else needs the leader, which alone may reset or truncate a consumer. */
+    /** Whether a follower may serve the read. Only the leader may make a consumer reset or truncate. */
     private static boolean isPlainRead(FetchPosition position, PartitionOffsets offsets) {
         return position.offset() >= offsets.logStartOffset()
                 && position.offset() <= offsets.highWatermark()
@@ -143,10 +145,11 @@ record ReplicaReads(
                         .isEmpty();
     }
 
-    /** Returns a consumer to the leader only if the leader will keep it. Otherwise the caller forwards the fetch. */
-    private Routed followed(FetchPosition position, int leader, int maxBytes, boolean nothingYet, Isolation isolation) {
+    /** Redirects a consumer to the leader only if the leader will not redirect it back. Otherwise the caller forwards the fetch. */
+    private Routed readFromFollower(
+            FetchPosition position, int leader, int maxBytes, boolean atLeastOne, Isolation isolation) {
         FollowerReplica follower = followers.get(position.partition());
-        Log log = follower == null ? null : follower.stored().writable();
+        Log log = follower == null ? null : follower.followerLog().writable();
         PartitionOffsets offsets = follower == null ? null : follower.view().offsets();
         if (follower == null
                 || log == null
@@ -155,7 +158,7 @@ record ReplicaReads(
             return redirect(leader, PartitionOffsets.UNKNOWN);
         }
         if (isPlainRead(position, offsets)
-                && read(log, position.offset(), offsets, maxBytes, nothingYet, isolation)
+                && read(log, position.offset(), offsets, maxBytes, atLeastOne, isolation)
                         instanceof FetchOutcome.Data data) {
             // checked last: retention may have deleted the offset, and its aborted transactions, during the read
             if (position.offset() >= log.logStartOffset()) {
@@ -168,7 +171,7 @@ record ReplicaReads(
     }
 
     private static Routed redirect(int node, PartitionOffsets offsets) {
-        return new Routed(new FetchOutcome.Refused(Fault.NOT_LEADER, "", offsets, node), null);
+        return new Routed(new FetchOutcome.Rejected(Fault.NOT_LEADER, "", offsets, node), null);
     }
 
     @Override
@@ -199,24 +202,25 @@ record ReplicaReads(
 
     private @Nullable Log followedLog(TopicPartition partition) {
         FollowerReplica follower = followers.get(partition);
-        return follower == null ? null : follower.stored().writable();
+        return follower == null ? null : follower.followerLog().writable();
     }
 
     /** Reads below the high watermark, since a follower may truncate anything above it at any time. */
-    static FetchOutcome compared(FetchPosition position, FollowerReplica follower, int maxBytes, boolean nothingYet) {
-        Log log = follower.stored().writable();
+    static FetchOutcome readLocalReplica(
+            FetchPosition position, FollowerReplica follower, int maxBytes, boolean atLeastOne) {
+        Log log = follower.followerLog().writable();
         if (log == null) {
-            return new FetchOutcome.Refused(
+            return new FetchOutcome.Rejected(
                     Fault.LEADER_NOT_AVAILABLE, "The replica is not following the leader.", PartitionOffsets.UNKNOWN);
         }
         long end = follower.highWatermark();
         PartitionOffsets offsets =
                 new PartitionOffsets(log.logStartOffset(), end, end, log.logEndOffset(), follower.leaderEpoch());
         if (position.offset() < offsets.logStartOffset() || position.offset() > offsets.logEndOffset()) {
-            return new FetchOutcome.Refused(
+            return new FetchOutcome.Rejected(
                     Fault.OFFSET_OUT_OF_RANGE, "The replica does not have offset " + position.offset() + ".", offsets);
         }
-        return read(log, position.offset(), offsets, maxBytes, nothingYet, Isolation.READ_UNCOMMITTED);
+        return read(log, position.offset(), offsets, maxBytes, atLeastOne, Isolation.READ_UNCOMMITTED);
     }
 
     private static long end(PartitionOffsets offsets, Isolation isolation) {
@@ -224,22 +228,22 @@ record ReplicaReads(
     }
 
     private static FetchOutcome read(
-            Log log, long offset, PartitionOffsets offsets, int maxBytes, boolean nothingYet, Isolation isolation) {
+            Log log, long offset, PartitionOffsets offsets, int maxBytes, boolean atLeastOne, Isolation isolation) {
         long end = end(offsets, isolation);
         LogSlice slice = LogSlice.empty(offset);
         try {
-            if (offset < end && (maxBytes > 0 || nothingYet)) {
-                slice = log.read(offset, maxBytes, end, nothingYet);
+            if (offset < end && (maxBytes > 0 || atLeastOne)) {
+                slice = log.read(offset, maxBytes, end, atLeastOne);
             }
             boolean filtered = isolation == Isolation.READ_COMMITTED && !slice.isEmpty();
             return new FetchOutcome.Data(
                     slice, offsets, filtered ? log.abortedIn(slice.baseOffset(), slice.nextOffset()) : List.of());
         } catch (StorageFailure e) {
             slice.close();
-            DamageRefusal why = e instanceof DamagedRecords damage
-                    ? DamageRefusal.of(damage, offsets.highWatermark())
-                    : new DamageRefusal(Fault.STORAGE_OFFLINE, String.valueOf(e.getMessage()));
-            return new FetchOutcome.Refused(why.fault(), why.detail(), PartitionOffsets.UNKNOWN);
+            DamageRejection why = e instanceof DamagedRecords damage
+                    ? DamageRejection.of(damage, offsets.highWatermark())
+                    : new DamageRejection(Fault.STORAGE_OFFLINE, String.valueOf(e.getMessage()));
+            return new FetchOutcome.Rejected(why.fault(), why.detail(), PartitionOffsets.UNKNOWN);
         }
     }
 }

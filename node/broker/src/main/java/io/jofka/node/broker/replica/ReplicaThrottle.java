@@ -21,7 +21,7 @@ final class ReplicaThrottle {
      * @return whether the rate has changed
      */
     @CanIgnoreReturnValue
-    synchronized boolean limit(long rate, long nowNanos) {
+    synchronized boolean setRate(long rate, long nowNanos) {
         if (rate == bytesPerSecond) {
             return false;
         }
@@ -48,7 +48,7 @@ final class ReplicaThrottle {
         return isLimited() ? Math.max(0, (long) tokens(nowNanos)) : UNLIMITED;
     }
 
-    synchronized void took(long bytes, long nowNanos) {
+    synchronized void consume(long bytes, long nowNanos) {
         if (isLimited()) {
             bucket.use((double) bytes, (double) bytesPerSecond, nowNanos);
         }

@@ -29,7 +29,7 @@ final class Scrubber {
     }
 
     /** Sets the time from the end of a log's pass to the start of the next; with 0, passes start only on request. */
-    void every(long ms) {
+    void setInterval(long ms) {
         intervalMs = ms;
     }
 

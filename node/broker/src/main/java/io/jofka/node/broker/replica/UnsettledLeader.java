@@ -7,7 +7,7 @@ import io.jofka.node.common.Outcome;
 import io.jofka.node.storage.Log;
 
 /**
- * How a leader answers until it {@linkplain LeaderReplica#isSettled is settled}. Its high watermark may be lower than
+ * How a leader answers until it {@linkplain LeaderReplica#knowsHighWatermark is settled}. Its high watermark may be lower than
  * one that clients have seen, and a client that took it for the end of the partition would miss acknowledged records.
  *
  * <p>Lookups of the end are rejected. Fetches wait, which usually takes milliseconds. A leader that lacks replicas stays
@@ -23,17 +23,17 @@ final class UnsettledLeader {
     private UnsettledLeader() {}
 
     static <T> Outcome<T> lookupRejected() {
-        return new Outcome.Refused<>(Fault.LEADER_NOT_AVAILABLE, NOT_YET);
+        return new Outcome.Rejected<>(Fault.LEADER_NOT_AVAILABLE, NOT_YET);
     }
 
     /** For a fetch while the leader still waits for its followers. */
     static FetchOutcome fetchRejected(PartitionOffsets offsets) {
-        return new FetchOutcome.Refused(Fault.LEADER_NOT_AVAILABLE, NOT_YET, offsets);
+        return new FetchOutcome.Rejected(Fault.LEADER_NOT_AVAILABLE, NOT_YET, offsets);
     }
 
     /** For a later fetch that finds no records below {@link #readableEnd}. */
     static FetchOutcome endUnknown(PartitionOffsets offsets) {
-        return new FetchOutcome.Refused(Fault.NOT_ENOUGH_REPLICAS, REPLICAS_MISSING, offsets);
+        return new FetchOutcome.Rejected(Fault.NOT_ENOUGH_REPLICAS, REPLICAS_MISSING, offsets);
     }
 
     /** The start of the last batch below {@code end}, which must be above the log start offset. */

@@ -47,10 +47,10 @@ import org.junit.jupiter.api.Test;
 /** Node 1 asks node 2 for what node 2 leads. */
 final class ClusterServicesTest {
     private static final ProduceOptions OPTIONS = new ProduceOptions(Acks.ALL, 5_000, true);
-    private static final ProduceOutcome NOT_LEADER = new ProduceOutcome.Refused(Fault.NOT_LEADER, "moved");
+    private static final ProduceOutcome NOT_LEADER = new ProduceOutcome.Rejected(Fault.NOT_LEADER, "moved");
 
     private static final ProduceOutcome FULL =
-            new ProduceOutcome.Refused(Fault.OVERLOADED, "The queue of this partition is full.");
+            new ProduceOutcome.Rejected(Fault.OVERLOADED, "The queue of this partition is full.");
 
     private final LedByTwo images = new LedByTwo();
     private final ScriptedNode here = new ScriptedNode();
@@ -62,7 +62,7 @@ final class ClusterServicesTest {
     /** Carries what node 1 asks to the answers of node 2, unless a failure is next. */
     private final class Link implements Network {
         final Deque<NetFailure> failures = new ArrayDeque<>();
-        final Map<Call, Handler> answers = new HashMap<>();
+        final Map<Call, Handler> responses = new HashMap<>();
         final CountDownLatch asked = new CountDownLatch(1);
         volatile boolean cutOff;
         /** Once the failures have been, nobody is reached any more. */
@@ -77,7 +77,7 @@ final class ClusterServicesTest {
 
                 @Override
                 public void serve(Call call, Handler handler) {
-                    answers.put(call, handler);
+                    responses.put(call, handler);
                 }
             });
         }
@@ -85,7 +85,7 @@ final class ClusterServicesTest {
         @Override
         public CompletableFuture<byte[]> call(int to, Call call, byte[] request, int timeoutMs) {
             assertThat(to, is(2));
-            Handler answer = answers.get(call);
+            Handler response = responses.get(call);
             if (cutOff) {
                 asked.countDown();
                 return new CompletableFuture<>();
@@ -97,9 +97,9 @@ final class ClusterServicesTest {
                 return CompletableFuture.failedFuture(new Unreachable("down"));
             }
             try {
-                return answer == null
+                return response == null
                         ? CompletableFuture.failedFuture(new Rejected("nobody answers"))
-                        : answer.handle(1, request);
+                        : response.handle(1, request);
             } catch (Rejected e) {
                 return CompletableFuture.failedFuture(e);
             }
@@ -154,7 +154,7 @@ final class ClusterServicesTest {
     }
 
     private static Fault fault(ProduceOutcome outcome) {
-        return ((ProduceOutcome.Refused) outcome).fault();
+        return ((ProduceOutcome.Rejected) outcome).fault();
     }
 
     private ProduceOutcome produceInTransaction(boolean adds) {
@@ -170,7 +170,7 @@ final class ClusterServicesTest {
         images.leaders(1);
         images.whenWaitedFor(() -> images.leaders(2));
         here.outcomes.addAll(List.of(NOT_LEADER, NOT_LEADER));
-        there.outcomes.add(new ProduceOutcome.Refused(Fault.SEQUENCE_GAP, "expected 0"));
+        there.outcomes.add(new ProduceOutcome.Rejected(Fault.SEQUENCE_GAP, "expected 0"));
         ProduceOptions options = ProduceOptions.pipelined(Acks.ALL, 5_000, Optional.empty(), Optional.empty());
         assertThat(
                 fault(node.produce()
@@ -199,7 +199,7 @@ final class ClusterServicesTest {
     @Test
     void aLeaderThatHasNotHeardOfTheTopicYetIsTriedAgain() {
         images.leaders(2);
-        there.outcomes.add(new ProduceOutcome.Refused(Fault.UNKNOWN_TOPIC_OR_PARTITION, "no such topic"));
+        there.outcomes.add(new ProduceOutcome.Rejected(Fault.UNKNOWN_TOPIC_OR_PARTITION, "no such topic"));
         assertThat(produce(-1), instanceOf(ProduceOutcome.Appended.class));
     }
 
@@ -211,7 +211,7 @@ final class ClusterServicesTest {
         List<CompletableFuture<?>> meanwhile = new ArrayList<>();
         images.whenWaitedFor(() -> {
             meanwhile.add(node.produce().produce(partition, batch(-1), OPTIONS));
-            meanwhile.add(node.produce().room(partition));
+            meanwhile.add(node.produce().whenQueueDrained(partition));
             assertThat(meanwhile.getLast().isDone(), is(false));
         });
         assertThat(produce(-1), instanceOf(ProduceOutcome.Appended.class));
@@ -230,7 +230,7 @@ final class ClusterServicesTest {
                 .join();
         assertThat(outcome, is(FULL));
         assertThat(there.produced, hasSize(greaterThan(1)));
-        assertThat(node.produce().room(LedByTwo.partition(0)).isDone(), is(true));
+        assertThat(node.produce().whenQueueDrained(LedByTwo.partition(0)).isDone(), is(true));
     }
 
     @Test
@@ -243,7 +243,7 @@ final class ClusterServicesTest {
     @Test
     void withoutSequencesAnUnansweredProduceIsUnknownAndNotRepeated() {
         images.leaders(2);
-        link.failures.add(new Network.Unanswered("broken"));
+        link.failures.add(new Network.NoResponse("broken"));
         assertThat(produce(-1), instanceOf(ProduceOutcome.Unknown.class));
         assertThat(there.produced, is(empty()));
     }
@@ -251,14 +251,14 @@ final class ClusterServicesTest {
     @Test
     void withSequencesAnUnansweredProduceIsRepeated() {
         images.leaders(2);
-        link.failures.add(new Network.Unanswered("broken"));
+        link.failures.add(new Network.NoResponse("broken"));
         assertThat(produce(4711), instanceOf(ProduceOutcome.Appended.class));
         assertThat(there.produced, hasSize(1));
     }
 
     @Test
     void aGapOfSequencesIsToldOnlyWhenNoOtherLeaderHasWhatIsMissing() {
-        ProduceOutcome gap = new ProduceOutcome.Refused(Fault.SEQUENCE_GAP, "132 is next");
+        ProduceOutcome gap = new ProduceOutcome.Rejected(Fault.SEQUENCE_GAP, "132 is next");
         images.leaders(1);
         here.outcomes.addAll(List.of(gap, gap));
         images.whenWaitedFor(() -> images.leaders(2));
@@ -287,7 +287,7 @@ final class ClusterServicesTest {
     @Test
     void whatWasPerhapsDoneIsNeverReportedAsRefusedForWantOfALeader() {
         images.leaders(2);
-        link.failures.add(new Network.Unanswered("broken"));
+        link.failures.add(new Network.NoResponse("broken"));
         link.down = true;
         ProduceOutcome outcome = node.produce()
                 .produce(LedByTwo.partition(0), batch(4711), new ProduceOptions(Acks.ALL, 50, true))
@@ -297,9 +297,9 @@ final class ClusterServicesTest {
 
     @Test
     void anyRefusalAfterAnUnknownOutcomeLeavesItUnknown() {
-        ProduceOutcome refused = new ProduceOutcome.Refused(Fault.INVALID_TIMESTAMP, "no");
+        ProduceOutcome refused = new ProduceOutcome.Rejected(Fault.INVALID_TIMESTAMP, "no");
         images.leaders(2);
-        link.failures.add(new Network.Unanswered("broken"));
+        link.failures.add(new Network.NoResponse("broken"));
         there.outcomes.add(refused);
         assertThat(produce(4711), instanceOf(ProduceOutcome.Unknown.class));
         images.leaders(1);
@@ -310,9 +310,9 @@ final class ClusterServicesTest {
     @Test
     void aLeaderWhoseStorageHasFailedIsReplacedWhereAnotherReplicaIsInSync() {
         images.leaders(1);
-        here.outcomes.add(new ProduceOutcome.Refused(Fault.STORAGE_OFFLINE, "a read failed"));
+        here.outcomes.add(new ProduceOutcome.Rejected(Fault.STORAGE_OFFLINE, "a read failed"));
         images.whenWaitedFor(() -> images.leaders(2));
-        here.outcomes.add(new ProduceOutcome.Refused(Fault.STORAGE_OFFLINE, "a read failed"));
+        here.outcomes.add(new ProduceOutcome.Rejected(Fault.STORAGE_OFFLINE, "a read failed"));
         assertThat(produce(-1), instanceOf(ProduceOutcome.Appended.class));
         assertThat(there.produced, hasSize(1));
     }
@@ -320,7 +320,7 @@ final class ClusterServicesTest {
     @Test
     void recordErrorsComeBackFromTheLeader() {
         images.leaders(2);
-        ProduceOutcome refused = new ProduceOutcome.Refused(
+        ProduceOutcome refused = new ProduceOutcome.Rejected(
                 Fault.INVALID_RECORD, "no", List.of(new ProduceOutcome.RecordError(3, "bad")));
         there.outcomes.add(refused);
         assertThat(produce(-1), is(refused));
@@ -373,7 +373,7 @@ final class ClusterServicesTest {
         assertThat(node.offsets().offsets(LedByTwo.partition(0), -1), is(new Outcome.Ok<>(ScriptedNode.OFFSETS)));
         assertThat(
                 node.offsets().offsets(LedByTwo.partition(0), 8),
-                is(new Outcome.Refused<>(Fault.FENCED_LEADER_EPOCH, "fenced")));
+                is(new Outcome.Rejected<>(Fault.FENCED_LEADER_EPOCH, "fenced")));
         assertThat(node.offsets().endOffsetFor(LedByTwo.partition(0), 6, -1), is(new Outcome.Ok<>(ScriptedNode.END)));
         var found = node.offsets().find(LedByTwo.partition(0), new Query.AtTime(123), Isolation.READ_UNCOMMITTED, -1);
         assertThat(
@@ -388,12 +388,12 @@ final class ClusterServicesTest {
     void bytesThatAreNoRequestAreRejected() {
         Random random = new Random(5);
         int rejected = 0;
-        for (Map.Entry<Network.Call, Network.Handler> answer : link.answers.entrySet()) {
+        for (Map.Entry<Network.Call, Network.Handler> response : link.responses.entrySet()) {
             for (int i = 0; i < 500; i++) {
                 byte[] bytes = new byte[1 + random.nextInt(64)];
                 random.nextBytes(bytes);
                 try {
-                    answer.getValue().handle(3, bytes).join();
+                    response.getValue().handle(3, bytes).join();
                 } catch (Network.Rejected expected) {
                     rejected++;
                 }
@@ -407,18 +407,19 @@ final class ClusterServicesTest {
         images.leaders(2, 1, 2);
         List<TopicPartition> asked =
                 List.of(LedByTwo.partition(2), LedByTwo.partition(1), LedByTwo.partition(0), LedByTwo.partition(9));
-        List<Optional<ReplicaDescriptions.Led>> led = node.replicas().led(asked);
-        assertThat(led, equalTo(there.led(asked)));
+        List<Optional<ReplicaDescriptions.LeaderDescription>> led =
+                node.replicas().describeLeaders(asked);
+        assertThat(led, equalTo(there.describeLeaders(asked)));
         assertThat(led.getFirst().orElseThrow().followers(), hasSize(2));
         assertThat(led.getLast(), is(Optional.empty()));
         TopicPartition first = LedByTwo.partition(0);
         assertThat(
                 node.replicas().logEnd(2, first).join(), is(Optional.of(new ReplicaDescriptions.LogEnd(3, 42, 6, 41))));
         assertThat(node.replicas().logEnd(2, LedByTwo.partition(9)).join(), is(Optional.empty()));
-        link.failures.add(new Network.Unanswered("slow"));
+        link.failures.add(new Network.NoResponse("slow"));
         link.failures.add(new Network.Unreachable("gone"));
         assertThat(node.replicas().logEnd(2, first).join(), is(Optional.empty()));
-        assertThat(node.replicas().led(List.of(first)), is(List.of(Optional.empty())));
+        assertThat(node.replicas().describeLeaders(List.of(first)), is(List.of(Optional.empty())));
     }
 
     @Test

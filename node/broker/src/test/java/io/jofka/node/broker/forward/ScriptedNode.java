@@ -76,7 +76,7 @@ final class ScriptedNode implements ProduceService, FetchService, OffsetService,
     @Override
     public Outcome<PartitionOffsets> offsets(TopicPartition partition, int currentLeaderEpoch) {
         return currentLeaderEpoch > OFFSETS.leaderEpoch()
-                ? new Outcome.Refused<>(Fault.FENCED_LEADER_EPOCH, "fenced")
+                ? new Outcome.Rejected<>(Fault.FENCED_LEADER_EPOCH, "fenced")
                 : new Outcome.Ok<>(OFFSETS);
     }
 
@@ -118,11 +118,11 @@ final class ScriptedNode implements ProduceService, FetchService, OffsetService,
     }
 
     @Override
-    public List<Optional<Led>> led(List<TopicPartition> partitions) {
+    public List<Optional<LeaderDescription>> describeLeaders(List<TopicPartition> partitions) {
         return partitions.stream()
                 .map(p -> p.partition() == 9
-                        ? Optional.<Led>empty()
-                        : Optional.of(new Led(
+                        ? Optional.<LeaderDescription>empty()
+                        : Optional.of(new LeaderDescription(
                                 OFFSETS,
                                 1000L + p.partition(),
                                 "",

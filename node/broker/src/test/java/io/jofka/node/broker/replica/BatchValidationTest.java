@@ -48,7 +48,7 @@ class BatchValidationTest {
     }
 
     private static Fault fault(Validated result) {
-        return ((Validated.Bad) result).refusal().fault();
+        return ((Validated.Bad) result).rejection().fault();
     }
 
     private static Validated.Good good(Validated result) {
@@ -131,7 +131,7 @@ class BatchValidationTest {
         assertThat(fault(result), is(Fault.INVALID_RECORD));
         assertThat(
                 ((Validated.Bad) result)
-                        .refusal().recordErrors().stream()
+                        .rejection().recordErrors().stream()
                                 .map(ProduceOutcome.RecordError::batchIndex)
                                 .toList(),
                 contains(1, 3));

@@ -50,7 +50,7 @@ class BlockProducerIdsTest {
     void withoutAControllerAllWhoWaitAreToldAndTheNextAsksAgain() {
         CompletableFuture<Outcome<Long>> first = ids.next();
         asked.getFirst().completeExceptionally(new IllegalStateException("no leader"));
-        assertThat(((Outcome.Refused<Long>) first.resultNow()).fault(), is(Fault.NOT_CONTROLLER));
+        assertThat(((Outcome.Rejected<Long>) first.resultNow()).fault(), is(Fault.NOT_CONTROLLER));
         CompletableFuture<Outcome<Long>> second = ids.next();
         asked.get(1).complete(new ProducerIdBlocks.Block(7, 1));
         assertThat(id(second), is(7L));

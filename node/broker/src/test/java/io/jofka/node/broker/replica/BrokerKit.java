@@ -63,7 +63,7 @@ public final class BrokerKit implements AutoCloseable {
                 images,
                 config,
                 new NoNetwork(),
-                (partition, leaderEpoch, partitionEpoch, isr, joining, refusal) -> {});
+                (partition, leaderEpoch, partitionEpoch, isr, joining, rejection) -> {});
     }
 
     BrokerKit(
@@ -79,11 +79,7 @@ public final class BrokerKit implements AutoCloseable {
                 LogDirectory.open(SimulatedContext.of(node, wall), ROOT, "cluster", disk, StorageConfig.simulated());
         this.broker = new Broker(
                 new NodeContext(
-                        node,
-                        clock(),
-                        new SimulatedSeed(node),
-                        (type, sentence, details) -> events.add(type),
-                        registry),
+                        node, clock(), new SimulatedSeed(node), (type, message, details) -> events.add(type), registry),
                 config,
                 new DirectoryStore(directory),
                 new ControllerServices(

@@ -44,8 +44,8 @@ class BrokerTest {
         return new TopicPartition(images.create(name, 1, configs), 0);
     }
 
-    private static Fault refusal(ProduceOutcome outcome) {
-        return ((ProduceOutcome.Refused) outcome).fault();
+    private static Fault rejection(ProduceOutcome outcome) {
+        return ((ProduceOutcome.Rejected) outcome).fault();
     }
 
     private static ProduceOutcome.Appended appended(ProduceOutcome outcome) {
@@ -81,24 +81,24 @@ class BrokerTest {
         TopicPartition closed = topic("closed", Map.of());
         TopicPartition broken = topic("broken", Map.of());
         try (BrokerKit kit = new BrokerKit(disk, images)) {
-            kit.broker.checkAppends((partition, _) -> {
+            kit.broker.addAppendCheck((partition, _) -> {
                 if (partition.equals(broken)) {
                     throw new IllegalStateException("a bug in the check");
                 }
                 return partition.equals(closed)
-                        ? Optional.of(new ProduceOutcome.Refused(Fault.POLICY_VIOLATION, "closed"))
+                        ? Optional.of(new ProduceOutcome.Rejected(Fault.POLICY_VIOLATION, "closed"))
                         : Optional.empty();
             });
             ProduceService.ProduceOptions trusted =
                     new ProduceService.ProduceOptions(ProduceService.Acks.ALL, 10_000, true);
             assertThat(
-                    refusal(kit.broker
+                    rejection(kit.broker
                             .services()
                             .produce()
                             .produce(closed, Batches.producer(9, 0, 0, kit.now(), "a"), trusted)
                             .join()),
                     is(Fault.POLICY_VIOLATION));
-            assertThat(refusal(kit.produce(broken, "a")), is(Fault.INTERNAL));
+            assertThat(rejection(kit.produce(broken, "a")), is(Fault.INTERNAL));
             assertThat(appended(kit.produce(open, "a")).baseOffset(), is(0L));
             assertThat(kit.values(closed, 0), empty());
             assertThat(kit.values(broken, 0), empty());
@@ -129,11 +129,11 @@ class BrokerTest {
         UUID none = images.put("none", new UUID(1, 2), 1, -1, 1, Map.of());
         try (BrokerKit kit = new BrokerKit(disk, images)) {
             assertThat(
-                    refusal(kit.produce(new TopicPartition(new UUID(5, 5), 0), "a")),
+                    rejection(kit.produce(new TopicPartition(new UUID(5, 5), 0), "a")),
                     is(Fault.UNKNOWN_TOPIC_OR_PARTITION));
-            assertThat(refusal(kit.produce(new TopicPartition(other, 1), "a")), is(Fault.UNKNOWN_TOPIC_OR_PARTITION));
-            assertThat(refusal(kit.produce(new TopicPartition(other, 0), "a")), is(Fault.NOT_LEADER));
-            assertThat(refusal(kit.produce(new TopicPartition(none, 0), "a")), is(Fault.LEADER_NOT_AVAILABLE));
+            assertThat(rejection(kit.produce(new TopicPartition(other, 1), "a")), is(Fault.UNKNOWN_TOPIC_OR_PARTITION));
+            assertThat(rejection(kit.produce(new TopicPartition(other, 0), "a")), is(Fault.NOT_LEADER));
+            assertThat(rejection(kit.produce(new TopicPartition(none, 0), "a")), is(Fault.LEADER_NOT_AVAILABLE));
         }
     }
 
@@ -144,7 +144,7 @@ class BrokerTest {
             assertThat(kit.produce(t, "old"), instanceOf(ProduceOutcome.Appended.class));
             images.remove("t");
             await(() -> kit.directory.list().isEmpty());
-            assertThat(refusal(kit.produce(t, "late")), is(Fault.UNKNOWN_TOPIC_OR_PARTITION));
+            assertThat(rejection(kit.produce(t, "late")), is(Fault.UNKNOWN_TOPIC_OR_PARTITION));
             TopicPartition again = topic("t", Map.of());
             assertThat(kit.produce(again, "new"), instanceOf(ProduceOutcome.Appended.class));
             assertThat(kit.values(again, 0), contains("new"));
@@ -173,7 +173,7 @@ class BrokerTest {
         try (BrokerKit kit = new BrokerKit(disk, images)) {
             kit.produce(t, "a");
             images.put("t", t.topicId(), 1, 2, 2, Map.of());
-            await(() -> refusalOf(kit.produce(t, "b")) == Fault.NOT_LEADER);
+            await(() -> rejectionOf(kit.produce(t, "b")) == Fault.NOT_LEADER);
             images.put("t", t.topicId(), 1, 1, 3, Map.of());
             await(() -> kit.produce(t, "c") instanceof ProduceOutcome.Appended);
             assertThat(kit.values(t, 0), contains("a", "c"));
@@ -181,8 +181,8 @@ class BrokerTest {
         }
     }
 
-    private static Fault refusalOf(ProduceOutcome outcome) {
-        return outcome instanceof ProduceOutcome.Refused r ? r.fault() : Fault.INTERNAL;
+    private static Fault rejectionOf(ProduceOutcome outcome) {
+        return outcome instanceof ProduceOutcome.Rejected r ? r.fault() : Fault.INTERNAL;
     }
 
     @Test
@@ -195,7 +195,7 @@ class BrokerTest {
             Outcome<PartitionOffsets> offsets = kit.broker.offsets().offsets(t, 5);
             assertThat(offsets, equalTo(new Outcome.Ok<>(new PartitionOffsets(0, 2, 2, 2, 5))));
             assertThat(
-                    ((Outcome.Refused<PartitionOffsets>) kit.broker.offsets().offsets(t, 1)).fault(),
+                    ((Outcome.Rejected<PartitionOffsets>) kit.broker.offsets().offsets(t, 1)).fault(),
                     is(Fault.FENCED_LEADER_EPOCH));
             assertThat(
                     kit.broker.offsets().find(t, new Query.Earliest(), Isolation.READ_UNCOMMITTED, -1),
@@ -212,7 +212,7 @@ class BrokerTest {
         try (BrokerKit kit = new BrokerKit(disk, images)) {
             kit.produce(t, Batches.producer(9, 0, 0, kit.now(), "a"));
             disk.limitFreeBytes(10);
-            assertThat(refusal(kit.produce(t, Batches.producer(9, 0, 1, kit.now(), "b"))), is(Fault.DISK_FULL));
+            assertThat(rejection(kit.produce(t, Batches.producer(9, 0, 1, kit.now(), "b"))), is(Fault.DISK_FULL));
             assertThat(kit.values(t, 0), contains("a"));
             disk.limitFreeBytes(Long.MAX_VALUE / 2);
             assertThat(
@@ -234,8 +234,8 @@ class BrokerTest {
         ProduceOutcome failed = kit.produce(t, "b");
         assertThat(failed, instanceOf(ProduceOutcome.Unknown.class));
         disk.heal();
-        assertThat(refusal(kit.produce(t, "c")), is(Fault.STORAGE_OFFLINE));
-        await(() -> refusalOf(kit.produce(u, "d")) == Fault.STORAGE_OFFLINE);
+        assertThat(rejection(kit.produce(t, "c")), is(Fault.STORAGE_OFFLINE));
+        await(() -> rejectionOf(kit.produce(u, "d")) == Fault.STORAGE_OFFLINE);
         assertThat(kit.events, hasItem("directory.offline"));
         assertThat(kit.broker.replicas().directories().getFirst().online(), is(false));
         kit.crash(1);
@@ -255,7 +255,7 @@ class BrokerTest {
         disk.cutFile(firstSegment(t), 100);
         removeCleanMark();
         try (BrokerKit kit = new BrokerKit(disk, images)) {
-            assertThat(refusal(kit.produce(t, "c")), is(Fault.STORAGE_OFFLINE));
+            assertThat(rejection(kit.produce(t, "c")), is(Fault.STORAGE_OFFLINE));
             assertThat(kit.produce(u, "d"), instanceOf(ProduceOutcome.Appended.class));
             assertThat(offlineReason(kit, t), containsString("damaged"));
         }
@@ -284,7 +284,7 @@ class BrokerTest {
         try (BrokerKit kit = new BrokerKit(disk, images)) {
             kit.produce(t, "a");
             images.put("t", id, 1, 1, 1, Map.of("max.message.bytes", "100", "message.timestamp.type", "LogAppendTime"));
-            assertThat(refusal(kit.produce(t, "x".repeat(200))), is(Fault.RECORD_TOO_LARGE));
+            assertThat(rejection(kit.produce(t, "x".repeat(200))), is(Fault.RECORD_TOO_LARGE));
             assertThat(appended(kit.produce(t, "b")).logAppendTimeMs(), is(kit.now()));
         }
     }
@@ -308,8 +308,8 @@ class BrokerTest {
             disk.fail(SimulatedDisk.Operation.READ, ".log");
             assertThat(
                     kit.fetchOne(new FetchService.FetchPosition(t, 0, 1 << 20), 0, 0),
-                    instanceOf(FetchService.FetchOutcome.Refused.class));
-            assertThat(refusal(kit.produce(t, "b")), is(Fault.STORAGE_OFFLINE));
+                    instanceOf(FetchService.FetchOutcome.Rejected.class));
+            assertThat(rejection(kit.produce(t, "b")), is(Fault.STORAGE_OFFLINE));
             disk.heal();
             await(() -> kit.produce(t, "c") instanceof ProduceOutcome.Appended);
             assertThat(kit.values(t, 0), contains("a", "c"));
@@ -355,13 +355,13 @@ class BrokerTest {
             assertThat(kit.broker.offsets().deleteRecords(t, 2).join(), equalTo(new Outcome.Ok<>(2L)));
             assertThat(kit.values(t, 2), contains("c"));
             assertThat(
-                    ((Outcome.Refused<Long>)
+                    ((Outcome.Rejected<Long>)
                                     kit.broker.offsets().deleteRecords(t, 4).join())
                             .fault(),
                     is(Fault.OFFSET_OUT_OF_RANGE));
             assertThat(kit.broker.offsets().deleteRecords(t, -1).join(), equalTo(new Outcome.Ok<>(3L)));
             assertThat(
-                    ((Outcome.Refused<Long>) kit.broker
+                    ((Outcome.Rejected<Long>) kit.broker
                                     .offsets()
                                     .deleteRecords(compacted, 0)
                                     .join())

@@ -33,11 +33,11 @@ class DamageServiceTest {
         disk.deleteIfExists(BrokerKit.ROOT.resolve("checkpoint"));
         disk.fail(SimulatedDisk.Operation.READ, ".log");
         try (BrokerKit kit = new BrokerKit(disk, images)) {
-            assertThat(kit.produce(partition, "b"), instanceOf(ProduceOutcome.Refused.class));
-            Outcome.Refused<Report> refused = (Outcome.Refused<Report>)
+            assertThat(kit.produce(partition, "b"), instanceOf(ProduceOutcome.Rejected.class));
+            Outcome.Rejected<Report> rejected = (Outcome.Rejected<Report>)
                     kit.broker.damage().ask(1, partition, action).join();
-            assertThat(refused.fault(), is(Fault.STORAGE_OFFLINE));
-            assertThat(refused.detail(), containsString("Cannot read"));
+            assertThat(rejected.fault(), is(Fault.STORAGE_OFFLINE));
+            assertThat(rejected.detail(), containsString("Cannot read"));
         }
     }
 }

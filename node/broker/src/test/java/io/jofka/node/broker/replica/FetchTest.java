@@ -68,9 +68,9 @@ class FetchTest {
 
     private static CompletableFuture<List<FetchOutcome>> later(
             BrokerKit kit, int minBytes, int waitMs, FetchPosition... positions) {
-        CompletableFuture<List<FetchOutcome>> answer = new CompletableFuture<>();
-        Thread.startVirtualThread(() -> answer.complete(fetch(kit, minBytes, waitMs, positions)));
-        return answer;
+        CompletableFuture<List<FetchOutcome>> response = new CompletableFuture<>();
+        Thread.startVirtualThread(() -> response.complete(fetch(kit, minBytes, waitMs, positions)));
+        return response;
     }
 
     private static List<String> values(FetchOutcome outcome) {
@@ -100,11 +100,11 @@ class FetchTest {
                 FetchPosition[] ends = partitions.stream()
                         .map(partition -> at(partition, partitions.indexOf(partition) < moving.partition() ? 1 : 0))
                         .toArray(FetchPosition[]::new);
-                CompletableFuture<List<FetchOutcome>> answer = later(kit, 1, LONG_MS, ends);
+                CompletableFuture<List<FetchOutcome>> response = later(kit, 1, LONG_MS, ends);
                 awaitWaits(kit, moving.partition() + 1);
                 kit.produce(moving, "to " + moving.partition());
                 List<FetchOutcome> outcomes =
-                        answer.orTimeout(20, TimeUnit.SECONDS).join();
+                        response.orTimeout(20, TimeUnit.SECONDS).join();
                 assertThat(outcomes, hasSize(3));
                 for (int i = 0; i < 3; i++) {
                     List<String> expected = i == moving.partition() ? List.of("to " + i) : List.of();
@@ -122,11 +122,12 @@ class FetchTest {
         TopicPartition two = new TopicPartition(id, 1);
         try (BrokerKit kit = kit(1)) {
             kit.produce(one, "x".repeat(600));
-            CompletableFuture<List<FetchOutcome>> answer = later(kit, 1_000, LONG_MS, at(one, 0), at(two, 0));
+            CompletableFuture<List<FetchOutcome>> response = later(kit, 1_000, LONG_MS, at(one, 0), at(two, 0));
             awaitWaits(kit, 1);
-            assertThat("600 are not enough", answer.isDone(), is(false));
+            assertThat("600 are not enough", response.isDone(), is(false));
             kit.produce(two, "y".repeat(600));
-            List<FetchOutcome> outcomes = answer.orTimeout(20, TimeUnit.SECONDS).join();
+            List<FetchOutcome> outcomes =
+                    response.orTimeout(20, TimeUnit.SECONDS).join();
             assertThat(values(outcomes.get(0)), contains("x".repeat(600)));
             assertThat(values(outcomes.get(1)), contains("y".repeat(600)));
         }
@@ -154,12 +155,13 @@ class FetchTest {
     void waitingFetchEndsWhenItsTopicIsDeleted() {
         TopicPartition t = new TopicPartition(images.create("t", 1, Map.of()), 0);
         try (BrokerKit kit = kit(1)) {
-            CompletableFuture<List<FetchOutcome>> answer = later(kit, 1, LONG_MS, at(t, 0));
+            CompletableFuture<List<FetchOutcome>> response = later(kit, 1, LONG_MS, at(t, 0));
             awaitWaits(kit, 1);
             images.remove("t");
-            FetchOutcome outcome = answer.orTimeout(20, TimeUnit.SECONDS).join().getFirst();
+            FetchOutcome outcome =
+                    response.orTimeout(20, TimeUnit.SECONDS).join().getFirst();
             assertThat(
-                    ((FetchOutcome.Refused) outcome).fault(), is(io.jofka.api.fault.Fault.UNKNOWN_TOPIC_OR_PARTITION));
+                    ((FetchOutcome.Rejected) outcome).fault(), is(io.jofka.api.fault.Fault.UNKNOWN_TOPIC_OR_PARTITION));
         }
     }
 
@@ -198,6 +200,6 @@ class FetchTest {
     }
 
     private static Fault fault(List<FetchOutcome> outcomes) {
-        return ((FetchOutcome.Refused) outcomes.getFirst()).fault();
+        return ((FetchOutcome.Rejected) outcomes.getFirst()).fault();
     }
 }

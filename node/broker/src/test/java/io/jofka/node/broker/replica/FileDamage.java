@@ -64,12 +64,12 @@ public final class FileDamage {
         return choices.get(world.random.nextInt(choices.size()));
     }
 
-    private static Path folder(int partition) {
+    private static Path directory(int partition) {
         return ROOT.resolve(ReplicaController.id(partition).toString());
     }
 
     private static Path file(int partition, Log.SegmentInfo segment) {
-        return folder(partition).resolve("%020d.log".formatted(segment.baseOffset()));
+        return directory(partition).resolve("%020d.log".formatted(segment.baseOffset()));
     }
 
     private void crash(ReplicaNode node) {
@@ -84,12 +84,12 @@ public final class FileDamage {
             crash(victim);
         }
         SimulatedDisk disk = victim.disk();
-        List<String> names = disk.exists(folder(partition)) ? disk.list(folder(partition)) : List.of();
+        List<String> names = disk.exists(directory(partition)) ? disk.list(directory(partition)) : List.of();
         List<String> others =
                 names.stream().filter(name -> !name.endsWith(".log")).toList();
         if (!others.isEmpty()) {
             String name = others.contains("aborted") && world.random.nextBoolean() ? "aborted" : any(others);
-            damage(disk, folder(partition).resolve(name), any(List.of(Kind.values())));
+            damage(disk, directory(partition).resolve(name), any(List.of(Kind.values())));
         }
     }
 
@@ -159,7 +159,7 @@ public final class FileDamage {
                 || victim.disk().size(file) < segment.sizeBytes()) {
             return;
         }
-        var _ = log.force();
+        var _ = log.flush();
         Objects.requireNonNull(victim.broker()).checkpoint();
         // a running node continues to write to a deleted file, and must not commit those records alone
         boolean crashes =
@@ -176,7 +176,7 @@ public final class FileDamage {
                 file,
                 !crashes || mayLoseEnd || !segment.active() ? any(List.of(Kind.values())) : Kind.FLIP);
         if (mayLoseEnd && (crashes || world.controller.hasTwoRequiredReplicas()) && world.random.nextInt(4) == 0) {
-            victim.disk().deleteTree(folder(partition));
+            victim.disk().deleteTree(directory(partition));
         }
     }
 

@@ -48,12 +48,12 @@ final class FlatCombinerModelTest {
 
         @Operation(nonParallelGroup = "first")
         public void first() {
-            combiner.submitAlways(new Command(0, ++submitted[0]));
+            combiner.submitUnbounded(new Command(0, ++submitted[0]));
         }
 
         @Operation(nonParallelGroup = "second")
         public void second() {
-            combiner.submitAlways(new Command(1, ++submitted[1]));
+            combiner.submitUnbounded(new Command(1, ++submitted[1]));
         }
 
         @Validate

@@ -93,9 +93,10 @@ final class FollowerFetchHandlerTest {
                     .setLastEpoch(-1)
                     .setOffset(Objects.requireNonNullElse(offsets.get(partition), 0L)));
         }
-        byte[] answer =
+        byte[] response =
                 calls.handler().handle(FOLLOWER, ask.build().toByteArray()).join();
-        List<ReplicaFetchResult> parts = ReplicaFetchResponse.parseFrom(answer).getPartsList();
+        List<ReplicaFetchResult> parts =
+                ReplicaFetchResponse.parseFrom(response).getPartsList();
         List<Integer> some = new ArrayList<>();
         for (int i = 0; i < partitions.length; i++) {
             if (!parts.get(i).getBatches().isEmpty()) {

@@ -58,23 +58,23 @@ final class FollowerForceTest {
         FollowerReplica replica = follow(Map.of("durability", "forced"));
         append(replica, "a", "b");
         CompletableFuture<Void> forces =
-                ReplicaFetch.with(2, followers).startForces(store).orElseThrow();
+                ReplicaFetch.with(2, followers).startFlushes(store).orElseThrow();
         forces.join();
-        assertThat(log(replica).forcedOffset(), is(2L));
-        assertThat(ReplicaFetch.with(2, followers).startForces(store).isPresent(), is(false));
+        assertThat(log(replica).flushedOffset(), is(2L));
+        assertThat(ReplicaFetch.with(2, followers).startFlushes(store).isPresent(), is(false));
     }
 
     @Test
     void pageCacheIsEnoughWhereTheTopicSaysSo() {
         append(follow(Map.of("durability", "replicated")), "a");
-        assertThat(ReplicaFetch.with(2, followers).startForces(store).isPresent(), is(false));
+        assertThat(ReplicaFetch.with(2, followers).startFlushes(store).isPresent(), is(false));
     }
 
     @Test
     void checkpointKeepsTheProducersOfWhatIsThere() {
         FollowerReplica replica = follow(Map.of("durability", "replicated"));
         append(replica, "a", "b");
-        replica.stored().checkpoint();
+        replica.followerLog().checkpoint();
         assertThat(log(replica).latestSnapshot().orElseThrow().offset(), is(2L));
         replica.diverged(replica.position().orElseThrow(), new EpochEnd(-1, 0), 0, false, false);
         assertThat(log(replica).latestSnapshot().isPresent(), is(false));
@@ -86,7 +86,7 @@ final class FollowerForceTest {
         append(replica, "a");
         kit.disk.fail(Operation.FORCE, "");
         followers.release(replica, () -> false, highWatermark -> {}).join();
-        Log again = store.open(P, replica.stored().settings().log());
+        Log again = store.open(P, replica.followerLog().settings().log());
         assertThat(again.logEndOffset(), is(1L));
         again.close();
     }
@@ -95,10 +95,10 @@ final class FollowerForceTest {
     void markerIsForcedEvenWhereThePageCacheIsEnough() {
         FollowerReplica replica = follow(Map.of("durability", "replicated"));
         replica.append(replica.position().orElseThrow(), Batches.transactional(7, (short) 0, 0, 1, List.of("a")), 0, 0);
-        assertThat(ReplicaFetch.with(2, followers).startForces(store).isPresent(), is(false));
+        assertThat(ReplicaFetch.with(2, followers).startFlushes(store).isPresent(), is(false));
         ControlRecord commit = new ControlRecord(ControlRecord.Outcome.COMMIT, 0);
         replica.append(replica.position().orElseThrow(), commit.toBatch(1, 0, 7, (short) 0, 1), 0, 0);
-        ReplicaFetch.with(2, followers).startForces(store).orElseThrow().join();
-        assertThat(log(replica).forcedOffset(), is(2L));
+        ReplicaFetch.with(2, followers).startFlushes(store).orElseThrow().join();
+        assertThat(log(replica).flushedOffset(), is(2L));
     }
 }

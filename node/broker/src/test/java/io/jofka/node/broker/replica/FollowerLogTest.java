@@ -89,6 +89,6 @@ final class FollowerLogTest {
         append(Batches.transactional(7, (short) 0, 0, 1, List.of("a", "b")));
         append(new ControlRecord(ControlRecord.Outcome.COMMIT, 0).toBatch(0, 1, 7, (short) 0, 1));
         follower.truncateTo(1);
-        assertThat(follower.isUnforced(), is(false));
+        assertThat(follower.needsFlush(), is(false));
     }
 }

@@ -13,7 +13,7 @@ import io.jofka.node.broker.ProduceOutcome;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.metadata.PartitionImage;
 import io.jofka.node.metadata.TopicSettings;
-import io.jofka.node.partition.AppendAnswer;
+import io.jofka.node.partition.AppendResponse;
 import io.jofka.node.sim.SimulatedClock;
 import io.jofka.node.storage.LogSlice;
 import java.util.ArrayList;
@@ -50,7 +50,7 @@ final class FollowerReplicasTest {
     private OrphanedAppend append() {
         return new OrphanedAppend(
                 new CompletableFuture<>(),
-                new AppendAnswer.Done(5, 7, 0, false),
+                new AppendResponse.Done(5, 7, 0, false),
                 clock.nanos() + TimeUnit.MINUTES.toNanos(10),
                 Runnable::run);
     }
@@ -97,13 +97,13 @@ final class FollowerReplicasTest {
         FollowerReplica replica = java.util.Objects.requireNonNull(followers.get(P));
         replica.append(replica.position().orElseThrow(), Batches.of(1_000, "a", "b"), 2, 0);
         List<FetchService.FetchOutcome> outcomes = Stream.of(0, 3)
-                .map(offset ->
-                        ReplicaReads.compared(new FetchService.FetchPosition(P, offset, 1_000), replica, 1_000, true))
+                .map(offset -> ReplicaReads.readLocalReplica(
+                        new FetchService.FetchPosition(P, offset, 1_000), replica, 1_000, true))
                 .toList();
         try (LogSlice slice = ((FetchService.FetchOutcome.Data) outcomes.getFirst()).slice()) {
             assertThat(Batches.values(slice.toBuffer()), contains("a", "b"));
         }
-        assertThat(((FetchService.FetchOutcome.Refused) outcomes.getLast()).fault(), is(Fault.OFFSET_OUT_OF_RANGE));
+        assertThat(((FetchService.FetchOutcome.Rejected) outcomes.getLast()).fault(), is(Fault.OFFSET_OUT_OF_RANGE));
         replica.close();
     }
 
@@ -113,10 +113,10 @@ final class FollowerReplicasTest {
         followers.follow(P, LED_BY_2, SETTINGS);
         opening.forEach(Runnable::run);
         FollowerReplica replica = java.util.Objects.requireNonNull(followers.get(P));
-        assertThat(replica.stored().producers(), empty());
+        assertThat(replica.followerLog().producers(), empty());
         replica.append(replica.position().orElseThrow(), Batches.producer(77, 3, 0, 1_000, "a", "b"), 0, 0);
         assertThat(
-                replica.stored().producers().stream()
+                replica.followerLog().producers().stream()
                         .map(one -> one.producerId() + " " + one.epoch() + " " + one.lastSequence())
                         .toList(),
                 contains("77 3 1"));

@@ -41,8 +41,8 @@ record ForgetfulLog(Log log) implements Log {
     }
 
     @Override
-    public long forcedOffset() {
-        return log.forcedOffset();
+    public long flushedOffset() {
+        return log.flushedOffset();
     }
 
     @Override
@@ -61,8 +61,8 @@ record ForgetfulLog(Log log) implements Log {
     }
 
     @Override
-    public long force() {
-        return log.force();
+    public long flush() {
+        return log.flush();
     }
 
     @Override

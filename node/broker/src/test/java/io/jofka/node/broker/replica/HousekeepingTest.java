@@ -203,8 +203,8 @@ class HousekeepingTest {
                             new BrokerMetrics(kit.registry))
                     .checkpoint();
             FollowerReplica sound = replicas.get(1 - faulty);
-            assertThat(Objects.requireNonNull(sound.log()).forcedOffset(), is(2L));
-            assertThat(sound.offline(), is(""));
+            assertThat(Objects.requireNonNull(sound.log()).flushedOffset(), is(2L));
+            assertThat(sound.offlineReason(), is(""));
             sound.close();
         }
     }

@@ -64,7 +64,7 @@ final class IdealController extends ReplicaController {
             commit(replay.image());
             world.nodes.values().forEach(this::sendImage);
         }
-        return decision.answer();
+        return decision.response();
     }
 
     private void sendImage(ReplicaNode node) {
@@ -134,7 +134,7 @@ final class IdealController extends ReplicaController {
     }
 
     @Override
-    void propose(ReplicaBroker from, IsrChange change, IsrChanges.Refusal refusal) {
+    void propose(ReplicaBroker from, IsrChange change, IsrChanges.Rejection rejection) {
         boolean[] answered = new boolean[1];
         ReplicaNode node = from.node();
         AlterIsr command = new AlterIsr(node.id, from.incarnation(), List.of(change));
@@ -147,9 +147,9 @@ final class IdealController extends ReplicaController {
                     ReplicaWorld.CONTROLLER,
                     node.id,
                     () -> from.schedule(0, () -> {
-                        if (!answered[0] && verdict instanceof Outcome.Refused<Integer> no) {
+                        if (!answered[0] && verdict instanceof Outcome.Rejected<Integer> no) {
                             world.mark(Mark.ISR_CHANGE_REJECTED);
-                            refusal.refused(true, no.detail());
+                            rejection.rejected(true, no.detail());
                         }
                         answered[0] = true;
                     }));
@@ -158,7 +158,7 @@ final class IdealController extends ReplicaController {
             if (!answered[0]) {
                 answered[0] = true;
                 world.mark(Mark.ISR_CHANGE_UNDECIDED);
-                refusal.refused(false, "no answer");
+                rejection.rejected(false, "no answer");
             }
         });
     }
@@ -190,7 +190,7 @@ final class IdealController extends ReplicaController {
     }
 
     private void balance() {
-        List<TopicPartition> missing = PreferredLeaders.missing(image(), partitions);
+        List<TopicPartition> missing = PreferredLeaders.findImbalanced(image(), partitions);
         if (!missing.isEmpty()) {
             world.mark(Mark.PREFERRED_LEADER_RESTORED);
             decide(new ElectLeaders(Election.PREFERRED, missing));

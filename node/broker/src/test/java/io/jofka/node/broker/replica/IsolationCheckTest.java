@@ -44,7 +44,7 @@ class IsolationCheckTest {
             assertThat(waits.get(60, TimeUnit.SECONDS), instanceOf(ProduceOutcome.Unknown.class));
             ProduceOutcome next =
                     kit.send(shared, Batches.of(kit.now(), "b"), Acks.ALL).get(60, TimeUnit.SECONDS);
-            assertThat(((ProduceOutcome.Refused) next).fault(), is(Fault.LEADER_NOT_AVAILABLE));
+            assertThat(((ProduceOutcome.Rejected) next).fault(), is(Fault.LEADER_NOT_AVAILABLE));
             assertThat(kit.produce(own, "c"), instanceOf(ProduceOutcome.Appended.class));
             assertThat(
                     kit.send(shared, Batches.of(kit.now(), "d"), Acks.LEADER).get(60, TimeUnit.SECONDS),
@@ -66,6 +66,6 @@ class IsolationCheckTest {
     }
 
     private static Fault fault(ProduceOutcome outcome) {
-        return ((ProduceOutcome.Refused) outcome).fault();
+        return ((ProduceOutcome.Rejected) outcome).fault();
     }
 }

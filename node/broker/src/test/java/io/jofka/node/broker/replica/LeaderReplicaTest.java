@@ -25,12 +25,12 @@ class LeaderReplicaTest {
         partition.disk.fail(Operation.WRITE, "");
         ByteBuffer batch = Batches.of(1, "a");
         // both are queued while the question is answered, and then executed together
-        CompletableFuture<CompletableFuture<?>[]> queued = leader.ask(owner -> new CompletableFuture<?>[] {
+        CompletableFuture<CompletableFuture<?>[]> queued = leader.query(owner -> new CompletableFuture<?>[] {
             leader.append(batch, List.of(BatchHeader.read(batch, 0)), LeaderEvent.Ack.ALL, Long.MAX_VALUE),
             leader.close(Fault.SHUTTING_DOWN, "The node stops.")
         });
-        CompletableFuture<?>[] answers = queued.join();
-        assertThat(answers[0].getNow(null), instanceOf(ProduceOutcome.Unknown.class));
-        assertThat("closed", answers[1].isDone(), is(true));
+        CompletableFuture<?>[] responses = queued.join();
+        assertThat(responses[0].getNow(null), instanceOf(ProduceOutcome.Unknown.class));
+        assertThat("closed", responses[1].isDone(), is(true));
     }
 }

@@ -39,7 +39,7 @@ final class LeaderReplicasTest {
             new LeaderOpener(1, TestFollowers.context(store, clock, bugs), (_, _) -> false),
             Runnable::run,
             TestFollowers.of(store, clock, Runnable::run, bugs),
-            (type, sentence, details) -> {},
+            (type, message, details) -> {},
             bugs::add);
 
     @AfterEach

@@ -6,7 +6,7 @@ import static org.hamcrest.Matchers.is;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.broker.ProduceOutcome;
 import io.jofka.node.metadata.PartitionImage;
-import io.jofka.node.partition.AppendAnswer;
+import io.jofka.node.partition.AppendResponse;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -22,7 +22,7 @@ class OrphanedAppendsTest {
     private CompletableFuture<ProduceOutcome> handedOver(long offset) {
         CompletableFuture<ProduceOutcome> future = new CompletableFuture<>();
         appends.add(List.of(new OrphanedAppend(
-                future, new AppendAnswer.Done(offset, offset + 2, -1, false), 30 * SECOND, Runnable::run)));
+                future, new AppendResponse.Done(offset, offset + 2, -1, false), 30 * SECOND, Runnable::run)));
         return future;
     }
 
@@ -35,21 +35,21 @@ class OrphanedAppendsTest {
         appends.committed(8, 0);
         assertThat(((ProduceOutcome.Appended) first.resultNow()).baseOffset(), is(5L));
         assertThat(second.isDone(), is(false));
-        assertThat(appends.someCut(), is(false));
+        assertThat(appends.hasTruncated(), is(false));
     }
 
     @Test
     void whatWasCutIsRefusedWhenNobodyHasIt() {
-        appends.cut(8, 0);
-        appends.agreed();
-        assertThat(((ProduceOutcome.Refused) second.resultNow()).fault(), is(Fault.NOT_LEADER));
+        appends.onTruncation(8, 0);
+        appends.rejectTruncated();
+        assertThat(((ProduceOutcome.Rejected) second.resultNow()).fault(), is(Fault.NOT_LEADER));
         assertThat(first.isDone(), is(false));
-        assertThat(appends.any(), is(true));
+        assertThat(appends.hasPending(), is(true));
     }
 
     @Test
     void whatWasCutWaitsLongerWhileAllReplicasFollow() {
-        appends.cut(8, 0);
+        appends.onTruncation(8, 0);
         appends.expire(4 * SECOND, true);
         assertThat(second.isDone(), is(false));
         appends.expire(6 * SECOND, true);
@@ -70,7 +70,7 @@ class OrphanedAppendsTest {
 
     @Test
     void whatWasCutIsUnknownWhenThatIsNotHeardInTime() {
-        appends.cut(8, 2 * SECOND);
+        appends.onTruncation(8, 2 * SECOND);
         appends.expire(3 * SECOND, false);
         assertThat(second.isDone(), is(false));
         appends.expire(3 * SECOND + 1, false);
@@ -84,6 +84,6 @@ class OrphanedAppendsTest {
         assertThat(first.isDone(), is(false));
         appends.expire(30 * SECOND, false);
         assertThat(unknown(first), is(Fault.OUTCOME_UNKNOWN));
-        assertThat(appends.any(), is(false));
+        assertThat(appends.hasPending(), is(false));
     }
 }

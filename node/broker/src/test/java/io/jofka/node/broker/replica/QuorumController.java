@@ -239,7 +239,7 @@ final class QuorumController extends ReplicaController implements SimulatedContr
     }
 
     @Override
-    void propose(ReplicaBroker from, IsrChange change, IsrChanges.Refusal refusal) {
+    void propose(ReplicaBroker from, IsrChange change, IsrChanges.Rejection rejection) {
         int changesBefore = changes;
         plane(from.node())
                 .isrChanges()
@@ -250,12 +250,12 @@ final class QuorumController extends ReplicaController implements SimulatedContr
                         change.isr(),
                         change.joining(),
                         (certain, why) -> from.schedule(0, () -> {
-                            refused(change, certain, why, changes > changesBefore);
-                            refusal.refused(certain, why);
+                            rejected(change, certain, why, changes > changesBefore);
+                            rejection.rejected(certain, why);
                         }));
     }
 
-    private void refused(IsrChange change, boolean certain, String why, boolean changed) {
+    private void rejected(IsrChange change, boolean certain, String why, boolean changed) {
         world.mark(certain ? Mark.ISR_CHANGE_REJECTED : Mark.ISR_CHANGE_UNDECIDED);
         if (changed) {
             world.mark(Mark.CONTROLLER_CHANGED_DURING_PROPOSAL);

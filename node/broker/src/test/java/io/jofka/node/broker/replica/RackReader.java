@@ -29,11 +29,13 @@ final class RackReader {
                 continue;
             }
             var _ = node.withHealthyDisk(() -> {
-                FetchOutcome outcome =
-                        broker.fetch().fetchNear(request, id -> id == node.id).getFirst();
+                FetchOutcome outcome = broker.fetch()
+                        .fetchRackAware(request, id -> id == node.id)
+                        .getFirst();
                 if (outcome instanceof FetchOutcome.Data data) {
                     checkRecords(world, partition, isolation, data, check);
-                } else if (!(outcome instanceof FetchOutcome.Refused refused) || refused.fault() != Fault.NOT_LEADER) {
+                } else if (!(outcome instanceof FetchOutcome.Rejected rejected)
+                        || rejected.fault() != Fault.NOT_LEADER) {
                     throw new AssertionError("follower " + node.id + " answered " + outcome);
                 }
                 return outcome;

@@ -59,13 +59,13 @@ final class RemoteFetchTest {
     /** Every read shares one load; nothing else is ever answered. */
     private static final class Store implements RemoteReads {
         final CompletableFuture<LogSlice> load = new CompletableFuture<>();
-        final Set<String> folders = ConcurrentHashMap.newKeySet();
+        final Set<String> directories = ConcurrentHashMap.newKeySet();
         final AtomicInteger readsUntilLoaded = new AtomicInteger(Integer.MAX_VALUE);
 
         @Override
         public CompletableFuture<RemoteReads.Batches> read(
                 RemoteLog log, long offset, int maxBytes, boolean atLeastOne) {
-            folders.add(log.folder());
+            directories.add(log.directory());
             if (readsUntilLoaded.decrementAndGet() == 0) {
                 var _ = load.completeAsync(() -> REMOTE);
             }
@@ -107,7 +107,7 @@ final class RemoteFetchTest {
 
     @BeforeEach
     void upload() {
-        kit.broker.tiering(store, _ -> new CompletableFuture<>());
+        kit.broker.setRemoteStorage(store, _ -> new CompletableFuture<>());
         for (int partition = 0; partition < 3; partition++) {
             kit.produce(new TopicPartition(topic, partition), "first");
             kit.produce(new TopicPartition(topic, partition), "second");
@@ -156,8 +156,8 @@ final class RemoteFetchTest {
                 .map(outcome -> switch (outcome) {
                     case FetchOutcome.Data data ->
                         String.join(" ", Batches.values(data.slice().toBuffer()));
-                    case FetchOutcome.Refused refused ->
-                        refused.isLoading() ? "loading" : refused.fault().name();
+                    case FetchOutcome.Rejected rejected ->
+                        rejected.isLoading() ? "loading" : rejected.fault().name();
                     case FetchOutcome.Diverged _ -> "diverged";
                 })
                 .toList();
@@ -169,7 +169,7 @@ final class RemoteFetchTest {
     @ValueSource(ints = {1, 2})
     void allRemotePartitionsOfAFetchLoadAtOnceAndOutliveItsTimeout(int id) {
         assertThat(shown(node(id).fetch().fetch(request(20, 0, 1))), contains("loading", "loading"));
-        assertThat(store.folders.size(), is(2));
+        assertThat(store.directories.size(), is(2));
         assertThat(store.load.complete(REMOTE), is(true));
         assertThat(shown(node(id).fetch().fetch(request(0, 0, 1))), contains("remote", "remote"));
     }

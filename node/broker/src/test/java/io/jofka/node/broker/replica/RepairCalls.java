@@ -20,10 +20,10 @@ final class RepairCalls implements Network {
     /** Starts the periodic work of a broker's repair thread. */
     static void repairAndScrub(ReplicaBroker broker, Repairs repairs, Supplier<Stream<MaintainedLog>> logs) {
         Scrubber scrubber = new Scrubber(broker);
-        scrubber.every(1_000);
+        scrubber.setInterval(1_000);
         broker.every(100 * ReplicaWorld.MS, () -> {
             scrubber.findDeletedFiles(logs.get());
-            repairs.look(logs.get());
+            repairs.repairDamaged(logs.get());
             scrubber.step(logs.get(), 1 << 20);
         });
     }
@@ -33,7 +33,7 @@ final class RepairCalls implements Network {
         ReplicaNode other = Objects.requireNonNull(world.nodes.get(node));
         ReplicaBroker broker = other.broker();
         if (broker == null || other.isPaused() || !world.reach(self, node)) {
-            return CompletableFuture.failedFuture(new Unanswered("no response"));
+            return CompletableFuture.failedFuture(new NoResponse("no response"));
         }
         try {
             return broker.copies().served.handler().handle(self, request);

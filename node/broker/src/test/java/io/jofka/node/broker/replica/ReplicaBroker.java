@@ -114,7 +114,7 @@ final class ReplicaBroker implements MetadataImages, Clock, IsrProposals {
         copies = new RepairCalls(world, node.id);
         repairs = new Repairs(new ReplicaCopies(node.id, store, this, copies), this);
         LeaderOpener opener = new LeaderOpener(node.id, context, repairs);
-        context.admitting((partition, producer) -> world.admissions.admit(this, partition, producer));
+        context.setTransactionAdmission((partition, producer) -> world.admissions.admit(this, partition, producer));
         followers = new FollowerReplicas(store, opener, this::opener, (t, s, d) -> {}, ReplicaBroker::bug);
         followers.onMoreToFetch(this::fetchSoonFrom);
         leaders = new LeaderReplicas(store, opener, this::opener, followers, (t, s, d) -> {}, ReplicaBroker::bug);
@@ -233,8 +233,8 @@ final class ReplicaBroker implements MetadataImages, Clock, IsrProposals {
         every(700 * MS, housekeeper::checkpoint);
         every(900 * MS, housekeeper::retention);
         every(800 * MS, housekeeper::compaction);
-        every(100 * MS, failed::look);
-        every(100 * MS, new FullDiskHandover(node.id, store, partitions, this, context)::look);
+        every(100 * MS, failed::check);
+        every(100 * MS, new FullDiskHandover(node.id, store, partitions, this, context)::check);
         world.feature.ifPresent(feature -> feature.started(this, context, leaders, housekeeper));
         if (world.hasDamage) {
             RepairCalls.repairAndScrub(this, repairs, () -> MaintainedLog.all(leaders, followers));
@@ -243,7 +243,9 @@ final class ReplicaBroker implements MetadataImages, Clock, IsrProposals {
 
     boolean isOpen(int partition) {
         FollowerReplica follower = followers.get(ReplicaController.id(partition));
-        return follower == null ? leader(partition) != null : follower.stored().writable() != null;
+        return follower == null
+                ? leader(partition) != null
+                : follower.followerLog().writable() != null;
     }
 
     RepairCalls copies() {
@@ -339,7 +341,7 @@ final class ReplicaBroker implements MetadataImages, Clock, IsrProposals {
             int partitionEpoch,
             List<Integer> isr,
             Map<Integer, UUID> joining,
-            IsrChanges.Refusal refusal) {
+            IsrChanges.Rejection rejection) {
         if (!isr.contains(node.id)) {
             if (world.controller.hasUnnoticedLoss()) {
                 // a second fault: this may be the only replica with the records of the lost one
@@ -350,13 +352,13 @@ final class ReplicaBroker implements MetadataImages, Clock, IsrProposals {
         world.controller.propose(
                 this,
                 new IsrChange(partition.topicId(), partition.partition(), leaderEpoch, partitionEpoch, isr, joining),
-                refusal);
+                rejection);
     }
 
     /** Sends one request at a time, like the production thread, and fewer while the leader has no new records. */
     private void fetchFrom(int leader) {
         ReplicaFetch round = ReplicaFetch.with(leader, followers);
-        Optional<CompletableFuture<Void>> unforced = round.startForces(store);
+        Optional<CompletableFuture<Void>> unforced = round.startFlushes(store);
         if (unforced.isPresent()) {
             var _ = unforced.get().thenRun(() -> fetchFrom(leader));
             return;
@@ -373,17 +375,17 @@ final class ReplicaBroker implements MetadataImages, Clock, IsrProposals {
             }
         };
         byte[] request = world.planted == Planted.IN_SYNC_BEFORE_CAUGHT_UP
-                ? new AlteredFetches(world).claimCaughtUp(round.request(incarnation, 0, store.hasRoom()), leader)
-                : new AlteredFetches(world).withSmallLimits(round.request(incarnation, 0, store.hasRoom()));
+                ? new AlteredFetches(world).claimCaughtUp(round.request(incarnation, 0, store.hasFreeSpace()), leader)
+                : new AlteredFetches(world).withSmallLimits(round.request(incarnation, 0, store.hasFreeSpace()));
         world.send(node.id, leader, () -> {
             ReplicaBroker target =
                     Objects.requireNonNull(world.nodes.get(leader)).broker();
             if (target != null) {
-                byte[] answer =
+                byte[] response =
                         target.replicas.handler().handle(node.id, request).join();
                 world.send(leader, node.id, () -> {
                     if (node.broker() == this) {
-                        take(round, request, answer, next);
+                        take(round, request, response, next);
                     }
                 });
             }
@@ -391,11 +393,11 @@ final class ReplicaBroker implements MetadataImages, Clock, IsrProposals {
         schedule(120 * MS, () -> next.accept(SHORT_MS));
     }
 
-    private void take(ReplicaFetch round, byte[] request, byte[] answer, IntConsumer next) {
+    private void take(ReplicaFetch round, byte[] request, byte[] response, IntConsumer next) {
         try {
             boolean noRecords = true;
             List<ReplicaFetchResult> parts =
-                    ReplicaFetchResponse.parseFrom(answer).getPartsList();
+                    ReplicaFetchResponse.parseFrom(response).getPartsList();
             checkNoPartitionStarves(request, parts);
             for (ReplicaFetchResult part : parts) {
                 noRecords &= part.getOutcomeCase() == ReplicaFetchResult.OutcomeCase.BATCHES
@@ -410,7 +412,7 @@ final class ReplicaBroker implements MetadataImages, Clock, IsrProposals {
                 }
             }
             int pauseMs = noRecords ? LONG_MS : SHORT_MS;
-            var _ = round.take(answer, store).forced().thenRun(() -> next.accept(pauseMs));
+            var _ = round.applyResponse(response, store).flushed().thenRun(() -> next.accept(pauseMs));
         } catch (InvalidProtocolBufferException e) {
             throw new AssertionError(e);
         }

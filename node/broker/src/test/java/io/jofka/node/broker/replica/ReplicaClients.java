@@ -96,7 +96,7 @@ public final class ReplicaClients {
                 ReplicaStore.records(slice.toBuffer())
                         .forEach((at, value) -> world.checks.observed(partition, at, value));
             }
-        } else if (outcome instanceof FetchOutcome.Refused rejection
+        } else if (outcome instanceof FetchOutcome.Rejected rejection
                 && rejection.fault() == Fault.OFFSET_OUT_OF_RANGE) {
             world.checks.outOfRange(partition, from);
         }
@@ -202,8 +202,8 @@ public final class ReplicaClients {
                     world.mark(Mark.ORPHANED_APPEND_ACKNOWLEDGED);
                 }
             }
-            if (outcome instanceof ProduceOutcome.Refused rejection && attempt == tries) {
-                refused(rejection, id);
+            if (outcome instanceof ProduceOutcome.Rejected rejection && attempt == tries) {
+                rejected(rejection, id);
             }
             world.send(id, ADDRESS + number, () -> received(attempt, outcome));
         }
@@ -214,7 +214,7 @@ public final class ReplicaClients {
             }
             tries++;
             boolean retry = !(outcome instanceof ProduceOutcome.Appended)
-                    && (idempotent || outcome instanceof ProduceOutcome.Refused);
+                    && (idempotent || outcome instanceof ProduceOutcome.Rejected);
             if (!retry) {
                 sequence += count;
                 count = 1 + world.random.nextInt(3);
@@ -227,7 +227,7 @@ public final class ReplicaClients {
         }
 
         /** A stale leader may reject anything, because it may lack the producer's last batches. */
-        private void refused(ProduceOutcome.Refused rejection, int by) {
+        private void rejected(ProduceOutcome.Rejected rejection, int by) {
             if (rejection.detail().equals(OrphanedAppend.GONE)) {
                 world.mark(Mark.ORPHANED_APPEND_LOST);
             } else if (rejection.fault() == Fault.NOT_LEADER) {

@@ -136,7 +136,7 @@ public abstract class ReplicaController {
     /** Called when a node begins a clean shutdown. */
     abstract void shuttingDown(ReplicaNode node);
 
-    abstract void propose(ReplicaBroker from, IsrChange change, IsrChanges.Refusal refusal);
+    abstract void propose(ReplicaBroker from, IsrChange change, IsrChanges.Rejection rejection);
 
     /** Whether the image of a node may be outdated. */
     abstract MetadataImages.ControllerContact contact(ReplicaNode node);

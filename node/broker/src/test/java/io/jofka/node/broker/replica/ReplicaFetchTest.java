@@ -62,17 +62,17 @@ final class ReplicaFetchTest {
         ReplicaFetch round = ReplicaFetch.with(LEADER, followers);
         List<ReplicaPosition> requested = ReplicaFetchRequest.parseFrom(round.request(new UUID(1, 1), 0, true))
                 .getPositionsList();
-        ReplicaFetchResponse.Builder answer = ReplicaFetchResponse.newBuilder();
+        ReplicaFetchResponse.Builder response = ReplicaFetchResponse.newBuilder();
         for (ReplicaPosition position : requested) {
             java.nio.ByteBuffer batch = Batches.of(1, "v");
             io.jofka.api.batch.BatchFields.setBaseOffset(batch, 0, position.getOffset());
-            answer.addParts(ReplicaFetchResult.newBuilder()
+            response.addParts(ReplicaFetchResult.newBuilder()
                     .setBatches(
                             withRecords.contains(position.getPartition())
                                     ? ByteString.copyFrom(batch)
                                     : ByteString.EMPTY));
         }
-        round.take(answer.build().toByteArray(), store).forced().join();
+        round.applyResponse(response.build().toByteArray(), store).flushed().join();
         return requested.stream().map(ReplicaPosition::getPartition).toList();
     }
 
@@ -89,7 +89,7 @@ final class ReplicaFetchTest {
     void anInternalErrorInOnePartitionDoesNotAffectOthers() throws Exception {
         Objects.requireNonNull(replica(0).log()).close();
         round(List.of(0, 1, 2));
-        assertThat(replica(0).offline().isEmpty(), is(false));
+        assertThat(replica(0).offlineReason().isEmpty(), is(false));
         assertThat(bugs, contains(instanceOf(IllegalStateException.class)));
         for (int other : new int[] {1, 2}) {
             assertThat(Objects.requireNonNull(replica(other).log()).logEndOffset(), is(1L));

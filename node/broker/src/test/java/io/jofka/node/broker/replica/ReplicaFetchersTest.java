@@ -54,11 +54,11 @@ final class ReplicaFetchersTest {
         @Override
         public CompletableFuture<byte[]> call(int node, Call call, byte[] request, int timeoutMs) {
             return CompletableFuture.supplyAsync(
-                    () -> answer(request), CompletableFuture.delayedExecutor(5, TimeUnit.MILLISECONDS));
+                    () -> response(request), CompletableFuture.delayedExecutor(5, TimeUnit.MILLISECONDS));
         }
 
-        private byte[] answer(byte[] request) {
-            ReplicaFetchResponse.Builder answer = ReplicaFetchResponse.newBuilder();
+        private byte[] response(byte[] request) {
+            ReplicaFetchResponse.Builder response = ReplicaFetchResponse.newBuilder();
             try {
                 ReplicaFetchRequest parsed = ReplicaFetchRequest.parseFrom(request);
                 waits.add(parsed.getMaxWaitMs());
@@ -67,13 +67,13 @@ final class ReplicaFetchersTest {
                 for (ReplicaPosition position : positions) {
                     boolean hasRecords =
                             position.getPartition() == partitionWithRecords && position.getOffset() < records;
-                    answer.addParts(ReplicaFetchResult.newBuilder()
+                    response.addParts(ReplicaFetchResult.newBuilder()
                             .setBatches(hasRecords ? batchAt(position.getOffset()) : ByteString.EMPTY));
                 }
             } catch (InvalidProtocolBufferException e) {
                 bugs.add(e);
             }
-            return answer.build().toByteArray();
+            return response.build().toByteArray();
         }
 
         @Override

@@ -93,9 +93,10 @@ final class ReplicaReadsTest {
                     metrics);
             var request = new FetchRequest(
                     List.of(new FetchPosition(P, offset, 1_000)), 1, 1_000, waitMs, Isolation.READ_COMMITTED);
-            FetchOutcome outcome = reads.fetchNear(request, node -> node == 2).getFirst();
-            if (outcome instanceof FetchOutcome.Refused refused) {
-                return refused.readReplica() < 0 ? refused.fault().name() : "go to " + refused.readReplica();
+            FetchOutcome outcome =
+                    reads.fetchRackAware(request, node -> node == 2).getFirst();
+            if (outcome instanceof FetchOutcome.Rejected rejected) {
+                return rejected.readReplica() < 0 ? rejected.fault().name() : "go to " + rejected.readReplica();
             }
             try (LogSlice slice = ((FetchOutcome.Data) outcome).slice()) {
                 return String.join("", Batches.values(slice.toBuffer()));
@@ -138,8 +139,12 @@ final class ReplicaReadsTest {
 
     private void round(int waitMs) throws InvalidProtocolBufferException {
         ReplicaFetch fetch = ReplicaFetch.with(1, two.followers);
-        fetch.take(calls.handler().handle(2, fetch.request(ID, waitMs, true)).join(), two.store)
-                .forced()
+        fetch.applyResponse(
+                        calls.handler()
+                                .handle(2, fetch.request(ID, waitMs, true))
+                                .join(),
+                        two.store)
+                .flushed()
                 .join();
     }
 

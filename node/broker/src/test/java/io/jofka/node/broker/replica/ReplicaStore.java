@@ -28,8 +28,8 @@ record ReplicaStore(LogStore inner, FlushQueue forces, UnaryOperator<Log> logs) 
     }
 
     @Override
-    public CompletableFuture<Long> forceSoon(Log log) {
-        return forces.forceSoon(log);
+    public CompletableFuture<Long> flushSoon(Log log) {
+        return forces.flushSoon(log);
     }
 
     @Override
@@ -68,8 +68,8 @@ record ReplicaStore(LogStore inner, FlushQueue forces, UnaryOperator<Log> logs) 
     }
 
     @Override
-    public boolean hasRoom() {
-        return inner.hasRoom();
+    public boolean hasFreeSpace() {
+        return inner.hasFreeSpace();
     }
 
     @Override

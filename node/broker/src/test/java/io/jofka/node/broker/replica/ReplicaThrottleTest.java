@@ -24,7 +24,7 @@ final class ReplicaThrottleTest {
         while (clock.nanos() < end) {
             if (throttle.available(clock.nanos()) > 0) {
                 int piece = 1 + random.nextInt(FETCH);
-                throttle.took(piece, clock.nanos());
+                throttle.consume(piece, clock.nanos());
                 bytes += piece;
             }
             long wait = throttle.waitMs(clock.nanos());
@@ -38,8 +38,8 @@ final class ReplicaThrottleTest {
         for (int seed = 0; seed < 200; seed++) {
             Random random = new Random(seed);
             long rate = 10_000L << random.nextInt(12);
-            throttle.limit(ReplicaThrottle.UNLIMITED, clock.nanos());
-            throttle.limit(rate, clock.nanos());
+            throttle.setRate(ReplicaThrottle.UNLIMITED, clock.nanos());
+            throttle.setRate(rate, clock.nanos());
             long began = clock.nanos();
             long bytes = fetchFor(300_000, random);
             double seconds = (clock.nanos() - began) / 1e9;
@@ -50,9 +50,9 @@ final class ReplicaThrottleTest {
 
     @Test
     void aDebtIsPaidBackBeforeTheNextFetch() {
-        throttle.limit(1_000, clock.nanos());
+        throttle.setRate(1_000, clock.nanos());
         assertThat(throttle.available(clock.nanos()), is(1_000L));
-        throttle.took(6_000, clock.nanos());
+        throttle.consume(6_000, clock.nanos());
         assertThat(throttle.available(clock.nanos()), is(0L));
         clock.advanceMs(4_999);
         assertThat(throttle.available(clock.nanos()), is(0L));
@@ -64,23 +64,23 @@ final class ReplicaThrottleTest {
 
     @Test
     void unusedRateDoesNotAccumulate() {
-        throttle.limit(1_000, clock.nanos());
+        throttle.setRate(1_000, clock.nanos());
         clock.advanceMs(3_600_000);
         assertThat(throttle.available(clock.nanos()), is(1_000L));
     }
 
     @Test
     void aNewRateAppliesImmediatelyAndNoneRemovesTheLimit() {
-        throttle.limit(1_000_000, clock.nanos());
-        throttle.limit(10, clock.nanos());
+        throttle.setRate(1_000_000, clock.nanos());
+        throttle.setRate(10, clock.nanos());
         assertThat("nothing is left from the old rate", throttle.available(clock.nanos()), is(10L));
-        throttle.took(1_000, clock.nanos());
-        throttle.limit(1_000_000, clock.nanos());
+        throttle.consume(1_000, clock.nanos());
+        throttle.setRate(1_000_000, clock.nanos());
         assertThat("the debt stays", throttle.available(clock.nanos()), is(0L));
         clock.advanceMs(10);
         assertThat(throttle.available(clock.nanos()), is(greaterThan(0L)));
-        throttle.limit(ReplicaThrottle.UNLIMITED, clock.nanos());
-        throttle.took(FETCH, clock.nanos());
+        throttle.setRate(ReplicaThrottle.UNLIMITED, clock.nanos());
+        throttle.consume(FETCH, clock.nanos());
         assertThat(throttle.available(clock.nanos()), is(ReplicaThrottle.UNLIMITED));
         assertThat(throttle.waitMs(clock.nanos()), is(0L));
     }

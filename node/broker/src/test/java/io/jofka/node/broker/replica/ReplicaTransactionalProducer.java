@@ -6,7 +6,7 @@ import io.jofka.node.broker.ProduceService;
 import io.jofka.node.broker.ProduceService.Acks;
 import io.jofka.node.broker.ProduceService.ProduceOptions;
 import io.jofka.node.broker.TransactionAdmission;
-import io.jofka.node.broker.TransactionAdmission.Answer;
+import io.jofka.node.broker.TransactionAdmission.Response;
 import io.jofka.node.broker.TransactionMarkers.Marker;
 import io.jofka.node.broker.replica.ReplicaWorld.Mark;
 import io.jofka.node.metadata.PartitionImage;
@@ -73,15 +73,15 @@ final class ReplicaTransactionalProducer {
 
     // ---------------------------------------------------------------- the coordinator
 
-    Answer admit(int partition, TransactionAdmission.Producer producer) {
+    Response admit(int partition, TransactionAdmission.Producer producer) {
         if (producer.epoch() != epoch) {
-            return new Answer.Refused(Fault.FENCED_PRODUCER, "the epoch is " + epoch);
+            return new Response.Rejected(Fault.FENCED_PRODUCER, "the epoch is " + epoch);
         }
         if (!open || (!producer.adds() && !partitions.contains(partition))) {
-            return new Answer.Refused(Fault.INVALID_TXN_STATE, "not in the open transaction");
+            return new Response.Rejected(Fault.INVALID_TXN_STATE, "not in the open transaction");
         }
         partitions.add(partition);
-        return new Answer.Admitted(number);
+        return new Response.Admitted(number);
     }
 
     private void decide(boolean commit, boolean abandoned) {

@@ -10,7 +10,7 @@ import io.jofka.node.broker.FetchService.FetchPosition;
 import io.jofka.node.broker.FetchService.FetchRequest;
 import io.jofka.node.broker.FetchService.Isolation;
 import io.jofka.node.broker.TransactionAdmission;
-import io.jofka.node.broker.TransactionAdmission.Answer;
+import io.jofka.node.broker.TransactionAdmission.Response;
 import io.jofka.node.broker.replica.ReplicaWorld.Mark;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.metadata.PartitionImage;
@@ -82,19 +82,19 @@ public final class ReplicaTransactions {
     }
 
     /** Asks the coordinator on behalf of a broker, which gives up after a while. */
-    private CompletableFuture<Answer> admit(
+    private CompletableFuture<Response> admit(
             ReplicaBroker broker, TopicPartition partition, TransactionAdmission.Producer producer) {
-        CompletableFuture<Answer> answer = new CompletableFuture<>();
+        CompletableFuture<Response> response = new CompletableFuture<>();
         int node = broker.node().id;
         world.send(node, ADDRESS, () -> {
-            Answer decided =
+            Response decided =
                     Objects.requireNonNull(producers.get(producer.producerId())).admit(partition.partition(), producer);
-            world.send(ADDRESS, node, () -> broker.schedule(0, () -> answer.complete(decided)));
+            world.send(ADDRESS, node, () -> broker.schedule(0, () -> response.complete(decided)));
         });
         broker.schedule(
                 300 * MS,
-                () -> answer.complete(new Answer.Refused(Fault.COORDINATOR_NOT_AVAILABLE, "no answer in time")));
-        return answer;
+                () -> response.complete(new Response.Rejected(Fault.COORDINATOR_NOT_AVAILABLE, "no answer in time")));
+        return response;
     }
 
     /** Compares what readers got, and what each replica would show, with the decisions of the coordinator. */

@@ -1,8 +1,8 @@
 package io.jofka.node.broker.replica;
 
 import io.jofka.api.fault.Fault;
-import io.jofka.node.broker.TransactionAdmission.Answer;
 import io.jofka.node.broker.TransactionAdmission.Producer;
+import io.jofka.node.broker.TransactionAdmission.Response;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.storage.Log;
 import java.util.EnumMap;
@@ -100,7 +100,7 @@ public final class ReplicaWorld {
     /** Asks the coordinators of transactions for a broker. */
     @FunctionalInterface
     interface Admissions {
-        CompletableFuture<Answer> admit(ReplicaBroker broker, TopicPartition partition, Producer producer);
+        CompletableFuture<Response> admit(ReplicaBroker broker, TopicPartition partition, Producer producer);
     }
 
     private record Event(long at, long order, int node, Runnable run) {}
@@ -121,8 +121,8 @@ public final class ReplicaWorld {
     /** Maximum bytes that followers request from a partition; a batch may be larger. */
     final int fetchBytes;
 
-    Admissions admissions = (_, _, _) ->
-            CompletableFuture.completedFuture(new Answer.Refused(Fault.COORDINATOR_NOT_AVAILABLE, "no transactions"));
+    Admissions admissions = (_, _, _) -> CompletableFuture.completedFuture(
+            new Response.Rejected(Fault.COORDINATOR_NOT_AVAILABLE, "no transactions"));
 
     boolean hasTransactions;
 
@@ -277,8 +277,8 @@ public final class ReplicaWorld {
         });
     }
 
-    void published(String type, String sentence, Map<String, Object> details) {
-        if (type.equals("leader.resigned") && sentence.contains("disk is full")) {
+    void published(String type, String message, Map<String, Object> details) {
+        if (type.equals("leader.resigned") && message.contains("disk is full")) {
             mark(Mark.HANDED_OVER_FROM_FULL_DISK);
         }
     }

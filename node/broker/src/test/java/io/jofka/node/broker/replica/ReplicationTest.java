@@ -66,7 +66,7 @@ final class ReplicationTest {
                             images,
                             BrokerConfig.defaults(),
                             net.of(node),
-                            (partition, leaderEpoch, partitionEpoch, isr, joining, refusal) -> proposed.add(isr)));
+                            (partition, leaderEpoch, partitionEpoch, isr, joining, rejection) -> proposed.add(isr)));
         }
     }
 
@@ -151,7 +151,8 @@ final class ReplicationTest {
         assign(1, 1, NODES);
         awaitLeads(1);
         kit(1).broker
-                .admitting((_, _) -> CompletableFuture.completedFuture(new TransactionAdmission.Answer.Admitted(1)));
+                .setTransactionAdmission(
+                        (_, _) -> CompletableFuture.completedFuture(new TransactionAdmission.Response.Admitted(1)));
         ProduceService.ProduceOptions options = new ProduceService.ProduceOptions(
                 Acks.ALL, 10_000, false, Optional.of(new ProduceService.Transaction("id", true)));
         kit(1).broker.produce().produce(P, transactional(kit(1).now()), options).join();
@@ -194,7 +195,7 @@ final class ReplicationTest {
         await(
                 "node 2 leads and waits for node 3",
                 () -> find(2, new OffsetService.Query.Earliest()) instanceof Outcome.Ok);
-        assertThat(((Outcome.Refused<Log.TimestampedOffset>) find(2, latest)).fault(), is(Fault.LEADER_NOT_AVAILABLE));
+        assertThat(((Outcome.Rejected<Log.TimestampedOffset>) find(2, latest)).fault(), is(Fault.LEADER_NOT_AVAILABLE));
         net.heal();
         await("node 3 has the records, too", () -> find(2, latest) instanceof Outcome.Ok);
         assertThat(((Outcome.Ok<Log.TimestampedOffset>) find(2, latest)).value().offset(), is(2L));
@@ -218,7 +219,7 @@ final class ReplicationTest {
         produce(2, "c");
         assertThat(kit(2).values(P, 0), contains("probe", "a", "b", "probe", "c"));
         await("the former leader follows", () -> end(1) == 5);
-        assertThat(((ProduceOutcome.Refused) produce(1, "x")).fault(), is(Fault.NOT_LEADER));
+        assertThat(((ProduceOutcome.Rejected) produce(1, "x")).fault(), is(Fault.NOT_LEADER));
         assign(3, 3, NODES);
         awaitLeads(3);
         assertThat(kit(3).values(P, 0), contains("probe", "a", "b", "probe", "c", "probe"));
@@ -267,7 +268,7 @@ final class ReplicationTest {
         net.heal();
         assertThat(
                 "it is truncated here, and no in-sync replica has it",
-                ((ProduceOutcome.Refused) lost.get(20, TimeUnit.SECONDS)).detail(),
+                ((ProduceOutcome.Rejected) lost.get(20, TimeUnit.SECONDS)).detail(),
                 is(OrphanedAppend.GONE));
         kit(1).timers.resume();
         await("the former leader follows", () -> end(1) == 4);

@@ -41,8 +41,8 @@ final class RoomTest {
 
     private static boolean isFull(CompletableFuture<ProduceOutcome> outcome) {
         return outcome.isDone()
-                && outcome.resultNow() instanceof ProduceOutcome.Refused refused
-                && refused.fault() == Fault.OVERLOADED;
+                && outcome.resultNow() instanceof ProduceOutcome.Rejected rejected
+                && rejected.fault() == Fault.OVERLOADED;
     }
 
     @Test
@@ -61,14 +61,14 @@ final class RoomTest {
                         var _ = kit.send(partition, Batches.of(kit.now(), "another"), Acks.LEADER);
                     });
                 }
-                room = kit.broker.produce().room(partition);
+                room = kit.broker.produce().whenQueueDrained(partition);
                 assertThat(room.isDone(), is(false));
-                assertThat(kit.broker.produce().room(partition), is(sameInstance(room)));
+                assertThat(kit.broker.produce().whenQueueDrained(partition), is(sameInstance(room)));
             }
             room.get(20, TimeUnit.SECONDS);
             CompletableFuture<ProduceOutcome> late = kit.send(partition, Batches.of(kit.now(), "late"), Acks.ALL);
             while (isFull(late)) {
-                kit.broker.produce().room(partition).get(20, TimeUnit.SECONDS);
+                kit.broker.produce().whenQueueDrained(partition).get(20, TimeUnit.SECONDS);
                 late = kit.send(partition, Batches.of(kit.now(), "late"), Acks.ALL);
             }
             assertThat(late.get(20, TimeUnit.SECONDS), is(instanceOf(ProduceOutcome.Appended.class)));

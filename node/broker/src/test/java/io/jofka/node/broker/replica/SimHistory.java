@@ -33,7 +33,7 @@ final class SimHistory {
     /** All values that a reader has ever seen, by offset. */
     private final TreeMap<Long, String> shown = new TreeMap<>();
 
-    private final Set<String> refused = new HashSet<>();
+    private final Set<String> rejected = new HashSet<>();
     private final Map<String, Boolean> transactions = new HashMap<>();
     private long highestStart;
     private long highWatermark;
@@ -58,13 +58,13 @@ final class SimHistory {
         }
     }
 
-    void refused(List<String> values) {
-        refused.addAll(values);
+    void rejected(List<String> values) {
+        rejected.addAll(values);
     }
 
     /** Called when values are retried: an earlier rejection no longer counts. */
     void sentAgain(List<String> values) {
-        refused.removeAll(values);
+        rejected.removeAll(values);
     }
 
     void deleting(long beforeOffset) {
@@ -126,7 +126,7 @@ final class SimHistory {
         Set<String> unique = new HashSet<>();
         for (String value : stored.values()) {
             check(unique.add(value), "A9 %s is in the log twice", value);
-            check(!refused.contains(value), "A11 %s was rejected but is in the log", value);
+            check(!rejected.contains(value), "A11 %s was rejected but is in the log", value);
         }
         shown.putAll(stored);
         verifyCommitted(log, offsets, stored);

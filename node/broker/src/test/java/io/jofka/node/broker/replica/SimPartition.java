@@ -153,7 +153,7 @@ final class SimPartition implements LeaderReplica.Context {
             Waiting next = forces.removeFirst();
             long offset;
             try {
-                offset = next.log().force();
+                offset = next.log().flush();
             } catch (StorageFailure e) {
                 next.future().completeExceptionally(e);
                 return;
@@ -191,9 +191,9 @@ final class SimPartition implements LeaderReplica.Context {
         long upTo = leader().offsets().highWatermark();
         long before = upTo == 0 ? 0 : random.nextLong(upTo + 1);
         history.deleting(before);
-        CompletableFuture<Outcome<Long>> answer = leader().deleteRecords(before);
-        SimHistory.check(answer.isDone(), "delete-records did not answer");
-        if (answer.resultNow() instanceof Outcome.Ok<Long> ok) {
+        CompletableFuture<Outcome<Long>> response = leader().deleteRecords(before);
+        SimHistory.check(response.isDone(), "delete-records did not answer");
+        if (response.resultNow() instanceof Outcome.Ok<Long> ok) {
             SimHistory.check(
                     leader().offsets().logStartOffset() == ok.value() && ok.value() >= before, "wrong start %s", ok);
         }
@@ -287,7 +287,7 @@ final class SimPartition implements LeaderReplica.Context {
     }
 
     @Override
-    public boolean isDoubtful() {
+    public boolean mayBeStaleLeader() {
         return false;
     }
 
@@ -295,16 +295,16 @@ final class SimPartition implements LeaderReplica.Context {
     public TransactionAdmission transactions() {
         // producers of this simulation use the number of their transaction as its id
         return (partition, producer) -> CompletableFuture.completedFuture(
-                new TransactionAdmission.Answer.Admitted(Long.parseLong(producer.transactionalId())));
+                new TransactionAdmission.Response.Admitted(Long.parseLong(producer.transactionalId())));
     }
 
     @Override
     public IsrProposals isrProposals() {
-        return (partition, leaderEpoch, partitionEpoch, isr, joining, refusal) -> {};
+        return (partition, leaderEpoch, partitionEpoch, isr, joining, rejection) -> {};
     }
 
     @Override
-    public FlushQueue forces() {
+    public FlushQueue flushQueue() {
         return asked -> {
             CompletableFuture<Long> future = new CompletableFuture<>();
             forces.add(new Waiting(asked, future));
@@ -313,10 +313,10 @@ final class SimPartition implements LeaderReplica.Context {
     }
 
     @Override
-    public void waiting(LeaderReplica waits, boolean waiting) {}
+    public void setWaiting(LeaderReplica waits, boolean waiting) {}
 
     @Override
-    public String full(TopicPartition partition, StorageFailure failure) {
+    public String reportDiskFull(TopicPartition partition, StorageFailure failure) {
         return "full";
     }
 
@@ -326,7 +326,7 @@ final class SimPartition implements LeaderReplica.Context {
     }
 
     @Override
-    public void bug(TopicPartition partition, Throwable bug) {
+    public void reportBug(TopicPartition partition, Throwable bug) {
         throw new AssertionError("a bug in the leader", bug);
     }
 

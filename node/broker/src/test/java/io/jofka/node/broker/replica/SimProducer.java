@@ -174,7 +174,7 @@ final class SimProducer {
                 switch (future.resultNow()) {
                     case ProduceOutcome.Appended a -> appended(sent, a);
                     case ProduceOutcome.Unknown u -> {}
-                    case ProduceOutcome.Refused r -> refused(sent, r);
+                    case ProduceOutcome.Rejected r -> rejected(sent, r);
                 }
             }
         }
@@ -195,16 +195,16 @@ final class SimProducer {
         }
     }
 
-    private void refused(Sent sent, ProduceOutcome.Refused refused) {
+    private void rejected(Sent sent, ProduceOutcome.Rejected rejected) {
         if (!idempotent) {
-            history.refused(sent.values);
+            history.rejected(sent.values);
             unresolved.remove(sent);
             return;
         }
-        boolean forgotten = refused.fault() == Fault.SEQUENCE_GAP || refused.fault() == Fault.DUPLICATE_SEQUENCE;
+        boolean forgotten = rejected.fault() == Fault.SEQUENCE_GAP || rejected.fault() == Fault.DUPLICATE_SEQUENCE;
         Sent first = unresolved.peek();
         if (forgotten && first == sent) {
-            SimHistory.check(mayLose || history.mayHaveDeleted(), "a producer that behaved correctly got %s", refused);
+            SimHistory.check(mayLose || history.mayHaveDeleted(), "a producer that behaved correctly got %s", rejected);
             resetWanted = true;
         }
     }

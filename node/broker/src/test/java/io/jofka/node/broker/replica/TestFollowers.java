@@ -19,7 +19,7 @@ final class TestFollowers {
                 store,
                 new LeaderOpener(1, context(store, clock, bugs), (_, _) -> false),
                 openers,
-                (type, sentence, details) -> {},
+                (type, message, details) -> {},
                 bugs::add);
     }
 
@@ -33,7 +33,7 @@ final class TestFollowers {
                         new TestImages(),
                         new EffectiveConfigs(1, Map.of()),
                         () -> CompletableFuture.failedFuture(new IllegalStateException("no producer ids")),
-                        (partition, leaderEpoch, partitionEpoch, isr, joining, refusal) -> {}),
+                        (partition, leaderEpoch, partitionEpoch, isr, joining, rejection) -> {}),
                 Runnable::run,
                 bugs::add,
                 (fault, detail) -> bugs.add(new AssertionError(detail)));

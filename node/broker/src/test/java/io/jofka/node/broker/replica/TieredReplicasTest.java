@@ -134,14 +134,14 @@ final class TieredReplicasTest {
         Broker broker = brokers.kit(1).broker;
         assertThat(
                 broker.offsets().deleteRecords(P, 2).join(),
-                is(Outcome.<Long>refused(Fault.REMOTE_UNAVAILABLE, MissingStore.WHY)));
+                is(Outcome.<Long>rejected(Fault.REMOTE_UNAVAILABLE, MissingStore.WHY)));
         CompletableFuture<List<Outcome<Long>>> commit = new CompletableFuture<>();
-        broker.tiering(new MissingStore(), commits -> {
+        broker.setRemoteStorage(new MissingStore(), commits -> {
             assertThat(commits.getFirst().log().logStart(), is(2L));
             return commit;
         });
         assertThat(
-                ((Outcome.Refused<Long>) broker.offsets().deleteRecords(P, 5).join()).fault(),
+                ((Outcome.Rejected<Long>) broker.offsets().deleteRecords(P, 5).join()).fault(),
                 is(Fault.OFFSET_OUT_OF_RANGE));
         CompletableFuture<Outcome<Long>> deletion = broker.offsets().deleteRecords(P, 2);
         assertThat(deletion.isDone(), is(false));
@@ -173,10 +173,10 @@ final class TieredReplicasTest {
     /** Stops a node and leaves its disk as after a power cut before the first checkpoint. */
     private SimulatedDisk withoutSnapshots(int node) {
         SimulatedDisk disk = brokers.stop(node);
-        Path folder = BrokerKit.ROOT.resolve(P.toString());
-        disk.list(folder).stream()
+        Path directory = BrokerKit.ROOT.resolve(P.toString());
+        disk.list(directory).stream()
                 .filter(name -> name.endsWith(".snapshot"))
-                .forEach(name -> disk.cutFile(folder.resolve(name), 0));
+                .forEach(name -> disk.cutFile(directory.resolve(name), 0));
         disk.cutFile(BrokerKit.ROOT.resolve("checkpoint"), 0);
         return disk;
     }
@@ -201,7 +201,8 @@ final class TieredReplicasTest {
     void newReplicaHidesTheLocalPartOfATransactionThatWasAbortedAcrossTheRemoteEnd() {
         brokers.elect(1);
         Broker first = brokers.kit(1).broker;
-        first.admitting((_, _) -> CompletableFuture.completedFuture(new TransactionAdmission.Answer.Admitted(1)));
+        first.setTransactionAdmission(
+                (_, _) -> CompletableFuture.completedFuture(new TransactionAdmission.Response.Admitted(1)));
         var options = new ProduceService.ProduceOptions(
                 ProduceService.Acks.ALL, 10_000, false, Optional.of(new ProduceService.Transaction("id", true)));
         for (int i = 0; i < 2; i++) {
@@ -275,7 +276,7 @@ final class TieredReplicasTest {
         brokers.start(1, disk);
         assertThat(brokers.firstSegment(1), is(2L));
         Broker broker = brokers.kit(1).broker;
-        broker.tiering(
+        broker.setRemoteStorage(
                 new SlowProducers(CompletableFuture.completedFuture(Optional.empty())), _ -> new CompletableFuture<>());
         await("the failed load is repeated", () -> {
             broker.housekeeper().localRetention();
@@ -339,16 +340,16 @@ final class TieredReplicasTest {
                 .broker
                 .leaders()
                 .getFirst()
-                .ask(owner -> BaseSnapshots.at(1, owner.machine().producers()))
+                .query(owner -> BaseSnapshots.at(1, owner.machine().producers()))
                 .join();
         brokers.point(ALL, 0, 1, 0);
         brokers.start(2, new SimulatedDisk());
         SlowProducers store = new SlowProducers(new CompletableFuture<>());
-        brokers.kit(2).broker.tiering(store, _ -> new CompletableFuture<>());
+        brokers.kit(2).broker.setRemoteStorage(store, _ -> new CompletableFuture<>());
         brokers.elect(2);
         brokers.write("a");
         assertThat(
-                ((ProduceOutcome.Refused) brokers.kit(2).produce(P, Batches.producer(7, 0, 0, 1, "v"))).fault(),
+                ((ProduceOutcome.Rejected) brokers.kit(2).produce(P, Batches.producer(7, 0, 0, 1, "v"))).fault(),
                 is(Fault.LEADER_NOT_AVAILABLE));
         store.loaded().complete(Optional.of(uploaded));
         await(

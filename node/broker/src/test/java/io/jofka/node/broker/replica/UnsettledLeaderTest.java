@@ -108,11 +108,11 @@ final class UnsettledLeaderTest {
     }
 
     private static Fault fault(FetchOutcome outcome) {
-        return ((FetchOutcome.Refused) outcome).fault();
+        return ((FetchOutcome.Rejected) outcome).fault();
     }
 
     private static Fault fault(Outcome<?> result) {
-        return ((Outcome.Refused<?>) result).fault();
+        return ((Outcome.Rejected<?>) result).fault();
     }
 
     private static List<String> values(FetchOutcome outcome) {
@@ -190,7 +190,7 @@ final class UnsettledLeaderTest {
         lead(0);
         PartitionLeadership leadership = kit.broker.leadership(P).join().orElseThrow();
         CompletableFuture<Long> settled = waiting(() -> {
-            leadership.awaitSettled();
+            leadership.awaitKnownHighWatermark();
             return leadership.offsets().highWatermark();
         });
         removeFollower();

@@ -18,6 +18,6 @@ public final class NodeWatch {
     }
 
     public List<FenceNode> due(ClusterImage image, long nowNanos) {
-        return liveness.due(image, nowNanos);
+        return liveness.dueFenceChanges(image, nowNanos);
     }
 }

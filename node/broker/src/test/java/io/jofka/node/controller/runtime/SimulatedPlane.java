@@ -33,7 +33,7 @@ public final class SimulatedPlane {
     /** The delays after which a controller that accepts stale epochs is told a proposal again. */
     private static final List<Integer> STALE_MS = List.of(50, 100, 200, 300, 400, 600, 800);
     /** A connection that is silent for so long is given up. */
-    private static final int MOST_MS = 250;
+    private static final int MAX_MS = 250;
 
     /** Runs something after some nanoseconds, unless this life of the node is over by then. */
     public interface Life {
@@ -72,7 +72,7 @@ public final class SimulatedPlane {
                 new MetadataOutputs(
                         images,
                         new SimulatedSnapshots(log, snapshotBytes),
-                        new MetadataEvents((type, sentence, details) -> {})),
+                        new MetadataEvents((type, message, details) -> {})),
                 clock,
                 (what, cause) -> {
                     throw new AssertionError(what, cause);
@@ -89,7 +89,7 @@ public final class SimulatedPlane {
                 clock,
                 new HeartbeatConfig(HEARTBEAT_MS, SESSION_MS, BALANCE_MS),
                 () -> pulse);
-        images.watchContact(heartbeats::contact);
+        images.setContactSupplier(heartbeats::contact);
         decommissioning = new Decommissioning(self, loop, images, clock);
     }
 
@@ -100,7 +100,7 @@ public final class SimulatedPlane {
      */
     public void start(NodeImage node, Consumer<MetadataImage> registered, Runnable skips) {
         log.start(new Told(skips));
-        heartbeats.wakeBy(() -> life.after(MS / 20, this::tick));
+        heartbeats.setWakeUp(() -> life.after(MS / 20, this::tick));
         tick();
         turnAgain();
         var _ = loop.firstLeader()
@@ -133,7 +133,7 @@ public final class SimulatedPlane {
     public <A> void order(MetadataCommand<A> command, Consumer<A> done) {
         var _ = submitter.submit(command, false, 2_000).thenAccept(reply -> {
             if (reply instanceof ControllerReply.Done<A> answered) {
-                done.accept(answered.answer());
+                done.accept(answered.response());
             }
         });
         wake();
@@ -190,7 +190,7 @@ public final class SimulatedPlane {
 
     private void turn() {
         try {
-            loop.turn(0);
+            loop.runOnce(0);
         } catch (InterruptedException e) {
             throw new AssertionError("there is nobody to interrupt", e);
         }
@@ -240,13 +240,13 @@ public final class SimulatedPlane {
 
         @Override
         public CompletableFuture<byte[]> call(int node, Call call, byte[] request, int timeoutMs) {
-            return net.call(node, call, request, Math.min(timeoutMs, MOST_MS));
+            return net.call(node, call, request, Math.min(timeoutMs, MAX_MS));
         }
 
         @Override
         public void serve(Call call, Handler handler) {
             net.serve(call, (from, request) -> {
-                CompletableFuture<byte[]> answer = handler.handle(from, request);
+                CompletableFuture<byte[]> response = handler.handle(from, request);
                 if (acceptsStaleEpochs && call.equals(Call.COMMAND)) {
                     for (int delayMs : STALE_MS) {
                         later(delayMs, () -> {
@@ -255,7 +255,7 @@ public final class SimulatedPlane {
                     }
                 }
                 wake();
-                return answer;
+                return response;
             });
         }
     }

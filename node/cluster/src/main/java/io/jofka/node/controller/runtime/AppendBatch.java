@@ -12,7 +12,7 @@ final class AppendBatch {
 
     private static final int HEADER = 61;
     /** Maximum size of a record's lengths, attributes and offset; short records need less. */
-    private static final int MOST_FRAMING = 14;
+    private static final int MAX_FRAMING = 14;
 
     private static final int SHORT = 64;
     private static final int SHORT_FRAMING = 10;
@@ -27,7 +27,7 @@ final class AppendBatch {
     static long bytes(List<byte[]> records) {
         long sum = 0;
         for (byte[] one : records) {
-            sum += one.length + (one.length < SHORT ? SHORT_FRAMING : MOST_FRAMING);
+            sum += one.length + (one.length < SHORT ? SHORT_FRAMING : MAX_FRAMING);
         }
         return sum;
     }

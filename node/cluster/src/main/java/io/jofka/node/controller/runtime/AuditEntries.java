@@ -105,8 +105,8 @@ final class AuditEntries {
         return new Item("deleteAcls", some, acls.size() > MAX_ACLS ? "and " + (acls.size() - MAX_ACLS) + " more" : "");
     }
 
-    private static <T> List<Item> each(List<T> items, java.util.function.Function<T, Item> words) {
-        return items.stream().map(words).toList();
+    private static <T> List<Item> each(List<T> items, java.util.function.Function<T, Item> toItem) {
+        return items.stream().map(toItem).toList();
     }
 
     private static String configs(Map<String, String> configs) {

@@ -3,7 +3,7 @@ package io.jofka.node.controller.runtime;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.controller.ChangeAuthor;
 import io.jofka.node.controller.ClientChange;
-import io.jofka.node.controller.QuorumAdmin.Handled;
+import io.jofka.node.controller.QuorumAdmin.ChangeResult;
 import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.ControllerReply;
 import io.jofka.node.metadata.MetadataCommand;
@@ -40,7 +40,7 @@ final class ClientChanges {
     }
 
     /** Makes another change, and reports it when it is complete if the calling thread has an author. */
-    CompletableFuture<Handled> change(AuditEntries.Item item, Supplier<CompletableFuture<Handled>> change) {
+    CompletableFuture<ChangeResult> change(AuditEntries.Item item, Supplier<CompletableFuture<ChangeResult>> change) {
         ChangeAuthor author = ChangeAuthor.current().orElse(null);
         return author == null
                 ? change.get()
@@ -51,9 +51,9 @@ final class ClientChanges {
                                 item.resource(),
                                 item.details(),
                                 switch (handled) {
-                                    case Handled.Done _ -> ClientChange.OK;
-                                    case Handled.Refused refused ->
-                                        refused.fault().name();
+                                    case ChangeResult.Done _ -> ClientChange.OK;
+                                    case ChangeResult.Rejected rejected ->
+                                        rejected.fault().name();
                                     case null -> "INTERNAL";
                                 })));
     }
@@ -63,11 +63,13 @@ final class ClientChanges {
             case ControllerReply.Failed<?> failed -> failed.fault().name();
             case ControllerReply.Done<?>(long _, List<?> results) ->
                 item < results.size() ? result(results.get(item)) : ClientChange.OK;
-            case ControllerReply.Done<?>(long _, Object answer) -> result(answer);
+            case ControllerReply.Done<?>(long _, Object response) -> result(response);
         };
     }
 
-    private static String result(Object answer) {
-        return answer instanceof Outcome.Refused<?> refused ? refused.fault().name() : ClientChange.OK;
+    private static String result(Object response) {
+        return response instanceof Outcome.Rejected<?> rejected
+                ? rejected.fault().name()
+                : ClientChange.OK;
     }
 }

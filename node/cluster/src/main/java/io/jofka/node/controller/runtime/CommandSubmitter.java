@@ -6,12 +6,12 @@ import io.jofka.node.common.Clock;
 import io.jofka.node.common.LeaderCall;
 import io.jofka.node.common.Network;
 import io.jofka.node.common.SafeRetries;
-import io.jofka.node.common.SafeRetries.Proof;
+import io.jofka.node.common.SafeRetries.AttemptResult;
 import io.jofka.node.common.Scheduler;
 import io.jofka.node.metadata.ControllerReply;
 import io.jofka.node.metadata.MetadataCommand;
 import io.jofka.node.metadata.UnreadableMetadata;
-import io.jofka.node.metadata.codec.CommandAnswerCodec;
+import io.jofka.node.metadata.codec.CommandResponseCodec;
 import io.jofka.node.metadata.codec.Submission;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -24,14 +24,14 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CommandSubmitter {
     private static final int GRACE_MS = 500;
-    private static final int PAUSE_MS = 25;
+    private static final int RETRY_BACKOFF_MS = 25;
     /** A controller that takes longer than this to respond has probably been replaced. */
     private static final int ATTEMPT_MS = 5_000;
 
     private static final int CHECK_MS = 50;
 
     private final int self;
-    private final boolean alone;
+    private final boolean singleNode;
     private final ControllerLoop loop;
     private final LocalMetadataImages images;
     private final Network net;
@@ -39,23 +39,23 @@ public final class CommandSubmitter {
     private final Scheduler scheduler;
     private final ClientChanges clientChanges = new ClientChanges();
 
-    /** @param alone whether this node is the only one in the cluster */
+    /** @param singleNode whether this node is the only one in the cluster */
     CommandSubmitter(
             int self,
-            boolean alone,
+            boolean singleNode,
             ControllerLoop loop,
             LocalMetadataImages images,
             Network net,
             Clock clock,
             Scheduler scheduler) {
         this.self = self;
-        this.alone = alone;
+        this.singleNode = singleNode;
         this.loop = loop;
         this.images = images;
         this.net = net;
         this.clock = clock;
         this.scheduler = scheduler;
-        net.serve(Network.Call.COMMAND, (from, bytes) -> answer(bytes));
+        net.serve(Network.Call.COMMAND, (from, bytes) -> handleRequest(bytes));
     }
 
     /** The future fails only because of a bug. */
@@ -72,24 +72,25 @@ public final class CommandSubmitter {
 
     private <A> CompletableFuture<ControllerReply<A>> send(
             MetadataCommand<A> command, boolean validateOnly, long timeoutMs) {
-        if (alone) {
+        if (singleNode) {
             return loop.call(command, validateOnly, timeoutMs);
         }
         long deadlineNanos = clock.nanos() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
-        Submitted<A> submitted = new Submitted<>(command, validateOnly, deadlineNanos);
+        SubmittedCommand<A> submitted = new SubmittedCommand<>(command, validateOnly, deadlineNanos);
         LeaderCall<ControllerReply<A>> call = new LeaderCall<>(
                 submitted::attempt,
-                new SafeRetries<>(CommandSubmitter::proof, isRepeatable(command), CommandSubmitter::unknown),
+                new SafeRetries<>(CommandSubmitter::classifyAttempt, isIdempotent(command), CommandSubmitter::unknown),
                 submitted);
         return loop.leader() == self ? call.start() : call.startOn(task -> scheduler.run(0, task));
     }
 
-    private static Proof proof(ControllerReply<?> reply) {
+    private static AttemptResult classifyAttempt(ControllerReply<?> reply) {
         return switch (reply) {
-            case ControllerReply.Done<?> _ -> Proof.EXECUTED;
-            case ControllerReply.Failed<?> failed when failed.fault() == Fault.NOT_CONTROLLER -> Proof.TRANSIENT;
-            case ControllerReply.Failed<?> failed when failed.fault() == Fault.OUTCOME_UNKNOWN -> Proof.UNKNOWN;
-            case ControllerReply.Failed<?> _ -> Proof.REJECTED;
+            case ControllerReply.Done<?> _ -> AttemptResult.EXECUTED;
+            case ControllerReply.Failed<?> failed
+            when failed.fault() == Fault.NOT_CONTROLLER -> AttemptResult.TRANSIENT;
+            case ControllerReply.Failed<?> failed when failed.fault() == Fault.OUTCOME_UNKNOWN -> AttemptResult.UNKNOWN;
+            case ControllerReply.Failed<?> _ -> AttemptResult.REJECTED;
         };
     }
 
@@ -100,7 +101,7 @@ public final class CommandSubmitter {
     }
 
     /** Whether the command can safely be executed twice. */
-    private static boolean isRepeatable(MetadataCommand<?> command) {
+    private static boolean isIdempotent(MetadataCommand<?> command) {
         return switch (command) {
             case MetadataCommand.RegisterNode _,
                     MetadataCommand.FenceNode _,
@@ -131,12 +132,12 @@ public final class CommandSubmitter {
         };
     }
 
-    private final class Submitted<A> implements LeaderCall.Pacing<ControllerReply<A>> {
+    private final class SubmittedCommand<A> implements LeaderCall.Pacing<ControllerReply<A>> {
         private final MetadataCommand<A> command;
         private final boolean validateOnly;
         private final long deadlineNanos;
 
-        Submitted(MetadataCommand<A> command, boolean validateOnly, long deadlineNanos) {
+        SubmittedCommand(MetadataCommand<A> command, boolean validateOnly, long deadlineNanos) {
             this.command = command;
             this.validateOnly = validateOnly;
             this.deadlineNanos = deadlineNanos;
@@ -153,7 +154,7 @@ public final class CommandSubmitter {
 
         @Override
         public void pause(ControllerReply<A> last, Runnable retry) {
-            scheduler.run(Math.min(leftMs(), PAUSE_MS), retry);
+            scheduler.run(Math.min(leftMs(), RETRY_BACKOFF_MS), retry);
         }
 
         CompletableFuture<ControllerReply<A>> attempt() {
@@ -171,11 +172,11 @@ public final class CommandSubmitter {
 
     /** One attempt of a command at another node. */
     private final class RemoteAttempt<A> {
-        private final Submitted<A> submitted;
+        private final SubmittedCommand<A> submitted;
         private final int leader;
         private final CompletableFuture<ControllerReply<A>> reply = new CompletableFuture<>();
 
-        RemoteAttempt(Submitted<A> submitted, int leader) {
+        RemoteAttempt(SubmittedCommand<A> submitted, int leader) {
             this.submitted = submitted;
             this.leader = leader;
         }
@@ -197,7 +198,7 @@ public final class CommandSubmitter {
                     .copy();
             watch(response);
             var _ = response.handle((bytes, failure) -> {
-                run(0, () -> answered(bytes, failure));
+                run(0, () -> onResponse(bytes, failure));
                 return true;
             });
             return reply;
@@ -213,21 +214,21 @@ public final class CommandSubmitter {
                     watch(response);
                 } else {
                     run(
-                            LeaderCall.REPLACED_MS,
-                            () -> response.completeExceptionally(new Network.Unanswered("no longer leads")));
+                            LeaderCall.OLD_LEADER_WAIT_MS,
+                            () -> response.completeExceptionally(new Network.NoResponse("no longer leads")));
                 }
             });
         }
 
-        private void answered(byte @Nullable [] bytes, @Nullable Throwable failure) {
+        private void onResponse(byte @Nullable [] bytes, @Nullable Throwable failure) {
             if (bytes == null) {
                 CallFailure why = CallFailure.of("The controller, node " + leader + ",", failure);
-                fail(why.nothingDone() ? Fault.NOT_CONTROLLER : Fault.OUTCOME_UNKNOWN, why.detail());
+                fail(why.notExecuted() ? Fault.NOT_CONTROLLER : Fault.OUTCOME_UNKNOWN, why.detail());
                 return;
             }
             try {
-                switch (CommandAnswerCodec.parse(submitted.command, bytes)) {
-                    case ControllerReply.Done<A>(long index, A answer) -> applied(index, answer);
+                switch (CommandResponseCodec.parse(submitted.command, bytes)) {
+                    case ControllerReply.Done<A>(long index, A answer) -> awaitApplied(index, answer);
                     case ControllerReply.Failed<A>(Fault fault, String detail) -> fail(fault, detail);
                 }
             } catch (UnreadableMetadata e) {
@@ -240,8 +241,8 @@ public final class CommandSubmitter {
         }
 
         /** Waits until the change is visible on this node. */
-        private void applied(long index, A answer) {
-            CompletableFuture<Void> here = images.reached(index);
+        private void awaitApplied(long index, A answer) {
+            CompletableFuture<Void> here = images.whenApplied(index);
             checkDeadline(here);
             var _ = here.thenRun(() -> run(0, () -> {
                 if (images.current().index() >= index) {
@@ -261,7 +262,7 @@ public final class CommandSubmitter {
         }
     }
 
-    private CompletableFuture<byte[]> answer(byte[] bytes) {
+    private CompletableFuture<byte[]> handleRequest(byte[] bytes) {
         Submission submission;
         try {
             submission = Submission.parse(bytes);
@@ -270,13 +271,13 @@ public final class CommandSubmitter {
         }
         if (loop.leader() != self) {
             return CompletableFuture.completedFuture(
-                    CommandAnswerCodec.failed(Fault.NOT_CONTROLLER, "Node " + self + " is not the controller"));
+                    CommandResponseCodec.failed(Fault.NOT_CONTROLLER, "Node " + self + " is not the controller"));
         }
         return loop.call(submission.command(), submission.validateOnly(), Math.clamp(submission.timeoutMs(), 1, 60_000))
                 .thenApply(reply -> switch (reply) {
-                    case ControllerReply.Done<?>(long index, Object answer) -> CommandAnswerCodec.done(index, answer);
+                    case ControllerReply.Done<?>(long index, Object answer) -> CommandResponseCodec.done(index, answer);
                     case ControllerReply.Failed<?>(Fault fault, String detail) ->
-                        CommandAnswerCodec.failed(fault, detail);
+                        CommandResponseCodec.failed(fault, detail);
                 });
     }
 }

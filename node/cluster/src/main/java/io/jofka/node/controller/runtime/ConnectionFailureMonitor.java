@@ -6,20 +6,20 @@ import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Forwards calls and reports nodes that refuse connections. Thread-safe. */
-record ConnectionFailureMonitor(Network inner, IntConsumer refused) implements Network {
-    static boolean isRefused(@Nullable Throwable failure) {
-        return failure instanceof Refused || (failure != null && failure.getCause() instanceof Refused);
+record ConnectionFailureMonitor(Network inner, IntConsumer rejected) implements Network {
+    static boolean isRejected(@Nullable Throwable failure) {
+        return failure instanceof PortClosed || (failure != null && failure.getCause() instanceof PortClosed);
     }
 
     @Override
     public CompletableFuture<byte[]> call(int node, Call call, byte[] request, int timeoutMs) {
-        CompletableFuture<byte[]> answer = inner.call(node, call, request, timeoutMs);
-        var _ = answer.whenComplete((_, failure) -> {
-            if (isRefused(failure)) {
-                refused.accept(node);
+        CompletableFuture<byte[]> response = inner.call(node, call, request, timeoutMs);
+        var _ = response.whenComplete((_, failure) -> {
+            if (isRejected(failure)) {
+                rejected.accept(node);
             }
         });
-        return answer;
+        return response;
     }
 
     @Override

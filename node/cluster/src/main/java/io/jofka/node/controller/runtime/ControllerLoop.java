@@ -39,13 +39,13 @@ import java.util.concurrent.atomic.AtomicInteger;
  */
 final class ControllerLoop implements MetadataLog.Listener {
     /** Maximum number of queued engine events before the engine has to wait. */
-    private static final int QUEUE = 1 << 16;
+    private static final int QUEUE_CAPACITY = 1 << 16;
 
     /** Target size of one append, well below the engine's limit of 8 MiB; a single command is never split. */
     private static final int BATCH_BYTES = 1 << 20;
 
     private static final long TICK_MS = 500;
-    private static final String ENDED = "The node is shutting down";
+    private static final String SHUTDOWN_MESSAGE = "The node is shutting down";
 
     private final int nodeId;
     private final int maxWaiting;
@@ -57,7 +57,7 @@ final class ControllerLoop implements MetadataLog.Listener {
     private final MetadataHistory history = new MetadataHistory();
     private final Clock clock;
     private final FatalFaultListener faults;
-    private final BlockingQueue<LoopEvent> queue = new LinkedBlockingQueue<>(QUEUE);
+    private final BlockingQueue<LoopEvent> queue = new LinkedBlockingQueue<>(QUEUE_CAPACITY);
     private final AtomicInteger waitingCount = new AtomicInteger();
     private final CompletableFuture<Integer> firstLeader = new CompletableFuture<>();
     private final Thread thread;
@@ -133,7 +133,7 @@ final class ControllerLoop implements MetadataLog.Listener {
             return call.reply();
         }
         if (ended) {
-            call.fail(Fault.SHUTTING_DOWN, ENDED);
+            call.fail(Fault.SHUTTING_DOWN, SHUTDOWN_MESSAGE);
         }
         return call.reply();
     }
@@ -142,7 +142,7 @@ final class ControllerLoop implements MetadataLog.Listener {
         CompletableFuture<Long> done = new CompletableFuture<>();
         put(new LoopEvent.TakeSnapshot(done));
         if (ended) {
-            done.completeExceptionally(new IllegalStateException(ENDED));
+            done.completeExceptionally(new IllegalStateException(SHUTDOWN_MESSAGE));
         }
         return done;
     }
@@ -198,7 +198,7 @@ final class ControllerLoop implements MetadataLog.Listener {
     private void run() {
         try {
             while (!stopped) {
-                turn(TICK_MS);
+                runOnce(TICK_MS);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -214,7 +214,7 @@ final class ControllerLoop implements MetadataLog.Listener {
      * Handles queued events, then decides commands and takes a snapshot if possible. Simulations call this instead of
      * running the loop's thread.
      */
-    void turn(long waitMs) throws InterruptedException {
+    void runOnce(long waitMs) throws InterruptedException {
         LoopEvent first = queue.poll(waitMs, TimeUnit.MILLISECONDS);
         if (first != null) {
             List<LoopEvent> drained = new ArrayList<>();
@@ -237,7 +237,7 @@ final class ControllerLoop implements MetadataLog.Listener {
             }
             case LoopEvent.Commit commit -> apply(commit);
             case LoopEvent.Leader change -> changeLeader(change);
-            case LoopEvent.Appended appended -> answer(appended);
+            case LoopEvent.Appended appended -> completeInFlight(appended);
             case LoopEvent.TakeSnapshot(CompletableFuture<Long> done) -> snapshots.take(images.image(), done);
             case LoopEvent.CatchUp(CompletableFuture<Long> done) ->
                 done.complete(Math.max(applied.index(), images.image().index()));
@@ -260,13 +260,13 @@ final class ControllerLoop implements MetadataLog.Listener {
         MetadataImage before = applied;
         applied = replay.image();
         snapshots.applied(bytes);
-        remember(records, commit.term(), before);
+        addToHistory(records, commit.term(), before);
         if (publish() && firstLeader.isDone()) {
             events.committed(records, before, applied);
         }
     }
 
-    private void remember(List<MetadataRecord> records, int atTerm, MetadataImage before) {
+    private void addToHistory(List<MetadataRecord> records, int atTerm, MetadataImage before) {
         long index = applied.index() - records.size();
         for (MetadataRecord record : records) {
             Optional<UUID> topic = MetadataEvents.topic(record);
@@ -313,9 +313,9 @@ final class ControllerLoop implements MetadataLog.Listener {
 
     private void decideWaiting() {
         if (leader >= 0 && leader != nodeId && !waiting.isEmpty()) {
-            List<PendingCall<?>> refused = List.copyOf(waiting);
+            List<PendingCall<?>> rejected = List.copyOf(waiting);
             waiting.clear();
-            refuse(refused, "Node " + leader + " is the controller");
+            reject(rejected, "Node " + leader + " is the controller");
         }
         if (appending || leader != nodeId || waiting.isEmpty()) {
             return;
@@ -363,7 +363,7 @@ final class ControllerLoop implements MetadataLog.Listener {
                 .whenComplete((index, failure) -> put(new LoopEvent.Appended(failure == null ? index : -1, failure)));
     }
 
-    private void answer(LoopEvent.Appended appended) {
+    private void completeInFlight(LoopEvent.Appended appended) {
         appending = false;
         Throwable failure = appended.failure();
         if (failure == null) {
@@ -397,7 +397,7 @@ final class ControllerLoop implements MetadataLog.Listener {
         List<PendingCall<?>> late =
                 waiting.stream().filter(call -> call.deadlineNanos - now <= 0).toList();
         waiting.removeAll(late);
-        refuse(late, "No controller accepted the change in time; nothing was changed");
+        reject(late, "No controller accepted the change in time; nothing was changed");
         for (PendingCall<?> call : inFlight) {
             if (!call.isDone() && call.deadlineNanos - now <= 0) {
                 call.fail(Fault.OUTCOME_UNKNOWN, "The change was not committed in time, but may still be");
@@ -406,23 +406,23 @@ final class ControllerLoop implements MetadataLog.Listener {
     }
 
     /** Updates the count before replying, so that a caller can submit its next command immediately. */
-    private void refuse(List<PendingCall<?>> calls, String detail) {
+    private void reject(List<PendingCall<?>> calls, String detail) {
         waitingCount.addAndGet(-calls.size());
         calls.forEach(call -> call.fail(Fault.NOT_CONTROLLER, detail));
     }
 
     private void failAll() {
-        inFlight.forEach(call -> call.fail(Fault.OUTCOME_UNKNOWN, ENDED));
-        waiting.forEach(call -> call.fail(Fault.SHUTTING_DOWN, ENDED));
+        inFlight.forEach(call -> call.fail(Fault.OUTCOME_UNKNOWN, SHUTDOWN_MESSAGE));
+        waiting.forEach(call -> call.fail(Fault.SHUTTING_DOWN, SHUTDOWN_MESSAGE));
         waiting.clear();
         LoopEvent left = queue.poll();
         while (left != null) {
             if (left instanceof LoopEvent.Call(PendingCall<?> call)) {
-                call.fail(Fault.SHUTTING_DOWN, ENDED);
+                call.fail(Fault.SHUTTING_DOWN, SHUTDOWN_MESSAGE);
             } else if (left instanceof LoopEvent.TakeSnapshot(CompletableFuture<Long> done)) {
-                done.completeExceptionally(new IllegalStateException(ENDED));
+                done.completeExceptionally(new IllegalStateException(SHUTDOWN_MESSAGE));
             } else if (left instanceof LoopEvent.CatchUp(CompletableFuture<Long> done)) {
-                done.completeExceptionally(new IllegalStateException(ENDED));
+                done.completeExceptionally(new IllegalStateException(SHUTDOWN_MESSAGE));
             }
             left = queue.poll();
         }

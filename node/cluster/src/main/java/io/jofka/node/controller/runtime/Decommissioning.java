@@ -10,7 +10,7 @@ import io.jofka.node.metadata.MetadataCommand.UnregisterNode;
 import io.jofka.node.metadata.MetadataImage;
 import io.jofka.node.metadata.NodeImage;
 import io.jofka.node.metadata.decide.ReassignmentPlanner;
-import io.jofka.node.metadata.decide.ReassignmentPlanner.Leaving;
+import io.jofka.node.metadata.decide.ReassignmentPlanner.DecommissionPlan;
 import io.jofka.node.metadata.decide.ReassignmentPlanner.Step;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -28,7 +28,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class Decommissioning {
     private static final System.Logger LOGGER = System.getLogger(Decommissioning.class.getName());
-    private static final long EVERY_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+    private static final long CHECK_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final int COMMAND_MS = 10_000;
     /** Maximum number of a node's partitions that move at the same time. */
     private static final int MAX_MOVING = 100;
@@ -36,7 +36,7 @@ final class Decommissioning {
      * A fenced node that is receiving replicas may be restarting: only after this time do other nodes copy them
      * instead.
      */
-    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(60);
+    private static final long OFFLINE_GRACE_NANOS = TimeUnit.SECONDS.toNanos(60);
 
     private final int self;
     private final ControllerLoop loop;
@@ -46,7 +46,7 @@ final class Decommissioning {
     private final Map<Integer, Long> fencedNanos = new HashMap<>();
 
     /** The last message logged for each node that is being decommissioned. */
-    private final Map<Integer, String> told = new HashMap<>();
+    private final Map<Integer, String> lastLoggedReasons = new HashMap<>();
 
     private long checkedNanos;
     private volatile boolean commandPending;
@@ -63,10 +63,10 @@ final class Decommissioning {
         long now = clock.nanos();
         if (loop.leader() != self) {
             fencedNanos.clear();
-            told.clear();
+            lastLoggedReasons.clear();
             return;
         }
-        if (commandPending || now - checkedNanos < EVERY_NANOS) {
+        if (commandPending || now - checkedNanos < CHECK_INTERVAL_NANOS) {
             return;
         }
         checkedNanos = now;
@@ -84,7 +84,7 @@ final class Decommissioning {
         for (NodeImage node : image.nodes()) {
             if (!node.fenced()) {
                 fencedNanos.remove(node.id());
-            } else if (now - fencedNanos.computeIfAbsent(node.id(), _ -> now) > PATIENCE_NANOS) {
+            } else if (now - fencedNanos.computeIfAbsent(node.id(), _ -> now) > OFFLINE_GRACE_NANOS) {
                 offline.add(node.id());
             }
         }
@@ -92,12 +92,12 @@ final class Decommissioning {
     }
 
     private void advance(MetadataImage image, NodeImage node, Set<Integer> offline) {
-        Leaving leaving = ReassignmentPlanner.leave(image, node.id(), MAX_MOVING, offline);
+        DecommissionPlan leaving = ReassignmentPlanner.planDecommission(image, node.id(), MAX_MOVING, offline);
         if (leaving.held() == 0) {
             if (node.fenced() && (!node.controller() || RemovedVoters.in(image).contains(node.id()))) {
                 commandPending = true;
                 var _ = loop.call(new UnregisterNode(node.id()), false, COMMAND_MS)
-                        .thenAccept(reply -> told("removing node " + node.id(), reply));
+                        .thenAccept(reply -> onCommandReply("removing node " + node.id(), reply));
             }
         } else if (leaving.moving() < MAX_MOVING) {
             move(
@@ -111,11 +111,11 @@ final class Decommissioning {
     }
 
     /** Logs once what the decommissioning of a node is waiting for. */
-    private void logReason(int node, Leaving leaving) {
+    private void logReason(int node, DecommissionPlan leaving) {
         String why = leaving.waitsFor()
                 .or(() -> leaving.firstStuck().map(first -> "no other node can hold " + first))
                 .orElse("");
-        if (!why.equals(told.put(node, why)) && !why.isEmpty()) {
+        if (!why.equals(lastLoggedReasons.put(node, why)) && !why.isEmpty()) {
             LOGGER.log(System.Logger.Level.WARNING, "Node {0} cannot leave yet: {1}", Integer.toString(node), why);
         }
     }
@@ -131,11 +131,11 @@ final class Decommissioning {
         if (!moves.isEmpty()) {
             commandPending = true;
             var _ = loop.call(new MoveReplicas(moves, MoveReplicas.Origin.PLANNED), false, COMMAND_MS)
-                    .thenAccept(reply -> told("moving replicas off node " + node.id(), reply));
+                    .thenAccept(reply -> onCommandReply("moving replicas off node " + node.id(), reply));
         }
     }
 
-    private void told(String what, ControllerReply<?> reply) {
+    private void onCommandReply(String what, ControllerReply<?> reply) {
         commandPending = false;
         if (reply instanceof ControllerReply.Failed<?>(Fault fault, String detail)) {
             LOGGER.log(System.Logger.Level.INFO, "{0} failed: {1} {2}", what, fault, detail);

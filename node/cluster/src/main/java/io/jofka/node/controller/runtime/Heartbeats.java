@@ -45,10 +45,10 @@ final class Heartbeats {
      * How long a node must refuse connections before it is fenced: a channel may report an attempt made before the node
      * restarted.
      */
-    private static final long REFUSED_NANOS = TimeUnit.MILLISECONDS.toNanos(120);
+    private static final long REJECTED_NANOS = TimeUnit.MILLISECONDS.toNanos(120);
 
     /** Refused connections further apart than this are not counted together. */
-    private static final long REFUSED_AGAIN_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long REJECTED_AGAIN_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private static final int MAX_BALANCED = 500;
     private static final long LOST_SESSIONS = 3;
@@ -60,7 +60,7 @@ final class Heartbeats {
     private final Network net;
     private final Clock clock;
     private final HeartbeatConfig config;
-    private final BooleanSupplier pulse;
+    private final BooleanSupplier sendsHeartbeats;
     /** Send time of the latest heartbeat that the active controller answered. */
     private final AtomicLong contactNanos;
 
@@ -73,7 +73,7 @@ final class Heartbeats {
     /** Set when the next heartbeat must not wait for its time. */
     private volatile boolean urgent;
 
-    private record Refusals(long sinceNanos, long lastNanos) {}
+    private record Rejections(long sinceNanos, long lastNanos) {}
 
     // confined to the thread that calls tick
     private int lastLeader = -1;
@@ -85,7 +85,7 @@ final class Heartbeats {
      * Nodes that refuse connections. Also recorded while this node does not lead, so that a new controller knows them
      * immediately.
      */
-    private final Map<Integer, Refusals> refused = new HashMap<>();
+    private final Map<Integer, Rejections> rejected = new HashMap<>();
 
     private final Set<Integer> probing = new HashSet<>();
     private final Set<Integer> fencing = new HashSet<>();
@@ -93,7 +93,7 @@ final class Heartbeats {
     private long balancedNanos;
     private boolean balancing;
 
-    /** @param pulse whether this node sends heartbeats */
+    /** @param sendsHeartbeats whether this node sends heartbeats */
     Heartbeats(
             Incarnation self,
             ControllerLoop loop,
@@ -101,7 +101,7 @@ final class Heartbeats {
             Network net,
             Clock clock,
             HeartbeatConfig config,
-            BooleanSupplier pulse) {
+            BooleanSupplier sendsHeartbeats) {
         this.self = self.nodeId();
         this.incarnation = self.id();
         this.loop = loop;
@@ -109,12 +109,12 @@ final class Heartbeats {
         this.net = net;
         this.clock = clock;
         this.config = config;
-        this.pulse = pulse;
+        this.sendsHeartbeats = sendsHeartbeats;
         this.contactNanos = new AtomicLong(clock.nanos());
         this.liveness = new Liveness(
                 TimeUnit.MILLISECONDS.toNanos(config.sessionMs()),
                 TimeUnit.MILLISECONDS.toNanos(config.heartbeatMs() + config.heartbeatMs() / 4));
-        net.serve(Network.Call.HEARTBEAT, (from, bytes) -> answer(bytes));
+        net.serve(Network.Call.HEARTBEAT, (from, bytes) -> response(bytes));
     }
 
     /**
@@ -127,7 +127,7 @@ final class Heartbeats {
     }
 
     /** Sets what to call when {@link #tick} should be called at once. Also called when the controller changes. */
-    void wakeBy(Runnable waker) {
+    void setWakeUp(Runnable waker) {
         wake = waker;
         loop.watchLeader(waker);
     }
@@ -142,7 +142,7 @@ final class Heartbeats {
         int leader = loop.leader();
         long now = clock.nanos();
         long intervalNanos = TimeUnit.MILLISECONDS.toNanos(intervalMs());
-        boolean sends = pulse.getAsBoolean() && leader >= 0;
+        boolean sends = sendsHeartbeats.getAsBoolean() && leader >= 0;
         if (sends && (now - lastSentNanos >= intervalNanos || leader != lastLeader || urgent)) {
             urgent = false;
             lastLeader = leader;
@@ -151,7 +151,7 @@ final class Heartbeats {
         }
         long leftNanos = sends ? lastSentNanos + intervalNanos - now : intervalNanos;
         if (leader == self) {
-            leftNanos = Math.min(leftNanos, watch());
+            leftNanos = Math.min(leftNanos, checkNodes());
         }
         return Math.clamp(
                 TimeUnit.NANOSECONDS.toMillis(leftNanos) + 1, config.shortestTickMs(), config.heartbeatMs() + 1);
@@ -166,7 +166,7 @@ final class Heartbeats {
         long applied = images.current().index();
         if (leader == self) {
             // an active controller that is cut off notices late that another one was elected
-            contacted(clock.nanos() - TimeUnit.MILLISECONDS.toNanos(config.sessionMs()));
+            recordContact(clock.nanos() - TimeUnit.MILLISECONDS.toNanos(config.sessionMs()));
             received(self, incarnation, applied, ready.getAsBoolean());
             return;
         }
@@ -180,7 +180,7 @@ final class Heartbeats {
                 .toByteArray();
         long sentNanos = clock.nanos();
         var _ = net.call(leader, Network.Call.HEARTBEAT, message, config.sessionMs())
-                .thenAccept(bytes -> answered(bytes, sentNanos))
+                .thenAccept(bytes -> onResponse(bytes, sentNanos))
                 .exceptionally(_ -> null);
     }
 
@@ -202,9 +202,9 @@ final class Heartbeats {
 
     private static long controllerIndex(byte[] bytes) {
         try {
-            HeartbeatResponse answer = HeartbeatResponse.parseFrom(bytes);
-            if (answer.getController()) {
-                return answer.getIndex();
+            HeartbeatResponse response = HeartbeatResponse.parseFrom(bytes);
+            if (response.getController()) {
+                return response.getIndex();
             }
         } catch (InvalidProtocolBufferException e) {
             throw new IllegalStateException("invalid response to a heartbeat", e);
@@ -212,15 +212,15 @@ final class Heartbeats {
         throw new IllegalStateException("the active controller has changed");
     }
 
-    private void answered(byte[] bytes, long sentNanos) {
+    private void onResponse(byte[] bytes, long sentNanos) {
         try {
-            HeartbeatResponse answer = HeartbeatResponse.parseFrom(bytes);
-            if (answer.getController()) {
+            HeartbeatResponse response = HeartbeatResponse.parseFrom(bytes);
+            if (response.getController()) {
                 if (sentNanos - contactNanos.get() > TimeUnit.MILLISECONDS.toNanos(config.sessionMs())) {
                     // this node may have been fenced in the meantime: it must first apply what was decided then
-                    neededIndex = answer.getIndex();
+                    neededIndex = response.getIndex();
                 }
-                contacted(sentNanos);
+                recordContact(sentNanos);
             }
         } catch (InvalidProtocolBufferException e) {
             LOGGER.log(System.Logger.Level.WARNING, "invalid response to a heartbeat", e);
@@ -233,7 +233,7 @@ final class Heartbeats {
      */
     MetadataImages.ControllerContact contact() {
         int leader = loop.leader();
-        if (!pulse.getAsBoolean()) {
+        if (!sendsHeartbeats.getAsBoolean()) {
             // this node sends no heartbeats, so the controller does not expect any
             return leader >= 0 ? MetadataImages.ControllerContact.CURRENT : MetadataImages.ControllerContact.DOUBTFUL;
         }
@@ -248,14 +248,14 @@ final class Heartbeats {
                 : MetadataImages.ControllerContact.LOST;
     }
 
-    private void contacted(long nanos) {
+    private void recordContact(long nanos) {
         contactNanos.accumulateAndGet(nanos, (a, b) -> b - a > 0 ? b : a);
     }
 
     private void received(int node, UUID of, long appliedIndex, boolean nodeReady) {
         synchronized (this) {
             liveness.received(node, of, appliedIndex, nodeReady, clock.nanos());
-            refused.remove(node);
+            rejected.remove(node);
         }
         if (node != self && (!nodeReady || isFenced(node))) {
             // it may have to be fenced or unfenced
@@ -267,25 +267,25 @@ final class Heartbeats {
         return images.current().node(node).filter(NodeImage::fenced).isPresent();
     }
 
-    private CompletableFuture<byte[]> answer(byte[] bytes) {
+    private CompletableFuture<byte[]> response(byte[] bytes) {
         HeartbeatRequest message = PeerRequests.parse(HeartbeatRequest.parser(), bytes, "invalid heartbeat");
         if (loop.leader() != self) {
             return CompletableFuture.completedFuture(
-                    answer(false, images.current().index()));
+                    response(false, images.current().index()));
         }
         if (message.getProbe()) {
             // the caller wants to know what is committed; another node may have applied it before this one
-            return loop.appliedIndex().thenApply(index -> answer(loop.leader() == self, index));
+            return loop.appliedIndex().thenApply(index -> response(loop.leader() == self, index));
         }
         received(
                 message.getNode(),
                 new UUID(message.getIncarnationHigh(), message.getIncarnationLow()),
                 message.getAppliedIndex(),
                 message.getReady());
-        return CompletableFuture.completedFuture(answer(true, images.current().index()));
+        return CompletableFuture.completedFuture(response(true, images.current().index()));
     }
 
-    private static byte[] answer(boolean controller, long index) {
+    private static byte[] response(boolean controller, long index) {
         return HeartbeatResponse.newBuilder()
                 .setController(controller)
                 .setIndex(index)
@@ -297,22 +297,22 @@ final class Heartbeats {
      * Called when a connection to the node was refused: the active controller probes the node before it has missed a
      * heartbeat.
      */
-    void refused(int node) {
-        var _ = refusedSince(node, clock.nanos());
+    void rejected(int node) {
+        var _ = rejectedSince(node, clock.nanos());
         if (loop.leader() == self && !isFenced(node)) {
             wake.run();
         }
     }
 
-    private synchronized long refusedSince(int node, long now) {
-        Refusals known = refused.get(node);
-        long since = known != null && now - known.lastNanos() < REFUSED_AGAIN_NANOS ? known.sinceNanos() : now;
-        refused.put(node, new Refusals(since, now));
+    private synchronized long rejectedSince(int node, long now) {
+        Rejections known = rejected.get(node);
+        long since = known != null && now - known.lastNanos() < REJECTED_AGAIN_NANOS ? known.sinceNanos() : now;
+        rejected.put(node, new Rejections(since, now));
         return since;
     }
 
     /** Returns the time until the next check in ns; 0 for as soon as possible. */
-    private synchronized long watch() {
+    private synchronized long checkNodes() {
         long now = clock.nanos();
         if (loop.term() != leadTerm) {
             leadTerm = loop.term();
@@ -320,10 +320,10 @@ final class Heartbeats {
             balancedNanos = now;
         }
         ClusterImage image = images.current();
-        for (FenceNode fence : liveness.due(image, now)) {
+        for (FenceNode fence : liveness.dueFenceChanges(image, now)) {
             fence(fence);
         }
-        List<Integer> missing = liveness.missing(image, refused.keySet(), now);
+        List<Integer> missing = liveness.nodesToProbe(image, rejected.keySet(), now);
         for (int node : missing) {
             if (node != self && probing.add(node)) {
                 probe(image, node);
@@ -331,7 +331,7 @@ final class Heartbeats {
         }
         if (now - balancedNanos > TimeUnit.MILLISECONDS.toNanos(config.balanceMs()) && !balancing) {
             balancedNanos = now;
-            balance();
+            electPreferredLeaders();
         }
         return missing.isEmpty() && fencing.isEmpty() ? liveness.untilMissingNanos(image, now) : 0;
     }
@@ -339,7 +339,7 @@ final class Heartbeats {
     private void probe(ClusterImage image, int node) {
         UUID registered = image.node(node).map(NodeImage::incarnation).orElse(incarnation);
         var _ = net.call(node, Network.Call.HEARTBEAT, probeRequest(), PROBE_MS)
-                .whenComplete((_, failure) -> probed(node, registered, failure));
+                .whenComplete((_, failure) -> onProbeResult(node, registered, failure));
     }
 
     private byte[] probeRequest() {
@@ -350,13 +350,13 @@ final class Heartbeats {
                 .toByteArray();
     }
 
-    private synchronized void probed(int node, UUID registered, @Nullable Throwable failure) {
+    private synchronized void onProbeResult(int node, UUID registered, @Nullable Throwable failure) {
         probing.remove(node);
-        if (!ConnectionFailureMonitor.isRefused(failure)) {
-            refused.remove(node);
+        if (!ConnectionFailureMonitor.isRejected(failure)) {
+            rejected.remove(node);
         } else if (loop.leader() == self) {
             long now = clock.nanos();
-            if (now - refusedSince(node, now) >= REFUSED_NANOS) {
+            if (now - rejectedSince(node, now) >= REJECTED_NANOS) {
                 fence(new FenceNode(node, registered, true));
             }
         }
@@ -366,27 +366,27 @@ final class Heartbeats {
         if (!fencing.add(command.id())) {
             return;
         }
-        var _ = loop.call(command, false, COMMAND_MS).thenAccept(reply -> fenced(command, reply));
+        var _ = loop.call(command, false, COMMAND_MS).thenAccept(reply -> onFenceReply(command, reply));
     }
 
-    private synchronized void fenced(FenceNode command, ControllerReply<Outcome<OptionalInt>> reply) {
+    private synchronized void onFenceReply(FenceNode command, ControllerReply<Outcome<OptionalInt>> reply) {
         fencing.remove(command.id());
         if (reply instanceof ControllerReply.Failed<Outcome<OptionalInt>>(Fault fault, String detail)) {
             LOGGER.log(System.Logger.Level.INFO, "{0} failed: {1} {2}", command, fault, detail);
         }
     }
 
-    private void balance() {
-        List<TopicPartition> partitions = PreferredLeaders.missing(images.image(), MAX_BALANCED);
+    private void electPreferredLeaders() {
+        List<TopicPartition> partitions = PreferredLeaders.findImbalanced(images.image(), MAX_BALANCED);
         if (partitions.isEmpty()) {
             return;
         }
         balancing = true;
         MetadataCommand<List<Outcome<Integer>>> command = new ElectLeaders(Election.PREFERRED, partitions);
-        var _ = loop.call(command, false, COMMAND_MS).thenAccept(_ -> balanced());
+        var _ = loop.call(command, false, COMMAND_MS).thenAccept(_ -> onElectionDone());
     }
 
-    private synchronized void balanced() {
+    private synchronized void onElectionDone() {
         balancing = false;
     }
 }

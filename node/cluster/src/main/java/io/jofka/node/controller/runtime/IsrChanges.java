@@ -27,15 +27,15 @@ public final class IsrChanges {
 
     // guarded by this
     private final Map<TopicPartition, Proposal> waiting = new LinkedHashMap<>();
-    private boolean underWay;
+    private boolean inFlight;
 
     /** A proposal and its callback for rejections; accepted changes appear in the metadata image. */
-    private record Proposal(IsrChange change, Refusal refusal) {}
+    private record Proposal(IsrChange change, Rejection rejection) {}
 
     /** Called when a proposal was rejected. If not {@code certain}, it may still be committed, or already have been. */
     @FunctionalInterface
-    public interface Refusal {
-        void refused(boolean certain, String why);
+    public interface Rejection {
+        void rejected(boolean certain, String why);
     }
 
     IsrChanges(CommandSubmitter submitter, Incarnation self) {
@@ -44,20 +44,20 @@ public final class IsrChanges {
         this.incarnation = self.id();
     }
 
-    /** @param refusal called with the reason if nothing was changed or the outcome is unknown */
+    /** @param rejection called with the reason if nothing was changed or the outcome is unknown */
     public void propose(
             TopicPartition partition,
             int leaderEpoch,
             int partitionEpoch,
             List<Integer> isr,
             Map<Integer, UUID> joining,
-            Refusal refusal) {
+            Rejection rejection) {
         IsrChange change =
                 new IsrChange(partition.topicId(), partition.partition(), leaderEpoch, partitionEpoch, isr, joining);
         synchronized (this) {
-            Proposal before = waiting.put(partition, new Proposal(change, refusal));
+            Proposal before = waiting.put(partition, new Proposal(change, rejection));
             if (before != null) {
-                before.refusal().refused(true, "Replaced by a newer proposal.");
+                before.rejection().rejected(true, "Replaced by a newer proposal.");
             }
         }
         send();
@@ -66,10 +66,10 @@ public final class IsrChanges {
     private void send() {
         List<Proposal> batch = new ArrayList<>();
         synchronized (this) {
-            if (underWay || waiting.isEmpty()) {
+            if (inFlight || waiting.isEmpty()) {
                 return;
             }
-            underWay = true;
+            inFlight = true;
             var each = waiting.values().iterator();
             while (each.hasNext() && batch.size() < MAX_CHANGES) {
                 batch.add(each.next());
@@ -82,23 +82,23 @@ public final class IsrChanges {
                 .submit(command, false, TIMEOUT_MS)
                 .exceptionally(
                         e -> new ControllerReply.Failed<>(Fault.OUTCOME_UNKNOWN, "Internal error: " + e.getMessage()))
-                .thenAccept(reply -> answered(batch, reply));
+                .thenAccept(reply -> onReply(batch, reply));
     }
 
-    private void answered(List<Proposal> batch, ControllerReply<List<Outcome<Integer>>> reply) {
+    private void onReply(List<Proposal> batch, ControllerReply<List<Outcome<Integer>>> reply) {
         synchronized (this) {
-            underWay = false;
+            inFlight = false;
         }
         switch (reply) {
             case ControllerReply.Done<List<Outcome<Integer>>> done -> {
                 for (int i = 0; i < batch.size(); i++) {
-                    if (done.answer().get(i) instanceof Outcome.Refused<Integer> no) {
-                        batch.get(i).refusal().refused(true, no.detail());
+                    if (done.response().get(i) instanceof Outcome.Rejected<Integer> no) {
+                        batch.get(i).rejection().rejected(true, no.detail());
                     }
                 }
             }
             case ControllerReply.Failed<List<Outcome<Integer>>> failed ->
-                batch.forEach(proposal -> proposal.refusal().refused(false, failed.detail()));
+                batch.forEach(proposal -> proposal.rejection().rejected(false, failed.detail()));
         }
         send();
     }

@@ -6,7 +6,7 @@ import io.jofka.node.common.Outcome;
 import io.jofka.node.controller.RemoteCommits;
 import io.jofka.node.controller.RestoreSteps;
 import io.jofka.node.controller.TableAdmin;
-import io.jofka.node.controller.TopicAdmin.Answer;
+import io.jofka.node.controller.TopicAdmin.AdminResult;
 import io.jofka.node.metadata.ControllerReply;
 import io.jofka.node.metadata.MetadataCommand;
 import io.jofka.node.metadata.MetadataRecord;
@@ -29,7 +29,7 @@ record ItemCommands(CommandSubmitter submitter, LocalMetadataImages images, Meta
     private static final int COMMIT_TIMEOUT_MS = 10_000;
 
     /** @param count number of items, all of which are refused if the command fails */
-    <A, V> CompletableFuture<Answer<V>> submit(
+    <A, V> CompletableFuture<AdminResult<V>> submit(
             MetadataCommand<A> command,
             int count,
             boolean validateOnly,
@@ -38,16 +38,17 @@ record ItemCommands(CommandSubmitter submitter, LocalMetadataImages images, Meta
         return submitter
                 .submit(command, validateOnly, Math.clamp(timeoutMs, MIN_TIMEOUT_MS, MAX_TIMEOUT_MS))
                 .thenApply(reply -> switch (reply) {
-                    case ControllerReply.Done<A>(long index, A results) -> new Answer<>(index, items.apply(results));
+                    case ControllerReply.Done<A>(long index, A results) ->
+                        new AdminResult<>(index, items.apply(results));
                     case ControllerReply.Failed<A>(Fault fault, String detail) ->
-                        new Answer<>(
+                        new AdminResult<>(
                                 images.image().index(),
-                                Collections.nCopies(count, new Outcome.Refused<>(fault, detail, "")));
+                                Collections.nCopies(count, new Outcome.Rejected<>(fault, detail, "")));
                 });
     }
 
     /** @param convert makes the outcome for the caller from an item and the controller's outcome for it */
-    <I, V, T> CompletableFuture<Answer<T>> each(
+    <I, V, T> CompletableFuture<AdminResult<T>> submitItems(
             MetadataCommand<List<Outcome<V>>> command,
             List<I> items,
             boolean validateOnly,
@@ -64,13 +65,14 @@ record ItemCommands(CommandSubmitter submitter, LocalMetadataImages images, Meta
     }
 
     /** Completes when all nodes that answer have applied the change. */
-    <V> CompletableFuture<Answer<V>> everywhere(CompletableFuture<Answer<V>> change) {
-        return change.thenCompose(answer -> propagation.await(answer.index()).thenApply(_ -> answer));
+    <V> CompletableFuture<AdminResult<V>> awaitPropagation(CompletableFuture<AdminResult<V>> change) {
+        return change.thenCompose(
+                response -> propagation.await(response.index()).thenApply(_ -> response));
     }
 
     @Override
-    public CompletableFuture<Answer<Long>> restore(long revision, List<MetadataRecord> records, int timeoutMs) {
-        return everywhere(
+    public CompletableFuture<AdminResult<Long>> restore(long revision, List<MetadataRecord> records, int timeoutMs) {
+        return awaitPropagation(
                 submit(new MetadataCommand.Restore(revision, List.copyOf(records)), 1, false, timeoutMs, List::of));
     }
 
@@ -82,13 +84,13 @@ record ItemCommands(CommandSubmitter submitter, LocalMetadataImages images, Meta
                         false,
                         COMMIT_TIMEOUT_MS,
                         results -> results)
-                .thenApply(Answer::outcomes);
+                .thenApply(AdminResult::outcomes);
     }
 
     @Override
-    public CompletableFuture<Answer<Long>> change(
+    public CompletableFuture<AdminResult<Long>> change(
             String table, long revision, Map<String, Optional<ByteString>> rows, int timeoutMs) {
-        return everywhere(submit(
+        return awaitPropagation(submit(
                 new MetadataCommand.ChangeTable(table, revision, Map.copyOf(rows)), 1, false, timeoutMs, List::of));
     }
 }

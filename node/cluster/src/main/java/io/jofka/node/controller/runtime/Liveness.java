@@ -29,9 +29,9 @@ final class Liveness {
      * A fenced node.
      *
      * @param index index of the image in which it was first seen fenced; the node must apply it before it is unfenced
-     * @param away whether it has been fenced again after not returning for a whole session
+     * @param fencedAgain whether it has been fenced again after not returning for a whole session
      */
-    private record Fenced(UUID incarnation, long index, long sinceNanos, boolean away) {}
+    private record Fenced(UUID incarnation, long index, long sinceNanos, boolean fencedAgain) {}
 
     private long leadingSince;
 
@@ -56,7 +56,7 @@ final class Liveness {
     }
 
     /** Returns online nodes that are suspected, have missed a heartbeat, or have sent none since leadership began. */
-    List<Integer> missing(ClusterImage image, Set<Integer> suspected, long nowNanos) {
+    List<Integer> nodesToProbe(ClusterImage image, Set<Integer> suspected, long nowNanos) {
         List<Integer> missing = new ArrayList<>();
         for (NodeImage node : image.nodes()) {
             Heartbeat heartbeat = heartbeat(node);
@@ -86,7 +86,7 @@ final class Liveness {
      * other nodes must lead its partitions. A restarted node may still be an in-sync replica; if it is not ready within
      * a whole session, it is fenced again, so that leaders stop waiting for it.
      */
-    List<FenceNode> due(ClusterImage image, long nowNanos) {
+    List<FenceNode> dueFenceChanges(ClusterImage image, long nowNanos) {
         List<FenceNode> due = new ArrayList<>();
         for (NodeImage node : image.nodes()) {
             if (!node.broker()) {
@@ -105,7 +105,7 @@ final class Liveness {
                 Heartbeat heartbeat = heartbeat(node);
                 if (heartbeat != null && !silent && heartbeat.ready() && heartbeat.appliedIndex() >= since.index()) {
                     due.add(new FenceNode(node.id(), node.incarnation(), false));
-                } else if (!since.away() && nowNanos - since.sinceNanos() > sessionNanos) {
+                } else if (!since.fencedAgain() && nowNanos - since.sinceNanos() > sessionNanos) {
                     fenced.put(node.id(), new Fenced(since.incarnation(), since.index(), since.sinceNanos(), true));
                     due.add(new FenceNode(node.id(), node.incarnation(), true));
                 }

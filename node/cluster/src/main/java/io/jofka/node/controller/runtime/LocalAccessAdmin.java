@@ -3,7 +3,7 @@ package io.jofka.node.controller.runtime;
 import io.jofka.node.access.AclFilter;
 import io.jofka.node.access.AclRule;
 import io.jofka.node.controller.AccessAdmin;
-import io.jofka.node.controller.TopicAdmin.Answer;
+import io.jofka.node.controller.TopicAdmin.AdminResult;
 import io.jofka.node.metadata.MetadataCommand.AddSessionKey;
 import io.jofka.node.metadata.MetadataCommand.AlterQuotas;
 import io.jofka.node.metadata.MetadataCommand.CreateAcls;
@@ -17,15 +17,15 @@ import java.util.concurrent.CompletableFuture;
 record LocalAccessAdmin(ItemCommands commands) implements AccessAdmin {
 
     @Override
-    public CompletableFuture<Answer<Integer>> createAcls(List<AclRule> acls, int timeoutMs) {
-        return commands.everywhere(
+    public CompletableFuture<AdminResult<Integer>> createAcls(List<AclRule> acls, int timeoutMs) {
+        return commands.awaitPropagation(
                 commands.submit(new CreateAcls(acls), acls.size(), false, timeoutMs, results -> results));
     }
 
     @Override
-    public CompletableFuture<Answer<List<AclRule>>> deleteAcls(
+    public CompletableFuture<AdminResult<List<AclRule>>> deleteAcls(
             List<AclFilter> filters, boolean validateOnly, int timeoutMs) {
-        return commands.everywhere(commands.each(
+        return commands.awaitPropagation(commands.submitItems(
                 new DeleteAcls(filters),
                 filters,
                 validateOnly,
@@ -34,13 +34,13 @@ record LocalAccessAdmin(ItemCommands commands) implements AccessAdmin {
     }
 
     @Override
-    public CompletableFuture<Answer<Integer>> alterQuotas(
+    public CompletableFuture<AdminResult<Integer>> alterQuotas(
             List<QuotaChange> changes, boolean validateOnly, int timeoutMs) {
         return commands.submit(new AlterQuotas(changes), changes.size(), validateOnly, timeoutMs, results -> results);
     }
 
     @Override
-    public CompletableFuture<Answer<Integer>> addSessionKey(int node, String key, int timeoutMs) {
+    public CompletableFuture<AdminResult<Integer>> addSessionKey(int node, String key, int timeoutMs) {
         return commands.submit(new AddSessionKey(node, key), 1, false, timeoutMs, List::of);
     }
 }

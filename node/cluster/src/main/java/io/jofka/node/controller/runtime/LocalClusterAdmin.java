@@ -4,7 +4,7 @@ import io.jofka.api.fault.Fault;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.controller.ClusterAdmin;
-import io.jofka.node.controller.TopicAdmin.Answer;
+import io.jofka.node.controller.TopicAdmin.AdminResult;
 import io.jofka.node.metadata.MetadataCommand;
 import io.jofka.node.metadata.MetadataCommand.DecommissionNode;
 import io.jofka.node.metadata.MetadataCommand.DrainNode;
@@ -26,81 +26,91 @@ record LocalClusterAdmin(ItemCommands commands) implements ClusterAdmin {
     private static final TopicPartition NONE = new TopicPartition(new UUID(0, 0), 0);
 
     @Override
-    public CompletableFuture<Answer<Integer>> electLeaders(
-            Election kind, List<Ballot> ballots, boolean validateOnly, int timeoutMs) {
+    public CompletableFuture<AdminResult<Integer>> electLeaders(
+            Election kind, List<ElectionRequest> elections, boolean validateOnly, int timeoutMs) {
         ElectLeaders command = new ElectLeaders(
                 kind,
-                ballots.stream().map(ballot -> partition(ballot.place())).toList(),
-                ballots.stream().map(Ballot::node).toList());
-        return commands.each(
-                command, ballots, validateOnly, timeoutMs, (ballot, result) -> named(ballot.place(), result));
+                elections.stream()
+                        .map(election -> partition(election.partitionRef()))
+                        .toList(),
+                elections.stream().map(ElectionRequest::node).toList());
+        return commands.submitItems(
+                command,
+                elections,
+                validateOnly,
+                timeoutMs,
+                (election, result) -> withTopicName(election.partitionRef(), result));
     }
 
     @Override
-    public CompletableFuture<Answer<List<Integer>>> moveReplicas(
+    public CompletableFuture<AdminResult<List<Integer>>> moveReplicas(
             List<Move> moves, boolean validateOnly, int timeoutMs) {
         MoveReplicas command = new MoveReplicas(moves.stream()
-                .map(move -> new MetadataCommand.Move(partition(move.place()), move.target()))
+                .map(move -> new MetadataCommand.Move(partition(move.partitionRef()), move.target()))
                 .toList());
-        return commands.each(command, moves, validateOnly, timeoutMs, (move, result) -> named(move.place(), result));
+        return commands.submitItems(
+                command, moves, validateOnly, timeoutMs, (move, result) -> withTopicName(move.partitionRef(), result));
     }
 
     @Override
-    public CompletableFuture<Answer<List<Integer>>> movePlanned(MetadataCommand.MoveReplicas command, int timeoutMs) {
+    public CompletableFuture<AdminResult<List<Integer>>> movePlanned(
+            MetadataCommand.MoveReplicas command, int timeoutMs) {
         return commands.submit(command, command.moves().size(), false, timeoutMs, results -> results);
     }
 
     @Override
-    public CompletableFuture<Answer<String>> pin(String topic, OptionalInt partition, boolean pinned, int timeoutMs) {
+    public CompletableFuture<AdminResult<String>> pin(
+            String topic, OptionalInt partition, boolean pinned, int timeoutMs) {
         return commands.submit(
                 new MetadataCommand.PinPartitions(topic, partition, pinned), 1, false, timeoutMs, List::of);
     }
 
     @Override
-    public CompletableFuture<Answer<String>> setBalanceMode(String mode, int timeoutMs) {
+    public CompletableFuture<AdminResult<String>> setBalanceMode(String mode, int timeoutMs) {
         return commands.submit(new MetadataCommand.SetBalanceMode(mode), 1, false, timeoutMs, List::of);
     }
 
     @Override
-    public CompletableFuture<Answer<Integer>> drain(int node, boolean draining, boolean validateOnly, int timeoutMs) {
-        return one(new DrainNode(node, draining), validateOnly, timeoutMs);
+    public CompletableFuture<AdminResult<Integer>> drain(
+            int node, boolean draining, boolean validateOnly, int timeoutMs) {
+        return submitNodeCommand(new DrainNode(node, draining), validateOnly, timeoutMs);
     }
 
     @Override
-    public CompletableFuture<Answer<Integer>> decommission(int node, boolean validateOnly, int timeoutMs) {
-        return one(new DecommissionNode(node), validateOnly, timeoutMs);
+    public CompletableFuture<AdminResult<Integer>> decommission(int node, boolean validateOnly, int timeoutMs) {
+        return submitNodeCommand(new DecommissionNode(node), validateOnly, timeoutMs);
     }
 
     @Override
-    public CompletableFuture<Answer<Integer>> unregister(int node, int timeoutMs) {
-        return one(new UnregisterNode(node), false, timeoutMs);
+    public CompletableFuture<AdminResult<Integer>> unregister(int node, int timeoutMs) {
+        return submitNodeCommand(new UnregisterNode(node), false, timeoutMs);
     }
 
     @Override
-    public CompletableFuture<Answer<Integer>> raiseLevel(int level, int timeoutMs) {
+    public CompletableFuture<AdminResult<Integer>> raiseLevel(int level, int timeoutMs) {
         return commands.submit(new RaiseMetadataLevel(level), 1, false, timeoutMs, List::of);
     }
 
-    private TopicPartition partition(Place place) {
+    private TopicPartition partition(PartitionRef ref) {
         return commands.images()
                 .image()
-                .topic(place.topic())
-                .filter(_ -> place.partition() >= 0)
-                .map(topic -> new TopicPartition(topic.id(), place.partition()))
+                .topic(ref.topic())
+                .filter(_ -> ref.partition() >= 0)
+                .map(topic -> new TopicPartition(topic.id(), ref.partition()))
                 .orElse(NONE);
     }
 
-    private CompletableFuture<Answer<Integer>> one(
+    private CompletableFuture<AdminResult<Integer>> submitNodeCommand(
             MetadataCommand<Outcome<OptionalInt>> command, boolean validateOnly, int timeoutMs) {
         return commands.submit(
                 command, 1, validateOnly, timeoutMs, result -> List.of(result.map(OptionalInt::getAsInt)));
     }
 
-    /** The controller knows only the topic's id. */
-    private static <V> Outcome<V> named(Place place, Outcome<V> result) {
-        if (result instanceof Outcome.Refused<V> refused && refused.fault() == Fault.UNKNOWN_TOPIC_OR_PARTITION) {
-            String detail = "Topic '" + QuotedText.of(place.topic()) + "' has no partition " + place.partition();
-            return new Outcome.Refused<>(refused.fault(), detail, refused.pointer());
+    /** Puts the topic's name into the error message, since the controller receives only its id. */
+    private static <V> Outcome<V> withTopicName(PartitionRef ref, Outcome<V> result) {
+        if (result instanceof Outcome.Rejected<V> rejected && rejected.fault() == Fault.UNKNOWN_TOPIC_OR_PARTITION) {
+            String detail = "Topic '" + QuotedText.of(ref.topic()) + "' has no partition " + ref.partition();
+            return new Outcome.Rejected<>(rejected.fault(), detail, rejected.pointer());
         }
         return result;
     }

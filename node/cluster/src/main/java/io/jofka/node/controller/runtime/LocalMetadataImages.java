@@ -30,15 +30,15 @@ final class LocalMetadataImages implements MetadataImages {
     private final List<Listener> listeners = new ArrayList<>();
 
     private final ReentrantLock waiting = new ReentrantLock();
-    private final Condition moved = waiting.newCondition();
+    private final Condition indexAdvanced = waiting.newCondition();
 
     @GuardedBy("waiting")
     private long servedIndex = -1;
 
     @GuardedBy("waiting")
-    private final List<Reached> reached = new ArrayList<>();
+    private final List<IndexWaiter> reached = new ArrayList<>();
 
-    private record Reached(long index, CompletableFuture<Void> done) {}
+    private record IndexWaiter(long index, CompletableFuture<Void> done) {}
 
     private volatile MetadataImage current = MetadataImage.empty();
     private volatile Supplier<ControllerContact> watch = () -> ControllerContact.CURRENT;
@@ -66,11 +66,11 @@ final class LocalMetadataImages implements MetadataImages {
         } finally {
             listening.unlock();
         }
-        List<Reached> ready;
+        List<IndexWaiter> ready;
         waiting.lock();
         try {
             servedIndex = next.index();
-            moved.signalAll();
+            indexAdvanced.signalAll();
             long served = servedIndex;
             ready = reached.stream()
                     .filter(one -> one.index <= served || one.done.isDone())
@@ -83,12 +83,12 @@ final class LocalMetadataImages implements MetadataImages {
     }
 
     /** Like {@link #await}, but does not block. A caller that stops waiting completes the future itself. */
-    CompletableFuture<Void> reached(long index) {
+    CompletableFuture<Void> whenApplied(long index) {
         CompletableFuture<Void> done = new CompletableFuture<>();
         waiting.lock();
         try {
             if (servedIndex < index) {
-                reached.add(new Reached(index, done));
+                reached.add(new IndexWaiter(index, done));
                 return done;
             }
         } finally {
@@ -104,12 +104,12 @@ final class LocalMetadataImages implements MetadataImages {
     }
 
     /** Sets the source of {@link #contact}. */
-    void watchContact(Supplier<ControllerContact> now) {
+    void setContactSupplier(Supplier<ControllerContact> now) {
         watch = now;
     }
 
     /** Sets how the committed index is read from the active controller. */
-    void readCommittedIndexBy(Supplier<CompletableFuture<Long>> request) {
+    void setCommittedIndexSource(Supplier<CompletableFuture<Long>> request) {
         committed = new CommittedIndexReader(request);
     }
 
@@ -120,7 +120,7 @@ final class LocalMetadataImages implements MetadataImages {
             try {
                 long index = committed.read().get(leftMs(deadlineNanos), TimeUnit.MILLISECONDS);
                 return await(index, leftMs(deadlineNanos));
-            } catch (TimeoutException noAnswer) {
+            } catch (TimeoutException noResponse) {
                 return false;
             } catch (ExecutionException noController) {
                 // an election usually ends in time, unless the contact has been lost for long
@@ -145,7 +145,7 @@ final class LocalMetadataImages implements MetadataImages {
                 if (left <= 0) {
                     return false;
                 }
-                left = moved.awaitNanos(left);
+                left = indexAdvanced.awaitNanos(left);
             }
             return true;
         } finally {

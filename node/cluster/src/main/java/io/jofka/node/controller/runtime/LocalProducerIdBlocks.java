@@ -17,7 +17,7 @@ record LocalProducerIdBlocks(CommandSubmitter submitter, int nodeId, int size) i
                 .thenApply(reply -> switch (reply) {
                     case ControllerReply.Done<Outcome<Long>>(var unusedIndex, Outcome.Ok<Long>(Long first)) ->
                         new Block(first, size);
-                    case ControllerReply.Done<Outcome<Long>>(var unusedIndex, Outcome.Refused<Long> no) ->
+                    case ControllerReply.Done<Outcome<Long>>(var unusedIndex, Outcome.Rejected<Long> no) ->
                         throw new IllegalStateException(no.detail());
                     case ControllerReply.Failed<Outcome<Long>> failed ->
                         throw new IllegalStateException(failed.detail());

@@ -24,7 +24,7 @@ record LocalQuorumAdmin(
         implements QuorumAdmin {
     @Override
     public Status status() {
-        QuorumView view = isCutOff() ? log.status().withoutLeader() : log.status();
+        QuorumView view = isIsolated() ? log.status().withoutLeader() : log.status();
         return new Status(
                 view.nodeId(),
                 role(view),
@@ -34,8 +34,8 @@ record LocalQuorumAdmin(
                 view.checkpoint().map(this::snapshot));
     }
 
-    /** The engine keeps the name of a dead leader until there is a new one. */
-    private boolean isCutOff() {
+    /** Needed because the engine keeps reporting a dead leader until a new one is elected. */
+    private boolean isIsolated() {
         return images.contact() == MetadataImages.ControllerContact.LOST;
     }
 
@@ -52,16 +52,16 @@ record LocalQuorumAdmin(
     }
 
     @Override
-    public Pulse pulse() {
-        MetadataLog.Pulse pulse = log.pulse();
-        String role = pulse.role().name().toLowerCase(Locale.ROOT);
-        return new Pulse(
-                pulse.term(),
-                isCutOff() ? -1 : pulse.leader(),
-                pulse.votedFor(),
+    public RaftSummary raftSummary() {
+        MetadataLog.RaftState state = log.raftState();
+        String role = state.role().name().toLowerCase(Locale.ROOT);
+        return new RaftSummary(
+                state.term(),
+                isIsolated() ? -1 : state.leader(),
+                state.votedFor(),
                 role,
-                pulse.logEndOffset(),
-                pulse.committedOffset());
+                state.logEndOffset(),
+                state.committedOffset());
     }
 
     @Override
@@ -70,14 +70,14 @@ record LocalQuorumAdmin(
     }
 
     @Override
-    public CompletableFuture<Handled> transfer(int node, int timeoutMs) {
+    public CompletableFuture<ChangeResult> transfer(int node, int timeoutMs) {
         return changes.change(
                 new AuditEntries.Item("transferControllerLeadership", "node " + node, ""),
                 () -> client.transfer(node, timeoutMs));
     }
 
     @Override
-    public CompletableFuture<Handled> setVoter(int node, boolean votes, boolean dryRun) {
+    public CompletableFuture<ChangeResult> setVoter(int node, boolean votes, boolean dryRun) {
         return dryRun
                 ? client.setVoter(node, votes, true)
                 : changes.change(

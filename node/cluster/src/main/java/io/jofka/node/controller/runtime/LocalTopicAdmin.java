@@ -10,7 +10,7 @@ import io.jofka.node.metadata.MetadataCommand.CreateTopics;
 import io.jofka.node.metadata.MetadataCommand.CreatedTopic;
 import io.jofka.node.metadata.MetadataCommand.DeleteTopics;
 import io.jofka.node.metadata.MetadataCommand.GrowTopics;
-import io.jofka.node.metadata.MetadataCommand.Growth;
+import io.jofka.node.metadata.MetadataCommand.PartitionIncrease;
 import io.jofka.node.metadata.MetadataCommand.RemovedTopic;
 import io.jofka.node.metadata.MetadataCommand.TopicKey;
 import io.jofka.node.metadata.NamedConfigs;
@@ -19,11 +19,11 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** Implements {@link TopicAdmin} by submitting commands to the active controller. Thread-safe and stateless. */
-record LocalTopicAdmin(ItemCommands commands, RandomSource seed, Optional<String> deletionRefusal)
+record LocalTopicAdmin(ItemCommands commands, RandomSource seed, Optional<String> deletionRejection)
         implements TopicAdmin {
 
     @Override
-    public CompletableFuture<Answer<CreatedTopic>> createTopics(
+    public CompletableFuture<AdminResult<CreatedTopic>> createTopics(
             List<TopicSpec> topics, boolean validateOnly, int timeoutMs) {
         CreateTopics command = new CreateTopics(topics.stream()
                 .map(topic -> new MetadataCommand.NewTopic(
@@ -34,42 +34,43 @@ record LocalTopicAdmin(ItemCommands commands, RandomSource seed, Optional<String
                         topic.assignment(),
                         topic.configs()))
                 .toList());
-        return commands.each(command, topics, validateOnly, timeoutMs, (_, made) -> made);
+        return commands.submitItems(command, topics, validateOnly, timeoutMs, (_, made) -> made);
     }
 
     @Override
-    public CompletableFuture<Answer<RemovedTopic>> deleteTopics(
+    public CompletableFuture<AdminResult<RemovedTopic>> deleteTopics(
             List<TopicKey> topics, boolean validateOnly, int timeoutMs) {
         DeleteTopics command = new DeleteTopics(topics);
         // the active controller may have other settings than this node
-        boolean dryRun = validateOnly || deletionRefusal.isPresent();
-        return commands.each(command, topics, dryRun, timeoutMs, (_, removed) -> unlessDisabled(removed));
+        boolean dryRun = validateOnly || deletionRejection.isPresent();
+        return commands.submitItems(command, topics, dryRun, timeoutMs, (_, removed) -> unlessDisabled(removed));
     }
 
     private Outcome<RemovedTopic> unlessDisabled(Outcome<RemovedTopic> outcome) {
-        return outcome instanceof Outcome.Ok<RemovedTopic> && deletionRefusal.isPresent()
-                ? new Outcome.Refused<>(Fault.POLICY_VIOLATION, deletionRefusal.get(), "")
+        return outcome instanceof Outcome.Ok<RemovedTopic> && deletionRejection.isPresent()
+                ? new Outcome.Rejected<>(Fault.POLICY_VIOLATION, deletionRejection.get(), "")
                 : outcome;
     }
 
     @Override
-    public CompletableFuture<Answer<Grown>> createPartitions(
-            List<Growth> growths, boolean validateOnly, int timeoutMs) {
+    public CompletableFuture<AdminResult<ExpandedTopic>> createPartitions(
+            List<PartitionIncrease> growths, boolean validateOnly, int timeoutMs) {
         GrowTopics command = new GrowTopics(growths);
-        return commands.each(
+        return commands.submitItems(
                 command,
                 growths,
                 validateOnly,
                 timeoutMs,
-                (asked, result) -> result.map(total -> new Grown(asked.topic(), total)));
+                (asked, result) -> result.map(total -> new ExpandedTopic(asked.topic(), total)));
     }
 
     @Override
-    public CompletableFuture<Answer<Altered>> alterConfigs(
+    public CompletableFuture<AdminResult<AlteredResource>> alterConfigs(
             List<ConfigChange> changes, boolean validateOnly, int timeoutMs) {
         AlterConfigs command =
                 new AlterConfigs(changes.stream().map(LocalTopicAdmin::change).toList());
-        return commands.each(command, changes, validateOnly, timeoutMs, (_, name) -> name.map(Altered::new));
+        return commands.submitItems(
+                command, changes, validateOnly, timeoutMs, (_, name) -> name.map(AlteredResource::new));
     }
 
     private static MetadataCommand.ConfigChange change(ConfigChange change) {

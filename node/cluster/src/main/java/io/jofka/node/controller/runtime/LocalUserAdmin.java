@@ -1,7 +1,7 @@
 package io.jofka.node.controller.runtime;
 
 import io.jofka.node.common.RandomSource;
-import io.jofka.node.controller.TopicAdmin.Answer;
+import io.jofka.node.controller.TopicAdmin.AdminResult;
 import io.jofka.node.controller.UserAdmin;
 import io.jofka.node.metadata.MetadataCommand.AlterUsers;
 import io.jofka.node.metadata.MetadataCommand.UserChange;
@@ -15,8 +15,8 @@ record LocalUserAdmin(ItemCommands commands, RandomSource random) implements Use
     private static final int SEED_BYTES = 32;
 
     @Override
-    public CompletableFuture<Answer<String>> alter(List<UserChange> changes, int timeoutMs) {
-        return commands.everywhere(
+    public CompletableFuture<AdminResult<String>> alter(List<UserChange> changes, int timeoutMs) {
+        return commands.awaitPropagation(
                 commands.submit(new AlterUsers(changes, seed()), changes.size(), false, timeoutMs, results -> results));
     }
 

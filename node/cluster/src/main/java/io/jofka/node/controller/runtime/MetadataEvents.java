@@ -17,10 +17,10 @@ import java.util.UUID;
 record MetadataEvents(EventSink events) {
 
     void leader(int leader, int term) {
-        String sentence = leader < 0
+        String message = leader < 0
                 ? "No active controller in term " + term
                 : "Node " + leader + " is the controller in term " + term;
-        events.publish("raft.leader", sentence, Map.of("node", leader, "term", term));
+        events.publish("raft.leader", message, Map.of("node", leader, "term", term));
     }
 
     void snapshot(long index, int term, long tookMs) {
@@ -30,8 +30,8 @@ record MetadataEvents(EventSink events) {
                 Map.of("index", index, "term", term, "tookMs", tookMs));
     }
 
-    void damaged(String sentence, String detail) {
-        events.publish("metadata.damaged", sentence, Map.of("detail", detail));
+    void damaged(String message, String detail) {
+        events.publish("metadata.damaged", message, Map.of("detail", detail));
     }
 
     void snapshotFailed(long index, String why) {

@@ -75,7 +75,7 @@ public final class MetadataPlane implements AutoCloseable {
     private final ExecutorService threads = Executors.newThreadPerTaskExecutor(
             Thread.ofVirtual().name("jofka-command-", 0).factory());
     private final PeriodicThread heartbeatThread = new PeriodicThread("jofka-heartbeat", this::tick);
-    private volatile boolean pulse;
+    private volatile boolean sendsHeartbeats;
 
     /**
      * @param log opened but not started; closed together with this object
@@ -109,37 +109,38 @@ public final class MetadataPlane implements AutoCloseable {
                 new MetadataOutputs(images, snapshots, changes),
                 clock,
                 faults);
-        this.submitter = new CommandSubmitter(nodeId, config.alone(), loop, images, net, clock, MetadataPlane::later);
-        this.registration = new NodeRegistration(submitter, images, clock, MetadataPlane::later);
-        MetadataPropagation propagation = new MetadataPropagation(nodeId, images, net, MetadataPlane::later);
+        this.submitter =
+                new CommandSubmitter(nodeId, config.singleNode(), loop, images, net, clock, MetadataPlane::schedule);
+        this.registration = new NodeRegistration(submitter, images, clock, MetadataPlane::schedule);
+        MetadataPropagation propagation = new MetadataPropagation(nodeId, images, net, MetadataPlane::schedule);
         this.commands = new ItemCommands(submitter, images, propagation);
-        this.topics = new LocalTopicAdmin(commands, node.random(), configs.deletionRefusal());
+        this.topics = new LocalTopicAdmin(commands, node.random(), configs.deletionRejection());
         this.users = new LocalUserAdmin(commands, node.random());
         this.isrChanges = new IsrChanges(submitter, self);
-        this.heartbeats =
-                new Heartbeats(self, loop, images, net, clock, config.heartbeats(), () -> pulse && config.broker());
-        heartbeats.wakeBy(heartbeatThread::wake);
-        if (!config.alone()) {
-            images.watchContact(heartbeats::contact);
-            images.readCommittedIndexBy(heartbeats::committedIndex);
+        this.heartbeats = new Heartbeats(
+                self, loop, images, net, clock, config.heartbeats(), () -> sendsHeartbeats && config.broker());
+        heartbeats.setWakeUp(heartbeatThread::wake);
+        if (!config.singleNode()) {
+            images.setContactSupplier(heartbeats::contact);
+            images.setCommittedIndexSource(heartbeats::committedIndex);
         }
         this.decommissioning = new Decommissioning(nodeId, loop, images, clock);
         var voters = new VoterChangeService(log, config.raft().voters(), new RemovedVoters(images, commands));
-        this.voterWatch = new VoterWatch(voters, task -> later(0, task), node);
+        this.voterWatch = new VoterWatch(voters, task -> schedule(0, task), node);
         QuorumClient client = new QuorumClient(nodeId, log, loop, net, clock, threads, voters);
         this.quorum = new LocalQuorumAdmin(
                 log, loop, images, stored, new LocalQuorum(log, clock), client, submitter.clientChanges());
         this.producerIds = new LocalProducerIdBlocks(submitter, nodeId, config.producerIdBlock());
-        export(node.metrics());
+        registerMetrics(node.metrics());
     }
 
     /** Still works after {@link #close}, so that waiting callers get a reply. */
-    static void later(long ms, Runnable task) {
+    static void schedule(long ms, Runnable task) {
         Executor fresh = run -> Thread.ofVirtual().name("jofka-command").start(run);
         (ms <= 0 ? fresh : CompletableFuture.delayedExecutor(ms, TimeUnit.MILLISECONDS, fresh)).execute(task);
     }
 
-    private void export(MeterRegistry metrics) {
+    private void registerMetrics(MeterRegistry metrics) {
         Gauge.builder("jofka.metadata.index", images, held -> held.image().index())
                 .description("Last metadata index applied on this node")
                 .register(metrics);
@@ -165,7 +166,7 @@ public final class MetadataPlane implements AutoCloseable {
 
     /**
      * Opens the log and returns when there is an active controller and all committed records are applied here. Throws
-     * {@link io.jofka.node.consensus.UnusableMetadataFolderException} if the metadata folder cannot be used, and {@link
+     * {@link io.jofka.node.consensus.UnusableMetadataDirectoryException} if the metadata folder cannot be used, and {@link
      * IllegalStateException} if no leader is elected in time.
      */
     public void start() {
@@ -175,7 +176,7 @@ public final class MetadataPlane implements AutoCloseable {
             if (leader < 0) {
                 throw new IllegalStateException("there is no active controller");
             }
-            if (!config.alone()) {
+            if (!config.singleNode()) {
                 heartbeatThread.start();
             }
         } catch (InterruptedException e) {
@@ -205,10 +206,10 @@ public final class MetadataPlane implements AutoCloseable {
                 NodeImage.withLevel(endpoints),
                 config.logDirectories());
         CompletableFuture<Long> registered = registration.register(node);
-        if (config.alone() || !config.broker()) {
+        if (config.singleNode() || !config.broker()) {
             return registered.thenCompose(_ -> registration.bringOnline(node));
         }
-        pulse = true;
+        sendsHeartbeats = true;
         heartbeatThread.wake();
         return registered;
     }
@@ -240,8 +241,8 @@ public final class MetadataPlane implements AutoCloseable {
      * Wraps the network for calls to partition leaders, so that the active controller learns immediately of nodes that
      * refuse connections.
      */
-    public Network watched(Network net) {
-        return config.alone() ? net : new ConnectionFailureMonitor(net, heartbeats::refused);
+    public Network withFailureMonitor(Network net) {
+        return config.singleNode() ? net : new ConnectionFailureMonitor(net, heartbeats::rejected);
     }
 
     /**
@@ -257,8 +258,8 @@ public final class MetadataPlane implements AutoCloseable {
      * Completes with whether the controller committed this; nothing else depends on it.
      */
     public CompletableFuture<Boolean> leave(int timeoutMs) {
-        pulse = false;
-        if (config.alone() || !config.broker()) {
+        sendsHeartbeats = false;
+        if (config.singleNode() || !config.broker()) {
             return CompletableFuture.completedFuture(true);
         }
         return submitter

@@ -1,6 +1,6 @@
 package io.jofka.node.controller.runtime;
 
-import static io.jofka.node.common.Bounds.within;
+import static io.jofka.node.common.Bounds.requireInRange;
 
 import io.jofka.node.consensus.RaftConfig;
 import io.jofka.node.metadata.MetadataLimits;
@@ -16,7 +16,7 @@ import java.util.UUID;
  * @param rack the node's rack; empty if not set
  * @param broker whether this node stores partitions
  * @param controller whether this node is a voter of the metadata log
- * @param alone whether this node is the only one in the cluster
+ * @param singleNode whether this node is the only one in the cluster
  * @param logDirectories ids of the log directories
  * @param startConfigs node configuration keys set at startup; already validated
  * @param limits limits for topics and partitions
@@ -33,7 +33,7 @@ public record MetadataPlaneConfig(
         String rack,
         boolean broker,
         boolean controller,
-        boolean alone,
+        boolean singleNode,
         List<UUID> logDirectories,
         Map<String, String> startConfigs,
         MetadataLimits limits,
@@ -44,11 +44,11 @@ public record MetadataPlaneConfig(
         int startTimeoutMs,
         HeartbeatConfig heartbeats) {
     public MetadataPlaneConfig {
-        within("maxWaiting", maxWaiting, 1, 1_000_000);
-        within("snapshotBytes", snapshotBytes, 1 << 10, 1 << 30);
-        within("snapshotIntervalMs", snapshotIntervalMs, 1_000, 7L * 24 * 3_600_000);
-        within("producerIdBlock", producerIdBlock, 1, 1_000_000);
-        within("startTimeoutMs", startTimeoutMs, 1_000, 3_600_000);
+        requireInRange("maxWaiting", maxWaiting, 1, 1_000_000);
+        requireInRange("snapshotBytes", snapshotBytes, 1 << 10, 1 << 30);
+        requireInRange("snapshotIntervalMs", snapshotIntervalMs, 1_000, 7L * 24 * 3_600_000);
+        requireInRange("producerIdBlock", producerIdBlock, 1, 1_000_000);
+        requireInRange("startTimeoutMs", startTimeoutMs, 1_000, 3_600_000);
         logDirectories = List.copyOf(logDirectories);
         startConfigs = Map.copyOf(startConfigs);
     }

@@ -8,12 +8,12 @@ import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Waits until the other nodes have applied a change. What a change of passwords or ACLs takes away is then refused on
+ * Waits until the other nodes have applied a change. Access with a revoked password or ACL is then refused on
  * every node as soon as the change is answered. Thread-safe; never blocks.
  */
 final class MetadataPropagation {
     /** A node that takes longer has failed or is cut off; it applies the change when it returns. */
-    private static final int LONGEST_MS = 2_000;
+    private static final int TIMEOUT_MS = 2_000;
 
     private final int self;
     private final LocalMetadataImages images;
@@ -25,7 +25,7 @@ final class MetadataPropagation {
         this.images = images;
         this.net = net;
         this.scheduler = scheduler;
-        net.serve(Network.Call.METADATA_APPLIED, (_, request) -> answer(request));
+        net.serve(Network.Call.METADATA_APPLIED, (_, request) -> handleRequest(request));
     }
 
     /** Completes when all live nodes have applied the index, or after two seconds; never fails. */
@@ -34,21 +34,21 @@ final class MetadataPropagation {
         return CompletableFuture.allOf(images.current().nodes().stream()
                 .filter(node -> node.id() != self && !node.fenced())
                 .map(NodeImage::id)
-                .map(node -> net.call(node, Network.Call.METADATA_APPLIED, request, LONGEST_MS)
+                .map(node -> net.call(node, Network.Call.METADATA_APPLIED, request, TIMEOUT_MS)
                         .exceptionally(_ -> new byte[0]))
                 .toArray(CompletableFuture<?>[]::new));
     }
 
-    private CompletableFuture<byte[]> answer(byte[] request) {
+    private CompletableFuture<byte[]> handleRequest(byte[] request) {
         long index;
         try {
             index = ByteBuffer.wrap(request).getLong();
         } catch (BufferUnderflowException e) {
             throw new Network.Rejected("no metadata index");
         }
-        CompletableFuture<Void> here = images.reached(index);
+        CompletableFuture<Void> here = images.whenApplied(index);
         if (!here.isDone()) {
-            scheduler.run(LONGEST_MS, () -> here.complete(null));
+            scheduler.run(TIMEOUT_MS, () -> here.complete(null));
         }
         return here.thenApply(_ -> new byte[0]);
     }

@@ -5,7 +5,7 @@ import io.jofka.node.common.Clock;
 import io.jofka.node.common.LeaderCall;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.common.SafeRetries;
-import io.jofka.node.common.SafeRetries.Proof;
+import io.jofka.node.common.SafeRetries.AttemptResult;
 import io.jofka.node.common.Scheduler;
 import io.jofka.node.metadata.ControllerReply;
 import io.jofka.node.metadata.MetadataCommand;
@@ -47,7 +47,7 @@ record NodeRegistration(CommandSubmitter submitter, LocalMetadataImages images, 
         long deadlineNanos = clock.nanos() + TimeUnit.MILLISECONDS.toNanos(TIMEOUT_MS);
         return new LeaderCall<>(
                         () -> submitter.submit(command.get(), false, Math.clamp(leftMs(deadlineNanos), 1, ATTEMPT_MS)),
-                        new SafeRetries<>(reply -> proof(reply, refersToImage), true, reply -> reply),
+                        new SafeRetries<>(reply -> classifyAttempt(reply, refersToImage), true, reply -> reply),
                         LeaderCall.Pacing.of(() -> clock.nanos() - deadlineNanos < 0, this::pause))
                 .start()
                 .thenCompose(NodeRegistration::index);
@@ -57,12 +57,14 @@ record NodeRegistration(CommandSubmitter submitter, LocalMetadataImages images, 
         return TimeUnit.NANOSECONDS.toMillis(deadlineNanos - clock.nanos());
     }
 
-    private static <T> Proof proof(ControllerReply<Outcome<T>> reply, boolean refersToImage) {
+    private static <T> AttemptResult classifyAttempt(ControllerReply<Outcome<T>> reply, boolean refersToImage) {
         return switch (reply) {
-            case ControllerReply.Done<Outcome<T>>(var _, Outcome.Ok<T> _) -> Proof.EXECUTED;
-            case ControllerReply.Done<Outcome<T>>(var _, Outcome.Refused<T> refused) ->
-                refersToImage && refused.fault() == Fault.PRECONDITION_FAILED ? Proof.TRANSIENT : Proof.REJECTED;
-            case ControllerReply.Failed<Outcome<T>> _ -> Proof.TRANSIENT;
+            case ControllerReply.Done<Outcome<T>>(var _, Outcome.Ok<T> _) -> AttemptResult.EXECUTED;
+            case ControllerReply.Done<Outcome<T>>(var _, Outcome.Rejected<T> rejected) ->
+                refersToImage && rejected.fault() == Fault.PRECONDITION_FAILED
+                        ? AttemptResult.TRANSIENT
+                        : AttemptResult.REJECTED;
+            case ControllerReply.Failed<Outcome<T>> _ -> AttemptResult.TRANSIENT;
         };
     }
 
@@ -70,7 +72,7 @@ record NodeRegistration(CommandSubmitter submitter, LocalMetadataImages images, 
         return switch (reply) {
             case ControllerReply.Done<Outcome<T>>(long index, Outcome.Ok<T> _) ->
                 CompletableFuture.completedFuture(index);
-            case ControllerReply.Done<Outcome<T>>(var _, Outcome.Refused<T> refused) -> failed(refused.detail());
+            case ControllerReply.Done<Outcome<T>>(var _, Outcome.Rejected<T> rejected) -> failed(rejected.detail());
             case ControllerReply.Failed<Outcome<T>> failed -> failed(failed.detail());
         };
     }

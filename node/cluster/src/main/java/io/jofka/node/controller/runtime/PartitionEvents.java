@@ -15,15 +15,15 @@ import java.util.Optional;
  * with their number.
  */
 record PartitionEvents(EventSink events) {
-    private static final int MAX_EACH = 100;
+    private static final int MAX_INDIVIDUAL_EVENTS = 100;
 
     void committed(List<MetadataRecord> records, MetadataImage before, MetadataImage after) {
         List<PartitionChange> changes = records.stream()
                 .filter(PartitionChange.class::isInstance)
                 .map(PartitionChange.class::cast)
                 .toList();
-        if (changes.size() <= MAX_EACH) {
-            changes.forEach(change -> tell(change, before, after));
+        if (changes.size() <= MAX_INDIVIDUAL_EVENTS) {
+            changes.forEach(change -> publishChange(change, before, after));
         } else {
             events.publish(
                     "partitions.changed",
@@ -32,7 +32,7 @@ record PartitionEvents(EventSink events) {
         }
     }
 
-    private void tell(PartitionChange change, MetadataImage before, MetadataImage after) {
+    private void publishChange(PartitionChange change, MetadataImage before, MetadataImage after) {
         Optional<PartitionImage> old = partition(before, change);
         Optional<PartitionImage> now = partition(after, change);
         if (old.isEmpty() || now.isEmpty()) {

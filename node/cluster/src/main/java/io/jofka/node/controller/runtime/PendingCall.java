@@ -17,10 +17,10 @@ final class PendingCall<A> {
     private final boolean validateOnly;
     private final CompletableFuture<ControllerReply<A>> reply = new CompletableFuture<>();
     final long deadlineNanos;
-    private @Nullable A answer;
+    private @Nullable A response;
     private boolean unfinished;
     /** Whether a part of the command is already committed. */
-    private boolean begun;
+    private boolean partlyCommitted;
 
     PendingCall(MetadataCommand<A> command, boolean validateOnly, long deadlineNanos) {
         this.command = command;
@@ -44,7 +44,7 @@ final class PendingCall<A> {
     /** Returns the records to commit, and keeps the answer until they are committed. */
     List<MetadataRecord> decide(MetadataMachine machine, MetadataImage image) {
         Decision<A> decision = machine.decide(image, command);
-        answer = decision.answer();
+        response = decision.response();
         unfinished = !validateOnly && decision.unfinished();
         return validateOnly ? List.of() : decision.records();
     }
@@ -52,10 +52,10 @@ final class PendingCall<A> {
     /** Sends the reply. Returns false if only a part of the command was committed: the rest must still be decided. */
     boolean done(long index) {
         if (unfinished && !isDone()) {
-            begun = true;
+            partlyCommitted = true;
             return false;
         }
-        A decided = answer;
+        A decided = response;
         if (decided == null) {
             throw new IllegalStateException("replied before the command was decided");
         }
@@ -65,7 +65,7 @@ final class PendingCall<A> {
 
     void fail(Fault fault, String detail) {
         reply.complete(
-                begun
+                partlyCommitted
                         ? new ControllerReply.Failed<>(
                                 Fault.OUTCOME_UNKNOWN, "Only part of the change was committed: " + detail)
                         : new ControllerReply.Failed<>(fault, detail));

@@ -7,10 +7,10 @@ import io.jofka.node.common.LeaderCall;
 import io.jofka.node.common.Network;
 import io.jofka.node.common.PeerRequests;
 import io.jofka.node.common.SafeRetries;
-import io.jofka.node.common.SafeRetries.Proof;
+import io.jofka.node.common.SafeRetries.AttemptResult;
 import io.jofka.node.consensus.MetadataLog;
 import io.jofka.node.controller.QuorumAdmin;
-import io.jofka.node.controller.QuorumAdmin.Handled;
+import io.jofka.node.controller.QuorumAdmin.ChangeResult;
 import io.jofka.node.controller.QuorumAdmin.Quorum;
 import io.jofka.node.controller.QuorumAdmin.Voter;
 import io.jofka.node.controller.proto.QuorumDescription;
@@ -37,14 +37,14 @@ final class QuorumClient {
     private static final int ROUND_MS = 5_000;
 
     /** A successor whose last fetch is older, or that lags further behind, would probably lose the election. */
-    private static final long MAX_SILENCE_MS = 2_000;
+    private static final long MAX_FETCH_AGE_MS = 2_000;
 
     private static final long MAX_LAG_RECORDS = 1_000;
 
     private final int self;
     private final MetadataLog log;
     private final ControllerLoop loop;
-    private final LocalQuorum here;
+    private final LocalQuorum localQuorum;
     private final Network net;
     private final Clock clock;
     private final Executor threads;
@@ -62,11 +62,11 @@ final class QuorumClient {
         this.log = log;
         this.self = self;
         this.loop = loop;
-        this.here = new LocalQuorum(log, clock);
+        this.localQuorum = new LocalQuorum(log, clock);
         this.net = net;
         this.clock = clock;
         this.threads = threads;
-        net.serve(Network.Call.QUORUM, (from, bytes) -> CompletableFuture.completedFuture(answer(bytes)));
+        net.serve(Network.Call.QUORUM, (from, bytes) -> CompletableFuture.completedFuture(handleRequest(bytes)));
     }
 
     QuorumAdmin.Controllers controllers() {
@@ -78,23 +78,23 @@ final class QuorumClient {
                 () -> {
                     int leader = loop.leader();
                     if (leader < 0 || leader == self) {
-                        return here.current();
+                        return localQuorum.current();
                     }
-                    QuorumResponse answer = send(
+                    QuorumResponse response = send(
                             leader, QuorumRequest.newBuilder().setDescribe(true).build(), REQUEST_MS);
-                    return answer.hasDescribed() ? quorum(answer.getDescribed()) : here.current();
+                    return response.hasDescribed() ? quorum(response.getDescribed()) : localQuorum.current();
                 },
                 threads);
     }
 
-    CompletableFuture<Handled> transfer(int node, int timeoutMs) {
+    CompletableFuture<ChangeResult> transfer(int node, int timeoutMs) {
         long deadline =
                 clock.nanos() + TimeUnit.MILLISECONDS.toNanos(Math.clamp(timeoutMs, MIN_TIMEOUT_MS, MAX_TIMEOUT_MS));
         return CompletableFuture.supplyAsync(() -> transferUntil(node, deadline), threads);
     }
 
     /** Asks the current leader, and retries until a node that really leads has answered. */
-    CompletableFuture<Handled> setVoter(int node, boolean votes, boolean dryRun) {
+    CompletableFuture<ChangeResult> setVoter(int node, boolean votes, boolean dryRun) {
         VoterChangeRequest change = VoterChangeRequest.newBuilder()
                 .setNode(node)
                 .setVotes(votes)
@@ -104,34 +104,37 @@ final class QuorumClient {
         int term = loop.term();
         return new LeaderCall<>(
                         () -> CompletableFuture.completedFuture(changeVoter(change, term)),
-                        new SafeRetries<>(QuorumClient::proof, true, handled -> handled),
+                        new SafeRetries<>(QuorumClient::classifyAttempt, true, handled -> handled),
                         LeaderCall.Pacing.of(() -> clock.nanos() - deadlineNanos < 0, (_, retry) -> afterPause(retry)))
                 .startOn(threads);
     }
 
-    private Handled changeVoter(VoterChangeRequest change, int firstTerm) {
+    private ChangeResult changeVoter(VoterChangeRequest change, int firstTerm) {
         int leader = loop.leader();
-        QuorumResponse answer;
+        QuorumResponse response;
         if (leader < 0) {
-            answer = refused(Fault.NOT_CONTROLLER, "There is no active controller.", "");
+            response = rejected(Fault.NOT_CONTROLLER, "There is no active controller.", "");
         } else if (leader == self) {
-            answer = voters.handle(here::current, change);
+            response = voters.handle(localQuorum::current, change);
         } else {
-            answer = send(leader, QuorumRequest.newBuilder().setVoter(change).build(), VOTER_MS);
+            response = send(leader, QuorumRequest.newBuilder().setVoter(change).build(), VOTER_MS);
         }
-        if (!change.getVotes() && loop.term() != firstTerm && fault(answer) == Fault.POLICY_VIOLATION) {
+        if (!change.getVotes() && loop.term() != firstTerm && fault(response) == Fault.POLICY_VIOLATION) {
             // a new leader counts a voter as running only after its first fetch
-            return new Handled.Refused(Fault.NOT_CONTROLLER, answer.getRefused().getDetail(), "");
+            return new ChangeResult.Rejected(
+                    Fault.NOT_CONTROLLER, response.getRefused().getDetail(), "");
         }
-        return answer.getDone()
-                ? new Handled.Done(leader, loop.term())
-                : new Handled.Refused(fault(answer), answer.getRefused().getDetail(), "");
+        return response.getDone()
+                ? new ChangeResult.Done(leader, loop.term())
+                : new ChangeResult.Rejected(
+                        fault(response), response.getRefused().getDetail(), "");
     }
 
-    private static Proof proof(Handled handled) {
+    private static AttemptResult classifyAttempt(ChangeResult handled) {
         return switch (handled) {
-            case Handled.Done _ -> Proof.EXECUTED;
-            case Handled.Refused refused -> refused.fault() == Fault.NOT_CONTROLLER ? Proof.TRANSIENT : Proof.REJECTED;
+            case ChangeResult.Done _ -> AttemptResult.EXECUTED;
+            case ChangeResult.Rejected rejected ->
+                rejected.fault() == Fault.NOT_CONTROLLER ? AttemptResult.TRANSIENT : AttemptResult.REJECTED;
         };
     }
 
@@ -143,36 +146,37 @@ final class QuorumClient {
     }
 
     /** Repeats the transfer until the deadline, since another node may win the election. */
-    private Handled transferUntil(int node, long deadlineNanos) {
+    private ChangeResult transferUntil(int node, long deadlineNanos) {
         boolean resigned = false;
         while (true) {
             int leader = loop.leader();
             if (resigned && leader == node) {
-                return new Handled.Done(leader, loop.term());
+                return new ChangeResult.Done(leader, loop.term());
             }
-            QuorumResponse answer = leader < 0
-                    ? refused(Fault.NOT_CONTROLLER, "There is no active controller.", "")
+            QuorumResponse response = leader < 0
+                    ? rejected(Fault.NOT_CONTROLLER, "There is no active controller.", "")
                     : transferAt(leader, node);
-            boolean retriable = answer.hasRefused()
-                    && (fault(answer) == Fault.NOT_CONTROLLER || (resigned && fault(answer) != Fault.INVALID_BODY));
-            if (answer.hasResignedTerm()) {
+            boolean retriable = response.hasRefused()
+                    && (fault(response) == Fault.NOT_CONTROLLER || (resigned && fault(response) != Fault.INVALID_BODY));
+            if (response.hasResignedTerm()) {
                 resigned = true;
-                awaitLeaderAfter(answer.getResignedTerm(), deadlineNanos);
+                awaitLeaderAfter(response.getResignedTerm(), deadlineNanos);
             } else if (!retriable) {
-                return new Handled.Refused(
-                        fault(answer),
-                        answer.getRefused().getDetail(),
-                        answer.getRefused().getPointer());
+                return new ChangeResult.Rejected(
+                        fault(response),
+                        response.getRefused().getDetail(),
+                        response.getRefused().getPointer());
             } else {
                 pause();
             }
             if (clock.nanos() - deadlineNanos >= 0 && loop.leader() != node) {
                 return resigned
-                        ? new Handled.Refused(
+                        ? new ChangeResult.Rejected(
                                 Fault.OUTCOME_UNKNOWN,
                                 "The leader resigned, but node " + node + " has not taken over yet.",
                                 "")
-                        : new Handled.Refused(fault(answer), answer.getRefused().getDetail(), "");
+                        : new ChangeResult.Rejected(
+                                fault(response), response.getRefused().getDetail(), "");
             }
         }
     }
@@ -200,42 +204,42 @@ final class QuorumClient {
                     .get());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return refused(Fault.SHUTTING_DOWN, "The node is shutting down.", "");
+            return rejected(Fault.SHUTTING_DOWN, "The node is shutting down.", "");
         } catch (ExecutionException | InvalidProtocolBufferException e) {
-            return refused(Fault.NOT_CONTROLLER, "The quorum leader, node " + leader + ", did not respond.", "");
+            return rejected(Fault.NOT_CONTROLLER, "The quorum leader, node " + leader + ", did not respond.", "");
         }
     }
 
-    private byte[] answer(byte[] bytes) {
+    private byte[] handleRequest(byte[] bytes) {
         QuorumRequest request = PeerRequests.parse(QuorumRequest.parser(), bytes, "invalid quorum request");
-        QuorumResponse answer = switch (request.getQuestionCase()) {
+        QuorumResponse response = switch (request.getQuestionCase()) {
             case DESCRIBE ->
                 QuorumResponse.newBuilder()
-                        .setDescribed(description(here.current()))
+                        .setDescribed(description(localQuorum.current()))
                         .build();
             case TRANSFER_TO -> handOver(request.getTransferTo());
-            case VOTER -> voters.handle(here::current, request.getVoter());
+            case VOTER -> voters.handle(localQuorum::current, request.getVoter());
             case QUESTION_NOT_SET -> throw new Network.Rejected("empty quorum request");
         };
-        return answer.toByteArray();
+        return response.toByteArray();
     }
 
     /** Transfers leadership; only if this node is the leader. */
     private QuorumResponse handOver(int node) {
-        Quorum quorum = here.current();
+        Quorum quorum = localQuorum.current();
         if (quorum.leader() != self || loop.leader() != self) {
-            return refused(Fault.NOT_CONTROLLER, "Node " + self + " is not the quorum leader.", "");
+            return rejected(Fault.NOT_CONTROLLER, "Node " + self + " is not the quorum leader.", "");
         }
         if (node == self) {
-            return refused(Fault.ELECTION_NOT_NEEDED, "Node " + node + " already leads the quorum.", "/node");
+            return rejected(Fault.ELECTION_NOT_NEEDED, "Node " + node + " already leads the quorum.", "/node");
         }
         List<Integer> ids = quorum.voters().stream().map(Voter::nodeId).toList();
         for (Voter voter : quorum.voters()) {
             if (voter.nodeId() == node) {
                 if (voter.lastFetchMsAgo() < 0
-                        || voter.lastFetchMsAgo() > MAX_SILENCE_MS
+                        || voter.lastFetchMsAgo() > MAX_FETCH_AGE_MS
                         || voter.lagRecords() > MAX_LAG_RECORDS) {
-                    return refused(
+                    return rejected(
                             Fault.PREFERRED_LEADER_NOT_AVAILABLE,
                             "Node " + node + " is not running, or is too far behind in the metadata log.",
                             "/node");
@@ -246,10 +250,10 @@ final class QuorumClient {
                         .build();
             }
         }
-        return refused(Fault.INVALID_BODY, "Node " + node + " is not a voter; the voters are " + ids + ".", "/node");
+        return rejected(Fault.INVALID_BODY, "Node " + node + " is not a voter; the voters are " + ids + ".", "/node");
     }
 
-    static QuorumResponse refused(Fault fault, String detail, String pointer) {
+    static QuorumResponse rejected(Fault fault, String detail, String pointer) {
         return QuorumResponse.newBuilder()
                 .setRefused(QuorumRefusal.newBuilder()
                         .setFault(fault.name())
@@ -258,8 +262,8 @@ final class QuorumClient {
                 .build();
     }
 
-    private static Fault fault(QuorumResponse answer) {
-        return Fault.named(answer.getRefused().getFault()).orElse(Fault.INTERNAL);
+    private static Fault fault(QuorumResponse response) {
+        return Fault.named(response.getRefused().getFault()).orElse(Fault.INTERNAL);
     }
 
     private static QuorumDescription description(Quorum quorum) {

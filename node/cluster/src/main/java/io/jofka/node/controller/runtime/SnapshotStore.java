@@ -105,12 +105,12 @@ final class SnapshotStore implements ImageSnapshots, AutoCloseable {
                         + " image",
                 index,
                 term);
-        MetadataImage image = decoded(index, term, records);
+        MetadataImage image = decode(index, term, records);
         submit(() -> writeImage(image));
         return image;
     }
 
-    static MetadataImage decoded(long index, int term, Iterator<byte[]> records) {
+    static MetadataImage decode(long index, int term, Iterator<byte[]> records) {
         Iterator<MetadataRecord> each = new Iterator<>() {
             @Override
             public boolean hasNext() {
@@ -158,9 +158,9 @@ final class SnapshotStore implements ImageSnapshots, AutoCloseable {
         boolean isNew = !damage.equals(reportedDamage);
         reportedDamage = damage;
         if (isNew && !damage.isEmpty()) {
-            String sentence = "The metadata is damaged (" + damage + "). A new snapshot replaces it.";
-            LOG.log(System.Logger.Level.WARNING, sentence);
-            events.damaged(sentence, damage);
+            String message = "The metadata is damaged (" + damage + "). A new snapshot replaces it.";
+            LOG.log(System.Logger.Level.WARNING, message);
+            events.damaged(message, damage);
         }
         return !damage.isEmpty() && (isNew || clock.nanos() - lastNanos >= RETRY_NANOS);
     }
@@ -174,7 +174,7 @@ final class SnapshotStore implements ImageSnapshots, AutoCloseable {
         boolean accepted = submit(() -> {
             try {
                 long began = clock.nanos();
-                boolean fresh = image.index() >= 0 && log.snapshot(image.index(), image.term(), encoded(image));
+                boolean fresh = image.index() >= 0 && log.snapshot(image.index(), image.term(), encode(image));
                 if (fresh
                         || (image.index() >= 0
                                 && images.find(image.index(), image.term()).isEmpty())) {
@@ -198,7 +198,7 @@ final class SnapshotStore implements ImageSnapshots, AutoCloseable {
         }
     }
 
-    static Iterator<byte[]> encoded(MetadataImage image) {
+    static Iterator<byte[]> encode(MetadataImage image) {
         return ImageRecords.of(image).stream().map(RecordCodec::bytes).iterator();
     }
 

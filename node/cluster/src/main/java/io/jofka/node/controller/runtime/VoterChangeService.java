@@ -26,7 +26,7 @@ import java.util.stream.Stream;
  * @param listed the controllers in this node's settings
  */
 record VoterChangeService(MetadataLog log, List<Integer> listed, Removals removals) {
-    /** Which nodes must not become voters by themselves. */
+    /** The nodes that an operator has removed, which must not be promoted to voters automatically. */
     interface Removals {
         Set<Integer> nodes();
 
@@ -35,7 +35,7 @@ record VoterChangeService(MetadataLog log, List<Integer> listed, Removals remova
     }
 
     /** A running follower fetches twice a second; after this time without a fetch a node does not count as running. */
-    private static final long MAX_SILENCE_MS = 1_500;
+    private static final long MAX_FETCH_AGE_MS = 1_500;
 
     private static final long MAX_LAG_RECORDS = 1_000;
 
@@ -59,24 +59,24 @@ record VoterChangeService(MetadataLog log, List<Integer> listed, Removals remova
                 .filter(leader -> leader.lastCaughtUpMsAgo() >= 0)
                 .isEmpty()) {
             // only the leader knows when voters have caught up
-            return refused(Fault.NOT_CONTROLLER, "The leader of the quorum has changed.");
+            return rejected(Fault.NOT_CONTROLLER, "The leader of the quorum has changed.");
         }
         int node = requested.getNode();
         boolean adds = requested.getVotes();
         Optional<Voter> voter = find(quorum.voters(), node);
         boolean changes = voter.isPresent() != adds;
-        Optional<QuorumResponse> refusal = Optional.empty();
+        Optional<QuorumResponse> rejection = Optional.empty();
         if (changes) {
-            refusal = adds ? joins(quorum, node) : leaves(quorum, node, requested.getDryRun());
+            rejection = adds ? checkAddition(quorum, node) : prepareRemoval(quorum, node, requested.getDryRun());
         }
-        if (refusal.isPresent() || requested.getDryRun()) {
-            return refusal.orElseGet(VoterChangeService::done);
+        if (rejection.isPresent() || requested.getDryRun()) {
+            return rejection.orElseGet(VoterChangeService::done);
         }
-        // first, so that the next leader does not undo a removal
+        // store the removal before the voter change, so that the next leader does not add the node again
         if (removals.nodes().contains(node) == adds
                 && (changes || listed.contains(node))
-                && removals.set(node, !adds) instanceof Outcome.Refused<Long> refused) {
-            return refused(refused.fault(), refused.detail());
+                && removals.set(node, !adds) instanceof Outcome.Rejected<Long> rejected) {
+            return rejected(rejected.fault(), rejected.detail());
         }
         if (!changes) {
             return done();
@@ -85,57 +85,57 @@ record VoterChangeService(MetadataLog log, List<Integer> listed, Removals remova
         return change(new VoterChange(adds, node, UUID.fromString(changed.directoryId())));
     }
 
-    private static Optional<QuorumResponse> joins(Quorum quorum, int node) {
+    private static Optional<QuorumResponse> checkAddition(Quorum quorum, int node) {
         Optional<Voter> observer = find(quorum.observers(), node);
-        if (observer.isEmpty() || !isCurrent(quorum, observer.get())) {
-            return Optional.of(refused(
+        if (observer.isEmpty() || !isCaughtUp(quorum, observer.get())) {
+            return Optional.of(rejected(
                     Fault.NODE_SILENT, "Node " + node + " is not running, or is too far behind in the metadata log."));
         }
         if (quorum.voters().size() >= RaftConfig.MAX_VOTERS) {
-            return Optional.of(refused(
+            return Optional.of(rejected(
                     Fault.POLICY_VIOLATION, "A cluster can have at most " + RaftConfig.MAX_VOTERS + " voters."));
         }
-        return majority(
+        return checkMajority(
                 quorum,
                 Stream.concat(quorum.voters().stream(), observer.stream()).toList());
     }
 
-    private Optional<QuorumResponse> leaves(Quorum quorum, int node, boolean dryRun) {
+    private Optional<QuorumResponse> prepareRemoval(Quorum quorum, int node, boolean dryRun) {
         List<Voter> after =
                 quorum.voters().stream().filter(voter -> voter.nodeId() != node).toList();
         if (after.isEmpty()) {
-            return Optional.of(refused(Fault.POLICY_VIOLATION, "Node " + node + " is the only voter."));
+            return Optional.of(rejected(Fault.POLICY_VIOLATION, "Node " + node + " is the only voter."));
         }
-        Optional<QuorumResponse> refusal = majority(quorum, after);
-        if (refusal.isPresent() || dryRun || node != quorum.leader()) {
-            return refusal;
+        Optional<QuorumResponse> rejection = checkMajority(quorum, after);
+        if (rejection.isPresent() || dryRun || node != quorum.leader()) {
+            return rejection;
         }
         // the engine can fail if a leader removes itself; the caller repeats its request at the successor
         after.stream()
-                .filter(voter -> isCurrent(quorum, voter))
+                .filter(voter -> isCaughtUp(quorum, voter))
                 .min(Comparator.comparingLong(Voter::lagRecords))
                 .ifPresent(successor -> log.transfer(quorum.term(), successor.nodeId()));
         return Optional.of(
-                refused(Fault.NOT_CONTROLLER, "Node " + node + " is handing over the leadership of the quorum."));
+                rejected(Fault.NOT_CONTROLLER, "Node " + node + " is handing over the leadership of the quorum."));
     }
 
-    private static Optional<QuorumResponse> majority(Quorum quorum, List<Voter> after) {
+    private static Optional<QuorumResponse> checkMajority(Quorum quorum, List<Voter> after) {
         List<Integer> current = after.stream()
-                .filter(voter -> isCurrent(quorum, voter))
+                .filter(voter -> isCaughtUp(quorum, voter))
                 .map(Voter::nodeId)
                 .toList();
         return 2 * current.size() > after.size()
                 ? Optional.empty()
-                : Optional.of(refused(
+                : Optional.of(rejected(
                         Fault.POLICY_VIOLATION,
                         "The quorum would have no majority: of " + after.size() + " voters, only " + current
                                 + " are running and up to date."));
     }
 
-    private static boolean isCurrent(Quorum quorum, Voter voter) {
+    private static boolean isCaughtUp(Quorum quorum, Voter voter) {
         return voter.nodeId() == quorum.leader()
                 || (voter.lastFetchMsAgo() >= 0
-                        && voter.lastFetchMsAgo() <= MAX_SILENCE_MS
+                        && voter.lastFetchMsAgo() <= MAX_FETCH_AGE_MS
                         && voter.lagRecords() <= MAX_LAG_RECORDS);
     }
 
@@ -143,22 +143,22 @@ record VoterChangeService(MetadataLog log, List<Integer> listed, Removals remova
         try {
             return switch (log.changeVoter(change).get()) {
                 case DONE -> done();
-                case NOT_LEADER -> refused(Fault.NOT_CONTROLLER, "The leader of the quorum has changed.");
+                case NOT_LEADER -> rejected(Fault.NOT_CONTROLLER, "The leader of the quorum has changed.");
                 case NO_CONTROLLER ->
-                    refused(
+                    rejected(
                             Fault.POLICY_VIOLATION,
                             "Node " + change.node()
                                     + " cannot become a voter: its own server.cluster.peers must list it, and it must run this version.");
                 case UNKNOWN ->
-                    refused(
+                    rejected(
                             Fault.OUTCOME_UNKNOWN,
                             "The voter change may or may not be committed; GET /api/v1/raft lists the voters.");
             };
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return refused(Fault.SHUTTING_DOWN, "The node is shutting down.");
+            return rejected(Fault.SHUTTING_DOWN, "The node is shutting down.");
         } catch (ExecutionException e) {
-            return refused(Fault.OUTCOME_UNKNOWN, "The voter change failed: " + e.getCause());
+            return rejected(Fault.OUTCOME_UNKNOWN, "The voter change failed: " + e.getCause());
         }
     }
 
@@ -176,7 +176,7 @@ record VoterChangeService(MetadataLog log, List<Integer> listed, Removals remova
         return QuorumResponse.newBuilder().setDone(true).build();
     }
 
-    private static QuorumResponse refused(Fault fault, String detail) {
-        return QuorumClient.refused(fault, detail, "");
+    private static QuorumResponse rejected(Fault fault, String detail) {
+        return QuorumClient.rejected(fault, detail, "");
     }
 }

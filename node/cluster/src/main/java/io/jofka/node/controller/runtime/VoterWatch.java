@@ -53,9 +53,9 @@ final class VoterWatch {
         }
         if (!hasWarned && node.clock().nanos() - changedNanos >= WARN_AFTER_NANOS) {
             hasWarned = true;
-            String sentence = "The voters are " + now + ", but server.cluster.peers of node " + node.nodeId()
-                    + " lists " + service.listed() + "; see 'jofka node resilience'";
-            report(Level.WARNING, "voters.mismatched", sentence, now);
+            String message = "The voters are " + now + ", but server.cluster.peers of node " + node.nodeId() + " lists "
+                    + service.listed() + "; see 'jofka node resilience'";
+            report(Level.WARNING, "voters.mismatched", message, now);
         }
         if (isActiveController && isPromoting.compareAndSet(false, true)) {
             threads.execute(() -> {
@@ -68,8 +68,8 @@ final class VoterWatch {
         }
     }
 
-    private void report(Level level, String type, String sentence, List<Integer> now) {
-        LOGGER.log(level, sentence);
-        node.events().publish(type, sentence, Map.of("voters", now.toString()));
+    private void report(Level level, String type, String message, List<Integer> now) {
+        LOGGER.log(level, message);
+        node.events().publish(type, message, Map.of("voters", now.toString()));
     }
 }

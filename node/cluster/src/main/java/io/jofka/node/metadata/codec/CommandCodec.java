@@ -178,7 +178,7 @@ final class CommandCodec {
                 new DeleteTopics(each(message.getDeleteTopics().getTopicsList(), CommandCodec::topicKey));
             case GROW_TOPICS ->
                 new GrowTopics(message.getGrowTopics().getGrowthsList().stream()
-                        .map(g -> new MetadataCommand.Growth(
+                        .map(g -> new MetadataCommand.PartitionIncrease(
                                 g.getTopic(),
                                 g.getTotalPartitions(),
                                 g.getAssignmentList().stream()
@@ -323,7 +323,7 @@ final class CommandCodec {
         RegisterNodeMessage.Builder message = RegisterNodeMessage.newBuilder()
                 .setNode(com.google.protobuf.ByteString.copyFrom(
                         RecordCodec.bytes(new MetadataRecord.NodeRegistered(command.node()))));
-        command.follows().ifPresent(incarnation -> message.setFollows(ProtoIds.uuid(incarnation)));
+        command.previousIncarnation().ifPresent(incarnation -> message.setFollows(ProtoIds.uuid(incarnation)));
         return message.build();
     }
 

@@ -68,7 +68,7 @@ public final class ImageTables {
             new Layout("node_endpoint", 2, number("node_id"), text("listener"), text("host"), number("port"));
     private static final Layout NODE_CONFIG =
             new Layout("node_config", 2, text("node_id"), text("config_key"), text("config_value"));
-    private static final Layout PRODUCER_IDS = new Layout("producer_id_block", 1, big("next_producer_id"));
+    private static final Layout PRODUCER_IDS = new Layout("producer_id_block", 1, longColumn("next_producer_id"));
     private static final Layout USER_SEED = new Layout("user_seed", 1, text("seed"));
     private static final Layout SCRAM_CREDENTIAL = new Layout(
             "scram_credential",
@@ -96,7 +96,13 @@ public final class ImageTables {
     private static final Layout SESSION_KEY =
             new Layout("session_key", 2, number("node_id"), number("key_number"), text("public_key"));
     private static final Layout TOPIC = new Layout(
-            "topic", 1, id("id"), text("name"), flag("internal"), big("created_index"), big("changed_index"));
+            "topic",
+            1,
+            id("id"),
+            text("name"),
+            flag("internal"),
+            longColumn("created_index"),
+            longColumn("changed_index"));
     private static final Layout PARTITION = new Layout(
             "partition_state",
             2,
@@ -114,7 +120,7 @@ public final class ImageTables {
             new Layout("topic_config", 2, id("topic_id"), text("config_key"), text("config_value"));
 
     /** These two exist from the metadata level of tables on, so that earlier images keep their schema. Values are in Base64. */
-    private static final Layout FEATURE_TABLE = new Layout("feature_table", 1, text("name"), big("revision"));
+    private static final Layout FEATURE_TABLE = new Layout("feature_table", 1, text("name"), longColumn("revision"));
 
     private static final Layout FEATURE_ROW =
             new Layout("feature_row", 2, text("table_name"), text("row_key"), text("row_value"));
@@ -143,7 +149,7 @@ public final class ImageTables {
         return new Column(name, ColumnType.INT);
     }
 
-    private static Column big(String name) {
+    private static Column longColumn(String name) {
         return new Column(name, ColumnType.LONG);
     }
 
@@ -156,7 +162,7 @@ public final class ImageTables {
     }
 
     public static List<ImageTable> tables(MetadataImage image) {
-        List<ImageTable> tables = new ArrayList<>(ofPlatform(image));
+        List<ImageTable> tables = new ArrayList<>(coreTables(image));
         if (image.metadataLevel() >= Feature.TABLES_LEVEL) {
             tables.add(FEATURE_TABLE.with(target ->
                     image.tables().forEach((name, table) -> target.accept(new Object[] {name, table.revision()}))));
@@ -169,7 +175,7 @@ public final class ImageTables {
         return tables;
     }
 
-    private static List<ImageTable> ofPlatform(MetadataImage image) {
+    private static List<ImageTable> coreTables(MetadataImage image) {
         return List.of(
                 FEATURE.with(target ->
                         image.features().forEach((name, level) -> target.accept(new Object[] {name, level}))),
@@ -305,7 +311,7 @@ public final class ImageTables {
         if (!header.clusterId().isEmpty()) {
             records.add(new MetadataRecord.Cluster(header.clusterId()));
         }
-        Reading in = new Reading(database, records);
+        RowReader in = new RowReader(database, records);
         try {
             readCluster(in);
             readUsers(in);
@@ -318,7 +324,7 @@ public final class ImageTables {
         }
     }
 
-    private static void readCluster(Reading in) throws DamagedImage {
+    private static void readCluster(RowReader in) throws DamagedImage {
         in.add(FEATURE, row -> new Feature((String) row[0], (Integer) row[1]));
         Map<Integer, Map<String, Endpoint>> endpoints = new HashMap<>();
         in.each(
@@ -355,7 +361,7 @@ public final class ImageTables {
         });
     }
 
-    private static void readUsers(Reading in) throws DamagedImage {
+    private static void readUsers(RowReader in) throws DamagedImage {
         in.add(USER_SEED, row -> new MetadataRecord.UserSeed((String) row[0]));
         in.add(
                 SCRAM_CREDENTIAL,
@@ -369,7 +375,7 @@ public final class ImageTables {
                                 (Integer) row[5])));
     }
 
-    private static void readAccess(Reading in) throws DamagedImage {
+    private static void readAccess(RowReader in) throws DamagedImage {
         in.add(
                 ACL,
                 row -> new MetadataRecord.Acl(new AclRule(
@@ -388,7 +394,7 @@ public final class ImageTables {
         in.add(SESSION_KEY, row -> new MetadataRecord.SessionKey((Integer) row[0], (String) row[2]));
     }
 
-    private static void readFeatureTables(Reading in) throws DamagedImage {
+    private static void readFeatureTables(RowReader in) throws DamagedImage {
         if (in.records().stream()
                 .noneMatch(record -> record instanceof Feature(String _, int level) && level >= Feature.TABLES_LEVEL)) {
             return;
@@ -407,7 +413,7 @@ public final class ImageTables {
                         (String) row[0], (Long) row[1], rows.getOrDefault(row[0], Map.of())));
     }
 
-    private static void readTopics(Reading in) throws DamagedImage {
+    private static void readTopics(RowReader in) throws DamagedImage {
         // most partitions share a few lists of nodes
         Map<Object, List<Integer>> lists = new HashMap<>();
         in.add(
@@ -438,7 +444,7 @@ public final class ImageTables {
     }
 
     /** Collects the records that the rows of a database stand for. */
-    private record Reading(ImageDatabase database, List<MetadataRecord> records) {
+    private record RowReader(ImageDatabase database, List<MetadataRecord> records) {
         void each(Layout layout, Consumer<Object[]> row) throws DamagedImage {
             database.each(layout.name(), layout.columns(), row);
         }

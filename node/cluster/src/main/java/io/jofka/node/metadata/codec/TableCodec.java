@@ -36,7 +36,7 @@ final class TableCodec {
                 .forEach(commit -> message.addCommitsBuilder()
                         .setPartition(ProtoIds.id(commit.partition()))
                         .setLeaderEpoch(commit.leaderEpoch())
-                        .setFolder(commit.log().folder())
+                        .setFolder(commit.log().directory())
                         .setPointer(commit.log().encode()));
         return message.build();
     }

@@ -3,8 +3,8 @@ package io.jofka.node.metadata.config;
 import static io.jofka.node.metadata.config.KeyRow.row;
 
 import io.jofka.node.metadata.config.ConfigCheck.Any;
+import io.jofka.node.metadata.config.ConfigCheck.IntegerRange;
 import io.jofka.node.metadata.config.ConfigCheck.Matchers;
-import io.jofka.node.metadata.config.ConfigCheck.Whole;
 import io.jofka.node.metadata.config.ConfigKey.ValueType;
 import java.util.List;
 import java.util.Optional;
@@ -14,7 +14,7 @@ public final class ClientMetricsConfigs {
     private static final String NO_EFFECT = "No effect: client metrics are not collected.";
 
     private static final ConfigTable TABLE = new ConfigTable(List.of(
-            row("interval.ms", ValueType.INT, "300000", new Whole(100, 3_600_000))
+            row("interval.ms", ValueType.INT, "300000", new IntegerRange(100, 3_600_000))
                     .accepted(NO_EFFECT),
             row(
                             "match",
@@ -39,7 +39,7 @@ public final class ClientMetricsConfigs {
     /** The faults that Kafka calls an invalid request: an unknown key, and a number that is out of range. */
     public static Optional<String> requestProblem(String name, String value) {
         boolean number = name.equals("interval.ms")
-                && new Whole(Integer.MIN_VALUE, Integer.MAX_VALUE)
+                && new IntegerRange(Integer.MIN_VALUE, Integer.MAX_VALUE)
                         .problem(value)
                         .isEmpty();
         return number || TABLE.key(name).isEmpty() ? TABLE.problem(name, value) : Optional.empty();

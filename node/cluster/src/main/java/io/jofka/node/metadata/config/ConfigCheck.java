@@ -18,7 +18,7 @@ public sealed interface ConfigCheck {
     }
 
     /** An integer between two bounds, both inclusive. */
-    record Whole(long min, long max) implements ConfigCheck {
+    record IntegerRange(long min, long max) implements ConfigCheck {
         @Override
         public Optional<String> problem(String value) {
             try {
@@ -42,20 +42,20 @@ public sealed interface ConfigCheck {
     }
 
     /** Either -1 or an integer between two bounds, both inclusive. */
-    record WholeOrMinusOne(long min, long max) implements ConfigCheck {
+    record IntegerRangeOrMinusOne(long min, long max) implements ConfigCheck {
         @Override
         public Optional<String> problem(String value) {
-            return value.strip().equals("-1") ? Optional.empty() : new Whole(min, max).problem(value);
+            return value.strip().equals("-1") ? Optional.empty() : new IntegerRange(min, max).problem(value);
         }
 
         @Override
         public String range() {
-            return "-1 or " + new Whole(min, max).range();
+            return "-1 or " + new IntegerRange(min, max).range();
         }
     }
 
     /** A finite number between two bounds, both inclusive. */
-    record Real(double min, double max) implements ConfigCheck {
+    record DoubleRange(double min, double max) implements ConfigCheck {
         @Override
         public Optional<String> problem(String value) {
             try {

@@ -6,7 +6,7 @@ import static io.jofka.node.metadata.config.KeyRow.longAtLeast;
 import static io.jofka.node.metadata.config.KeyRow.row;
 
 import io.jofka.node.metadata.config.ConfigCheck.Any;
-import io.jofka.node.metadata.config.ConfigCheck.Whole;
+import io.jofka.node.metadata.config.ConfigCheck.IntegerRange;
 import io.jofka.node.metadata.config.ConfigKey.ValueType;
 import java.util.List;
 
@@ -15,7 +15,7 @@ import java.util.List;
  */
 public final class GroupConfigs {
     /** {@link StartKeys} has the settings that narrow this range. */
-    private static final Whole LIMITED = new Whole(1, Integer.MAX_VALUE);
+    private static final IntegerRange LIMITED = new IntegerRange(1, Integer.MAX_VALUE);
 
     /** For members that do not request a session timeout. */
     public static final ConfigKey SESSION_TIMEOUT = row("consumer.session.timeout.ms", ValueType.INT, "45000", LIMITED)
@@ -61,12 +61,12 @@ public final class GroupConfigs {
                     "How many tasks of a group may be copied at the same time before they move to another process. With 0,"
                             + " tasks move immediately and restore their state afterwards.");
 
-    /** When a copy counts as complete. */
+    /** Maximum lag at which a task's copied state counts as caught up. */
     public static final ConfigKey RECOVERY_LAG = longAtLeast("streams.acceptable.recovery.lag", "10000", 0)
             .defaultFrom("group.streams.acceptable.recovery.lag")
             .honoured("Records that the copy of a task may be behind when the task moves to it.");
 
-    /** How often members report their copies. */
+    /** How often members report the offsets of their task states. */
     public static final ConfigKey TASK_OFFSET_INTERVAL = intAtLeast("streams.task.offset.interval.ms", "60000", 1)
             .defaultFrom("group.streams.task.offset.interval.ms")
             .honoured(

@@ -11,10 +11,10 @@ import java.util.stream.Stream;
 /** The names of all broker settings of Apache Kafka 4.4, whether or not they have an effect here. */
 public final class KafkaBrokerKeys {
     /** Starts the name of a setting for one listener, such as {@code listener.name.outside.ssl.client.auth}. */
-    public static final String OF_LISTENER = "listener.name.";
+    public static final String LISTENER_PREFIX = "listener.name.";
 
     /** Settings that only Kafka's authorizer reads. */
-    private static final List<String> OF_AUTHORIZER = List.of("allow.everyone.if.no.acl.found", "super.users");
+    private static final List<String> AUTHORIZER_KEYS = List.of("allow.everyone.if.no.acl.found", "super.users");
 
     /** Settings that encrypt connections, or decide who may connect and what they may do. */
     private static final List<String> SECURITY = words("""
@@ -166,7 +166,7 @@ public final class KafkaBrokerKeys {
         unclean.leader.election.interval.ms unstable.api.versions.enable unstable.feature.versions.enable
         """);
 
-    private static final Set<String> NAMES = Stream.of(OF_AUTHORIZER, SECURITY, DYNAMIC.keySet(), STATIC)
+    private static final Set<String> NAMES = Stream.of(AUTHORIZER_KEYS, SECURITY, DYNAMIC.keySet(), STATIC)
             .flatMap(names -> names.stream())
             .collect(Collectors.toUnmodifiableSet());
 
@@ -179,9 +179,9 @@ public final class KafkaBrokerKeys {
 
     /** Whether operators rely on the setting to protect a broker. */
     public static boolean isSecurity(String name) {
-        return Stream.of(OF_LISTENER, "ssl.", "sasl.").anyMatch(name::startsWith)
+        return Stream.of(LISTENER_PREFIX, "ssl.", "sasl.").anyMatch(name::startsWith)
                 || SECURITY.contains(name)
-                || OF_AUTHORIZER.contains(name);
+                || AUTHORIZER_KEYS.contains(name);
     }
 
     /** The type of a setting that Kafka changes while it runs; empty for all others, and for security settings. */

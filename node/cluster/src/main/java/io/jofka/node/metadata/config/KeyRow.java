@@ -1,7 +1,7 @@
 package io.jofka.node.metadata.config;
 
 import io.jofka.node.metadata.config.ConfigCheck.Flag;
-import io.jofka.node.metadata.config.ConfigCheck.Whole;
+import io.jofka.node.metadata.config.ConfigCheck.IntegerRange;
 import io.jofka.node.metadata.config.ConfigKey.Effect;
 import io.jofka.node.metadata.config.ConfigKey.ValueType;
 
@@ -16,11 +16,11 @@ record KeyRow(String name, ValueType type, String defaultValue, ConfigCheck chec
     }
 
     static KeyRow intAtLeast(String name, String defaultValue, int min) {
-        return row(name, ValueType.INT, defaultValue, new Whole(min, Integer.MAX_VALUE));
+        return row(name, ValueType.INT, defaultValue, new IntegerRange(min, Integer.MAX_VALUE));
     }
 
     static KeyRow longAtLeast(String name, String defaultValue, long min) {
-        return row(name, ValueType.LONG, defaultValue, new Whole(min, Long.MAX_VALUE));
+        return row(name, ValueType.LONG, defaultValue, new IntegerRange(min, Long.MAX_VALUE));
     }
 
     /** Names the key of the node that supplies the default. */

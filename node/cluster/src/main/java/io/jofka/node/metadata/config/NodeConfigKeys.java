@@ -5,8 +5,8 @@ import static io.jofka.node.metadata.config.KeyRow.intAtLeast;
 import static io.jofka.node.metadata.config.KeyRow.longAtLeast;
 import static io.jofka.node.metadata.config.KeyRow.row;
 
+import io.jofka.node.metadata.config.ConfigCheck.IntegerRange;
 import io.jofka.node.metadata.config.ConfigCheck.OneOf;
-import io.jofka.node.metadata.config.ConfigCheck.Whole;
 import io.jofka.node.metadata.config.ConfigKey.Effect;
 import io.jofka.node.metadata.config.ConfigKey.ValueType;
 import java.util.ArrayList;
@@ -21,10 +21,10 @@ public final class NodeConfigKeys {
     public static final String NUM_PARTITIONS = "num.partitions";
     public static final String DEFAULT_REPLICATION_FACTOR = "default.replication.factor";
     /** Bytes per second that a node fetches for replicas that are being moved to it. */
-    public static final String MOVE_RATE = "follower.replication.throttled.rate";
+    public static final String FOLLOWER_THROTTLE_RATE = "follower.replication.throttled.rate";
 
     /** Bytes per second that a node sends for replicas that are being moved to other nodes. */
-    public static final String LEAVE_RATE = "leader.replication.throttled.rate";
+    public static final String LEADER_THROTTLE_RATE = "leader.replication.throttled.rate";
 
     public static final String AUTO_CREATE_TOPICS = "auto.create.topics.enable";
 
@@ -35,7 +35,7 @@ public final class NodeConfigKeys {
     public static final String RECOVERY_MODE = "recovery.mode";
 
     public static final ConfigKey RECOVERY_GAP = row(
-                    "recovery.offset.gap", ValueType.LONG, "1000000000", new Whole(0, 1_000_000_000_000L))
+                    "recovery.offset.gap", ValueType.LONG, "1000000000", new IntegerRange(0, 1_000_000_000_000L))
             .honoured(
                     "Offsets that a partition skips after an unclean election or a restore from a store, and ten times in recovery mode, so that new records do not get those of lost ones.");
 
@@ -62,14 +62,14 @@ public final class NodeConfigKeys {
         rows.add(flag(AUTO_CREATE_TOPICS, "true")
                 .honoured("Whether a metadata request for a missing topic creates it."));
         rows.add(
-                row(DEFAULT_REPLICATION_FACTOR, ValueType.INT, "3", new Whole(1, Short.MAX_VALUE))
+                row(DEFAULT_REPLICATION_FACTOR, ValueType.INT, "3", new IntegerRange(1, Short.MAX_VALUE))
                         .honoured(
                                 "Replicas per partition of a new topic if the request does not specify them. Unless this is set, such a topic also gets min.insync.replicas=2, and a cluster with fewer than three brokers uses 1."));
         rows.add(
-                longAtLeast(MOVE_RATE, Long.toString(Long.MAX_VALUE), 1)
+                longAtLeast(FOLLOWER_THROTTLE_RATE, Long.toString(Long.MAX_VALUE), 1)
                         .honoured(
                                 "Maximum bytes per second that a node fetches for replicas being moved to it until they are in sync."));
-        rows.add(longAtLeast(LEAVE_RATE, Long.toString(Long.MAX_VALUE), 1)
+        rows.add(longAtLeast(LEADER_THROTTLE_RATE, Long.toString(Long.MAX_VALUE), 1)
                 .honoured(
                         "Maximum bytes per second that a leader sends for replicas being moved to other nodes until they are"
                                 + " in sync."));

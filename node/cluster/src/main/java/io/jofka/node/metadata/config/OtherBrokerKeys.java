@@ -3,9 +3,9 @@ package io.jofka.node.metadata.config;
 import static io.jofka.node.metadata.config.KeyRow.row;
 
 import io.jofka.node.metadata.config.ConfigCheck.Any;
+import io.jofka.node.metadata.config.ConfigCheck.DoubleRange;
 import io.jofka.node.metadata.config.ConfigCheck.Flag;
-import io.jofka.node.metadata.config.ConfigCheck.Real;
-import io.jofka.node.metadata.config.ConfigCheck.Whole;
+import io.jofka.node.metadata.config.ConfigCheck.IntegerRange;
 import io.jofka.node.metadata.config.ConfigKey.ValueType;
 import java.util.List;
 import java.util.Optional;
@@ -17,7 +17,7 @@ public final class OtherBrokerKeys {
     public static final ConfigKey PRODUCER_EXPIRY = overriding("producer.id.expiration.ms", ValueType.INT, 1);
     public static final ConfigKey COMPACTION_INTERVAL = overriding("log.cleaner.backoff.ms", ValueType.LONG, 0);
 
-    /** Of one node, or of the default for all. Limited because every node keeps them in memory. */
+    /** Maximum settings of one node or of the cluster default. Every node keeps them in memory. */
     public static final int MAX_KEYS = 250;
 
     private static final List<ConfigKey> HONOURED = List.of(MAX_CONNECTIONS, PRODUCER_EXPIRY, COMPACTION_INTERVAL);
@@ -27,9 +27,9 @@ public final class OtherBrokerKeys {
 
     private OtherBrokerKeys() {}
 
-    /** Empty for the keys of {@link NodeConfigKeys}, and if there is a {@link #refusal}. */
+    /** Empty for the keys of {@link NodeConfigKeys}, and if there is a {@link #rejection}. */
     public static Optional<ConfigKey> key(String name) {
-        if (NodeConfigKeys.table().key(name).isPresent() || refusal(name).isPresent()) {
+        if (NodeConfigKeys.table().key(name).isPresent() || rejection(name).isPresent()) {
             return Optional.empty();
         }
         return HONOURED.stream()
@@ -45,7 +45,7 @@ public final class OtherBrokerKeys {
     }
 
     /** Why a name that is not in {@link NodeConfigKeys} cannot be set, as a complete sentence. */
-    public static Optional<String> refusal(String name) {
+    public static Optional<String> rejection(String name) {
         String quoted = "'" + QuotedText.of(name) + "'";
         if (KafkaBrokerKeys.isSecurity(name)) {
             return Optional.of(quoted + " would not protect the node; see docs/operate/security.md");
@@ -61,9 +61,9 @@ public final class OtherBrokerKeys {
     private static ConfigCheck check(ValueType type) {
         return switch (type) {
             case BOOLEAN -> new Flag();
-            case INT -> new Whole(0, Integer.MAX_VALUE);
-            case LONG -> new Whole(0, Long.MAX_VALUE);
-            case DOUBLE -> new Real(0, Double.MAX_VALUE);
+            case INT -> new IntegerRange(0, Integer.MAX_VALUE);
+            case LONG -> new IntegerRange(0, Long.MAX_VALUE);
+            case DOUBLE -> new DoubleRange(0, Double.MAX_VALUE);
             case STRING, LIST -> new Any("any text");
         };
     }
@@ -73,7 +73,7 @@ public final class OtherBrokerKeys {
     }
 
     private static ConfigKey overriding(String name, ValueType type, int min) {
-        Whole range = new Whole(min, type == ValueType.INT ? Integer.MAX_VALUE : Long.MAX_VALUE);
+        IntegerRange range = new IntegerRange(min, type == ValueType.INT ? Integer.MAX_VALUE : Long.MAX_VALUE);
         return row(name, type, "", range).honoured("Overrides the setting of the start.");
     }
 }

@@ -3,7 +3,7 @@ package io.jofka.node.metadata.config;
 import static io.jofka.node.metadata.config.KeyRow.flag;
 import static io.jofka.node.metadata.config.KeyRow.row;
 
-import io.jofka.node.metadata.config.ConfigCheck.Whole;
+import io.jofka.node.metadata.config.ConfigCheck.IntegerRange;
 import io.jofka.node.metadata.config.ConfigKey.ValueType;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,20 +19,20 @@ public final class StartKeys {
     public static final ConfigKey INITIAL_DELAY = number(
             "group.initial.rebalance.delay.ms",
             100,
-            new Whole(0, 300_000),
+            new IntegerRange(0, 300_000),
             "How long a new classic group waits for more members after the last one joined; at most three times as"
                     + " long in total. Kafka's default is 3000.");
 
     public static final ConfigKey OFFSET_METADATA = number(
             "offset.metadata.max.bytes",
             4_096,
-            new Whole(0, Short.MAX_VALUE),
+            new IntegerRange(0, Short.MAX_VALUE),
             "Maximum length of the metadata of a committed offset.");
 
     public static final ConfigKey TRANSACTIONAL_ID_EXPIRY = number(
             "transactional.id.expiration.ms",
             604_800_000,
-            new Whole(1, Integer.MAX_VALUE),
+            new IntegerRange(1, Integer.MAX_VALUE),
             "Time without a transaction after which a transactional id is forgotten.");
 
     /** For members that choose their own timeout. */
@@ -44,7 +44,7 @@ public final class StartKeys {
             "session timeout that a classic or REST member may request.");
 
     /** Limits of the configurations of groups. */
-    private static final List<Limits> OF_GROUPS = List.of(
+    private static final List<Limits> GROUP_LIMITS = List.of(
             ofGroups("consumer.", "session.timeout.ms", 6_000, 1_800_000),
             ofGroups("consumer.", "heartbeat.interval.ms", 100, 15_000),
             ofGroups("streams.", "session.timeout.ms", 6_000, 1_800_000),
@@ -67,13 +67,13 @@ public final class StartKeys {
 
     public static List<Limits> limits() {
         List<Limits> all = new ArrayList<>(List.of(SESSION));
-        all.addAll(OF_GROUPS);
+        all.addAll(GROUP_LIMITS);
         return all;
     }
 
     /** The limits of a key of groups, or of its default for all groups. */
     public static Optional<Limits> limitsOf(ConfigKey key) {
-        return OF_GROUPS.stream()
+        return GROUP_LIMITS.stream()
                 .filter(limits ->
                         limits.limited().equals(key.name()) || limits.limited().equals(key.nodeKey()))
                 .findFirst();
@@ -91,14 +91,14 @@ public final class StartKeys {
     }
 
     private static Limits limits(String prefix, String name, int min, int max, String what) {
-        Whole positive = new Whole(1, Integer.MAX_VALUE);
+        IntegerRange positive = new IntegerRange(1, Integer.MAX_VALUE);
         return new Limits(
                 prefix + name,
                 number(prefix + "min." + name, min, positive, "Lowest " + what),
                 number(prefix + "max." + name, max, positive, "Highest " + what));
     }
 
-    private static ConfigKey number(String name, int value, Whole range, String doc) {
+    private static ConfigKey number(String name, int value, IntegerRange range, String doc) {
         return row(name, ValueType.INT, Integer.toString(value), range).honoured(doc);
     }
 }

@@ -5,12 +5,12 @@ import static io.jofka.node.metadata.config.KeyRow.intAtLeast;
 import static io.jofka.node.metadata.config.KeyRow.longAtLeast;
 import static io.jofka.node.metadata.config.KeyRow.row;
 
+import io.jofka.node.metadata.config.ConfigCheck.DoubleRange;
+import io.jofka.node.metadata.config.ConfigCheck.IntegerRange;
+import io.jofka.node.metadata.config.ConfigCheck.IntegerRangeOrMinusOne;
 import io.jofka.node.metadata.config.ConfigCheck.ListOf;
 import io.jofka.node.metadata.config.ConfigCheck.OneOf;
-import io.jofka.node.metadata.config.ConfigCheck.Real;
 import io.jofka.node.metadata.config.ConfigCheck.ReplicaList;
-import io.jofka.node.metadata.config.ConfigCheck.Whole;
-import io.jofka.node.metadata.config.ConfigCheck.WholeOrMinusOne;
 import io.jofka.node.metadata.config.ConfigKey.ValueType;
 import java.util.List;
 import java.util.Map;
@@ -20,11 +20,11 @@ import java.util.regex.Pattern;
 /** Configuration keys of topics: the names, defaults and ranges of Kafka 4.4, {@code durability} and {@code schema.*}. */
 public final class TopicConfigKeys {
     private static final String NEVER = Long.toString(Long.MAX_VALUE);
-    private static final Whole ANY_TIME = new Whole(0, Long.MAX_VALUE);
+    private static final IntegerRange ANY_TIME = new IntegerRange(0, Long.MAX_VALUE);
 
-    static final Whole ANY_NUMBER = new Whole(Long.MIN_VALUE, Long.MAX_VALUE);
+    static final IntegerRange ANY_NUMBER = new IntegerRange(Long.MIN_VALUE, Long.MAX_VALUE);
 
-    private static final Whole LOCAL = new Whole(-2, Long.MAX_VALUE);
+    private static final IntegerRange LOCAL = new IntegerRange(-2, Long.MAX_VALUE);
 
     private static final OneOf SCHEMA_CHECKS = new OneOf(List.of("off", "id", "full"));
 
@@ -63,13 +63,13 @@ public final class TopicConfigKeys {
                             new OneOf(List.of("uncompressed", "zstd", "lz4", "snappy", "gzip", "producer")))
                     .defaultFrom("compression.type")
                     .honoured("Compression codec of stored batches; 'producer' keeps the codec of the producer."),
-            row("compression.gzip.level", ValueType.INT, "-1", new WholeOrMinusOne(1, 9))
+            row("compression.gzip.level", ValueType.INT, "-1", new IntegerRangeOrMinusOne(1, 9))
                     .defaultFrom("compression.gzip.level")
                     .honoured("Compression level if compression.type is gzip; -1 for the codec's default."),
-            row("compression.lz4.level", ValueType.INT, "9", new Whole(1, 17))
+            row("compression.lz4.level", ValueType.INT, "9", new IntegerRange(1, 17))
                     .defaultFrom("compression.lz4.level")
                     .honoured("Compression level if compression.type is lz4."),
-            row("compression.zstd.level", ValueType.INT, "3", new Whole(-131072, 22))
+            row("compression.zstd.level", ValueType.INT, "3", new IntegerRange(-131072, 22))
                     .defaultFrom("compression.zstd.level")
                     .honoured("Compression level if compression.type is zstd."),
             row("delete.retention.ms", ValueType.LONG, "86400000", ANY_TIME)
@@ -110,7 +110,7 @@ public final class TopicConfigKeys {
             longAtLeast("max.compaction.lag.ms", NEVER, 1)
                     .defaultFrom("log.cleaner.max.compaction.lag.ms")
                     .honoured("Maximum time before a record of a compacted topic is compacted."),
-            row("max.decompressed.message.bytes", ValueType.INT, "2147483639", new Whole(1, 2147483639))
+            row("max.decompressed.message.bytes", ValueType.INT, "2147483639", new IntegerRange(1, 2147483639))
                     .defaultFrom("max.decompressed.message.bytes")
                     .accepted("No effect: all topics have the same limit on the decompressed size of a batch."),
             intAtLeast("max.message.bytes", "1048588", 0)
@@ -132,7 +132,7 @@ public final class TopicConfigKeys {
                             new OneOf(List.of("CreateTime", "LogAppendTime")))
                     .defaultFrom("log.message.timestamp.type")
                     .honoured("Whether the timestamp of a record is set by the producer or is the time of the append."),
-            row("min.cleanable.dirty.ratio", ValueType.DOUBLE, "0.5", new Real(0, 1))
+            row("min.cleanable.dirty.ratio", ValueType.DOUBLE, "0.5", new DoubleRange(0, 1))
                     .defaultFrom("log.cleaner.min.cleanable.ratio")
                     .honoured("Minimum ratio of uncompacted bytes at which a log is compacted."),
             row("min.compaction.lag.ms", ValueType.LONG, "0", ANY_TIME)

@@ -29,7 +29,7 @@ import java.util.OptionalDouble;
 
 /** Decides changes of ACLs, quotas and session keys. Each item of a command sees the changes of the ones before it. */
 final class AccessDecisions {
-    /** They take about 400 bytes each. */
+    /** Each ACL takes about 400 bytes. */
     private static final int MAX_ACLS = 200_000;
 
     private static final int MAX_QUOTAS = 100_000;
@@ -40,9 +40,9 @@ final class AccessDecisions {
                         .anyMatch(acl -> acl.hasRange() && acl.problem().isEmpty())
                 ? Feature.ADDRESS_RANGES_LEVEL
                 : Feature.ACCESS_LEVEL;
-        Optional<String> obstacle = MetadataLevel.obstacle(image, level);
-        if (obstacle.isPresent()) {
-            return unsupported(command.acls().size(), obstacle.get());
+        Optional<String> blocker = MetadataLevel.upgradeBlocker(image, level);
+        if (blocker.isPresent()) {
+            return unsupported(command.acls().size(), blocker.get());
         }
         List<MetadataRecord> records = new ArrayList<>();
         List<Outcome<Integer>> results = new ArrayList<>();
@@ -50,12 +50,12 @@ final class AccessDecisions {
         for (AclRule acl : command.acls()) {
             Optional<String> problem = acl.problem();
             if (problem.isPresent()) {
-                results.add(Outcome.refused(Fault.INVALID_PARAMETER, problem.get()));
+                results.add(Outcome.rejected(Fault.INVALID_PARAMETER, problem.get()));
             } else if (acls.contains(acl)) {
                 results.add(new Ok<>(0));
             } else if (acls.size() >= MAX_ACLS) {
                 results.add(
-                        Outcome.refused(Fault.POLICY_VIOLATION, "The cluster has " + MAX_ACLS + " ACLs, the maximum"));
+                        Outcome.rejected(Fault.POLICY_VIOLATION, "The cluster has " + MAX_ACLS + " ACLs, the maximum"));
             } else {
                 acls = acls.plus(acl);
                 records.add(new MetadataRecord.Acl(acl));
@@ -81,9 +81,9 @@ final class AccessDecisions {
     }
 
     Decision<List<Outcome<Integer>>> alter(MetadataImage image, AlterQuotas command) {
-        Optional<String> obstacle = MetadataLevel.obstacle(image, Feature.ACCESS_LEVEL);
-        if (obstacle.isPresent()) {
-            return unsupported(command.changes().size(), obstacle.get());
+        Optional<String> blocker = MetadataLevel.upgradeBlocker(image, Feature.ACCESS_LEVEL);
+        if (blocker.isPresent()) {
+            return unsupported(command.changes().size(), blocker.get());
         }
         List<MetadataRecord> records = new ArrayList<>();
         List<Outcome<Integer>> results = new ArrayList<>();
@@ -91,12 +91,12 @@ final class AccessDecisions {
         for (QuotaChange change : command.changes()) {
             Optional<String> problem = problem(change);
             if (problem.isPresent()) {
-                results.add(Outcome.refused(Fault.INVALID_PARAMETER, problem.get()));
+                results.add(Outcome.rejected(Fault.INVALID_PARAMETER, problem.get()));
                 continue;
             }
             QuotaEntity entity = change.entity();
             if (quotas.entities().size() >= MAX_QUOTAS && quotas.of(entity).isEmpty()) {
-                results.add(Outcome.refused(
+                results.add(Outcome.rejected(
                         Fault.POLICY_VIOLATION, "The cluster has quotas of " + MAX_QUOTAS + " entities, the maximum"));
                 continue;
             }
@@ -115,9 +115,9 @@ final class AccessDecisions {
     }
 
     Decision<Outcome<Integer>> add(MetadataImage image, AddSessionKey command) {
-        Optional<String> obstacle = MetadataLevel.obstacle(image, Feature.ACCESS_LEVEL);
-        if (obstacle.isPresent()) {
-            return Decision.refused(Fault.FEATURE_OFF, obstacle.get());
+        Optional<String> blocker = MetadataLevel.upgradeBlocker(image, Feature.ACCESS_LEVEL);
+        if (blocker.isPresent()) {
+            return Decision.rejected(Fault.FEATURE_OFF, blocker.get());
         }
         boolean known = image.access().sessionKeys().of(command.node()).contains(command.key());
         return decision(
@@ -134,9 +134,9 @@ final class AccessDecisions {
         }
         for (Map.Entry<QuotaKey, OptionalDouble> rate : change.rates().entrySet()) {
             String key = rate.getKey().text();
-            if (!entity.has(rate.getKey())) {
+            if (!entity.supports(rate.getKey())) {
                 return Optional.of(
-                        rate.getKey().isOfAddress()
+                        rate.getKey().isIpQuota()
                                 ? key + " limits IP addresses, not users or client ids"
                                 : key + " limits users and client ids, not IP addresses");
             }
@@ -158,20 +158,20 @@ final class AccessDecisions {
         return Optional.empty();
     }
 
-    private static <A> Decision<A> decision(MetadataImage image, List<MetadataRecord> records, A answer) {
-        return decision(image, Feature.ACCESS_LEVEL, records, answer);
+    private static <A> Decision<A> decision(MetadataImage image, List<MetadataRecord> records, A response) {
+        return decision(image, Feature.ACCESS_LEVEL, records, response);
     }
 
     /** Raises the level of the metadata first if there are records that need it. */
-    private static <A> Decision<A> decision(MetadataImage image, int level, List<MetadataRecord> records, A answer) {
+    private static <A> Decision<A> decision(MetadataImage image, int level, List<MetadataRecord> records, A response) {
         List<MetadataRecord> all = new ArrayList<>(records);
         if (!all.isEmpty()) {
-            all.addAll(0, MetadataLevel.raised(image, level));
+            all.addAll(0, MetadataLevel.upgradeRecords(image, level));
         }
-        return new Decision<>(all, answer);
+        return new Decision<>(all, response);
     }
 
-    private static <T> Decision<List<Outcome<T>>> unsupported(int count, String obstacle) {
-        return new Decision<>(List.of(), Collections.nCopies(count, Outcome.refused(Fault.FEATURE_OFF, obstacle)));
+    private static <T> Decision<List<Outcome<T>>> unsupported(int count, String blocker) {
+        return new Decision<>(List.of(), Collections.nCopies(count, Outcome.rejected(Fault.FEATURE_OFF, blocker)));
     }
 }

@@ -41,7 +41,7 @@ final class BalanceDecisions {
     static Decision<Outcome<String>> pin(MetadataImage image, PinPartitions command) {
         TopicImage topic = image.topic(command.topic()).orElse(null);
         if (topic == null || topic.partition(command.partition().orElse(0)).isEmpty()) {
-            return Decision.refused(Fault.UNKNOWN_TOPIC_OR_PARTITION, "The topic or partition does not exist");
+            return Decision.rejected(Fault.UNKNOWN_TOPIC_OR_PARTITION, "The topic or partition does not exist");
         }
         int first = command.partition().orElse(0);
         int end =
@@ -83,7 +83,7 @@ final class BalanceDecisions {
             MetadataImage image, List<Move> moves, Decision<List<Outcome<V>>> decided) {
         Map<UUID, BitSet> moved = new LinkedHashMap<>();
         for (int i = 0; i < moves.size(); i++) {
-            if (decided.answer().get(i) instanceof Outcome.Ok<V>) {
+            if (decided.response().get(i) instanceof Outcome.Ok<V>) {
                 TopicPartition id = moves.get(i).partition();
                 moved.computeIfAbsent(id.topicId(), _ -> new BitSet()).set(id.partition());
             }
@@ -91,7 +91,7 @@ final class BalanceDecisions {
         List<MetadataRecord> records = new ArrayList<>();
         moved.forEach((topic, partitions) -> records.addAll(changePins(image, topic, pins -> pins.or(partitions))));
         records.addAll(decided.records());
-        return new Decision<>(records, decided.answer());
+        return new Decision<>(records, decided.response());
     }
 
     /** Whether the balancer chose the move before a change of the partition, a pin, or a change of the mode. */

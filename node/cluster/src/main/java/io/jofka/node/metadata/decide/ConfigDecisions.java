@@ -46,19 +46,19 @@ record ConfigDecisions(MetadataLimits limits, EffectiveConfigs defaults) {
         Map<String, Integer> seen = new HashMap<>();
         command.changes().forEach(change -> seen.merge(change.topic() + change.resource(), 1, Integer::sum));
         List<MetadataRecord> records = new ArrayList<>();
-        List<Outcome<String>> verdicts = new ArrayList<>();
+        List<Outcome<String>> outcomes = new ArrayList<>();
         long bytes = 0;
         for (ConfigChange change : command.changes()) {
             int from = records.size();
             if (Objects.requireNonNullElse(seen.get(change.topic() + change.resource()), 0) > 1) {
-                verdicts.add(Outcome.refused(
+                outcomes.add(Outcome.rejected(
                         Fault.INVALID_PARAMETER, "'" + QuotedText.of(change.resource()) + "' is listed twice"));
             } else if (change.topic()) {
-                verdicts.add(alterTopic(image, change, records));
+                outcomes.add(alterTopic(image, change, records));
             } else if (NamedConfigs.of(change.resource()).isPresent()) {
-                verdicts.add(alterNamed(image, change, records));
+                outcomes.add(alterNamed(image, change, records));
             } else {
-                verdicts.add(alterNode(image, change, records));
+                outcomes.add(alterNode(image, change, records));
             }
             if (records.size() > from) {
                 List<MetadataRecord> added = records.subList(from, records.size());
@@ -67,15 +67,15 @@ record ConfigDecisions(MetadataLimits limits, EffectiveConfigs defaults) {
                         .sum();
                 if (bytes + more > limits.maxCommandBytes()) {
                     added.clear();
-                    verdicts.removeLast();
-                    verdicts.add(Outcome.refused(
+                    outcomes.removeLast();
+                    outcomes.add(Outcome.rejected(
                             Fault.POLICY_VIOLATION, "The request exceeds the size of one metadata batch: split it"));
                 } else {
                     bytes += more;
                 }
             }
         }
-        return withEligible(image, withLevel(image, records), verdicts);
+        return withEligible(image, withLevel(image, records), outcomes);
     }
 
     /** Raises the metadata level first if a record has a schema setting. */
@@ -83,7 +83,7 @@ record ConfigDecisions(MetadataLimits limits, EffectiveConfigs defaults) {
         if (records.stream()
                 .anyMatch(record ->
                         record instanceof MetadataRecord.TopicConfig config && hasSchemaKey(config.entries()))) {
-            records.addAll(0, MetadataLevel.raised(image, MetadataRecord.Feature.SCHEMAS_LEVEL));
+            records.addAll(0, MetadataLevel.upgradeRecords(image, MetadataRecord.Feature.SCHEMAS_LEVEL));
         }
         return records;
     }
@@ -95,7 +95,7 @@ record ConfigDecisions(MetadataLimits limits, EffectiveConfigs defaults) {
     private static Optional<String> conflict(MetadataImage image, Map<String, String> configs) {
         return TopicConfigKeys.conflict(configs)
                 .or(() -> hasSchemaKey(configs)
-                        ? MetadataLevel.obstacle(image, MetadataRecord.Feature.SCHEMAS_LEVEL)
+                        ? MetadataLevel.upgradeBlocker(image, MetadataRecord.Feature.SCHEMAS_LEVEL)
                                 .map(reason -> "Topics cannot have schema settings yet. " + reason)
                         : Optional.empty());
     }
@@ -106,9 +106,9 @@ record ConfigDecisions(MetadataLimits limits, EffectiveConfigs defaults) {
      * decision, the last part contains the settings.
      */
     private Decision<List<Outcome<String>>> withEligible(
-            MetadataImage image, List<MetadataRecord> records, List<Outcome<String>> verdicts) {
+            MetadataImage image, List<MetadataRecord> records, List<Outcome<String>> outcomes) {
         if (records.stream().noneMatch(ConfigDecisions::setsMinIsr)) {
-            return new Decision<>(records, verdicts);
+            return new Decision<>(records, outcomes);
         }
         ImageReplay replay = new ImageReplay(image);
         long index = image.index();
@@ -118,10 +118,10 @@ record ConfigDecisions(MetadataLimits limits, EffectiveConfigs defaults) {
         List<MetadataRecord> changes =
                 new LeaderSelection(replay.image(), Map.of()).reviewEligible(limits.maxChanges());
         if (changes.size() == limits.maxChanges()) {
-            return new Decision<>(changes, verdicts, true);
+            return new Decision<>(changes, outcomes, true);
         }
         records.addAll(changes);
-        return new Decision<>(records, verdicts);
+        return new Decision<>(records, outcomes);
     }
 
     private static boolean setsMinIsr(MetadataRecord change) {
@@ -133,29 +133,29 @@ record ConfigDecisions(MetadataLimits limits, EffectiveConfigs defaults) {
     }
 
     /** Why the settings of a new topic are invalid; empty if they are valid. */
-    Optional<Outcome.Refused<?>> problem(MetadataImage image, String topic, Map<String, String> configs) {
+    Optional<Outcome.Rejected<?>> problem(MetadataImage image, String topic, Map<String, String> configs) {
         for (Map.Entry<String, String> entry : new TreeMap<>(configs).entrySet()) {
             Optional<String> wrong = problem(TopicConfigKeys.table(), entry.getKey(), entry.getValue());
             if (wrong.isPresent()) {
-                return Optional.of(new Outcome.Refused<>(
+                return Optional.of(new Outcome.Rejected<>(
                         Fault.INVALID_CONFIG, wrong.get(), "/configs/" + QuotedText.of(entry.getKey())));
             }
         }
         return conflict(image, configs)
                 .or(() -> new TierRules(image, defaults).problem(topic, configs))
-                .map(wrong -> new Outcome.Refused<>(Fault.INVALID_CONFIG, wrong, "/configs"));
+                .map(wrong -> new Outcome.Rejected<>(Fault.INVALID_CONFIG, wrong, "/configs"));
     }
 
     private Outcome<String> alterTopic(MetadataImage image, ConfigChange change, List<MetadataRecord> records) {
         Optional<TopicImage> topic = image.topic(change.resource());
         if (topic.isEmpty()) {
-            return Outcome.refused(
+            return Outcome.rejected(
                     Fault.UNKNOWN_TOPIC_OR_PARTITION,
                     "Topic '" + QuotedText.of(change.resource()) + "' does not exist");
         }
         Optional<Long> expected = change.expectedChangedIndex();
         if (expected.isPresent() && expected.get() != topic.get().changedIndex()) {
-            return Outcome.refused(
+            return Outcome.rejected(
                     Fault.PRECONDITION_FAILED, "Topic '" + change.resource() + "' has changed since it was read");
         }
         Map<String, String> before = topic.get().configs();
@@ -163,7 +163,7 @@ record ConfigDecisions(MetadataLimits limits, EffectiveConfigs defaults) {
             Optional<String> conflict = conflict(image, after)
                     .or(() -> new TierRules(image, defaults).alter(topic.get(), change.ops(), after, records));
             if (conflict.isPresent()) {
-                return Outcome.refused(Fault.INVALID_CONFIG, conflict.get(), "/configs");
+                return Outcome.rejected(Fault.INVALID_CONFIG, conflict.get(), "/configs");
             }
             Map<String, Optional<String>> entries = difference(before, after);
             if (!entries.isEmpty()) {
@@ -176,35 +176,35 @@ record ConfigDecisions(MetadataLimits limits, EffectiveConfigs defaults) {
     private Outcome<String> alterNode(MetadataImage image, ConfigChange change, List<MetadataRecord> records) {
         String node = change.resource();
         if (!node.isEmpty() && image.nodes().stream().noneMatch(known -> node.equals(Integer.toString(known.id())))) {
-            return Outcome.refused(Fault.UNKNOWN_NODE, "Node '" + QuotedText.of(node) + "' does not exist");
+            return Outcome.rejected(Fault.UNKNOWN_NODE, "Node '" + QuotedText.of(node) + "' does not exist");
         }
         Map<String, String> before = image.nodeConfigs(node);
         return apply(image, ConfigDecisions::nodeKey, before, change).flatMap(after -> {
             Optional<String> tooMany = tooManyPartitions(after);
             if (tooMany.isPresent()) {
-                return Outcome.refused(
+                return Outcome.rejected(
                         Fault.INVALID_CONFIG, tooMany.get(), "/configs/" + NodeConfigKeys.NUM_PARTITIONS);
             }
 
             if (after.size() > OtherBrokerKeys.MAX_KEYS) {
-                return Outcome.refused(
+                return Outcome.rejected(
                         Fault.POLICY_VIOLATION, "A node can have at most " + OtherBrokerKeys.MAX_KEYS + " settings");
             }
             if (endsRecovery(before, after) && RecoveryMargins.awaitsElections(image)) {
-                return Outcome.refused(
+                return Outcome.rejected(
                         Fault.PRECONDITION_FAILED,
                         "Start all nodes and run 'jofka node elect' before you end the recovery mode");
             }
             String mode = after.getOrDefault(NodeConfigKeys.SECURITY_MODE, "off");
             if (!node.isEmpty() && !mode.equals("off") && !mode.equals(before.get(NodeConfigKeys.SECURITY_MODE))) {
-                return Outcome.refused(
+                return Outcome.rejected(
                         Fault.INVALID_CONFIG,
                         NodeConfigKeys.SECURITY_MODE + " has no effect on one node: set it as the cluster-wide default",
                         "/configs/" + NodeConfigKeys.SECURITY_MODE);
             }
             if (!node.isEmpty() && !Objects.equals(after.get(MIN_ISR), before.get(MIN_ISR))) {
-                if (!isForAll(image, after.get(MIN_ISR))) {
-                    return Outcome.refused(
+                if (!matchesClusterDefault(image, after.get(MIN_ISR))) {
+                    return Outcome.rejected(
                             Fault.INVALID_CONFIG,
                             MIN_ISR
                                     + " must be the same on all nodes: set it for the topic or as the"
@@ -229,7 +229,7 @@ record ConfigDecisions(MetadataLimits limits, EffectiveConfigs defaults) {
         NamedConfigs kind = NamedConfigs.of(change.resource()).orElseThrow();
         String name = kind.name(change.resource());
         if (name.isEmpty() || name.length() > NamedConfigs.MAX_NAME_LENGTH) {
-            return Outcome.refused(
+            return Outcome.rejected(
                     Fault.INVALID_PARAMETER,
                     "The name of the resource must have 1 to " + NamedConfigs.MAX_NAME_LENGTH + " characters");
         }
@@ -239,7 +239,7 @@ record ConfigDecisions(MetadataLimits limits, EffectiveConfigs defaults) {
             if (before.isEmpty()
                     && !entries.isEmpty()
                     && NamedConfigs.count(image) + records.size() >= NamedConfigs.MAX_NAMES) {
-                return Outcome.refused(
+                return Outcome.rejected(
                         Fault.POLICY_VIOLATION,
                         "At most " + NamedConfigs.MAX_NAMES + " groups, subscriptions and nodes can have settings");
             }
@@ -254,7 +254,7 @@ record ConfigDecisions(MetadataLimits limits, EffectiveConfigs defaults) {
      * Whether the value is the same as for all nodes, or there is only one broker; null: the node has no value of its
      * own.
      */
-    private static boolean isForAll(MetadataImage image, @Nullable String minIsr) {
+    private static boolean matchesClusterDefault(MetadataImage image, @Nullable String minIsr) {
         if (image.nodes().stream().filter(NodeImage::broker).count() == 1) {
             return true;
         }
@@ -289,15 +289,15 @@ record ConfigDecisions(MetadataLimits limits, EffectiveConfigs defaults) {
                 boolean ofNode =
                         !change.topic() && NamedConfigs.of(change.resource()).isEmpty();
                 String unknown =
-                        OtherBrokerKeys.refusal(op.key()).filter(_ -> ofNode).orElse(ConfigTable.unknown(op.key()));
-                return Outcome.refused(Fault.INVALID_CONFIG, unknown, pointer);
+                        OtherBrokerKeys.rejection(op.key()).filter(_ -> ofNode).orElse(ConfigTable.unknown(op.key()));
+                return Outcome.rejected(Fault.INVALID_CONFIG, unknown, pointer);
             }
             if (!keys.add(op.key())) {
-                return Outcome.refused(Fault.INVALID_PARAMETER, op.key() + " is listed twice", pointer);
+                return Outcome.rejected(Fault.INVALID_PARAMETER, op.key() + " is listed twice", pointer);
             }
             Optional<String> wrong = applyOne(image, key.get(), configs, op);
             if (wrong.isPresent()) {
-                return Outcome.refused(Fault.INVALID_CONFIG, wrong.get(), pointer);
+                return Outcome.rejected(Fault.INVALID_CONFIG, wrong.get(), pointer);
             }
         }
         return new Ok<>(configs);

@@ -52,7 +52,7 @@ final class LeaderSelection {
      * Whether the leader can commit records that only the in-sync set has. Counts as the leader does: it never requires
      * more replicas than the partition has, without those that are being added.
      */
-    private boolean commits(TopicImage topic, PartitionDraft draft) {
+    private boolean hasMinIsr(TopicImage topic, PartitionDraft draft) {
         int has = draft.replicas.size() - draft.adding.size();
         return draft.isr.size() >= Math.min(settings.minInsyncReplicas(topic), has);
     }
@@ -60,15 +60,15 @@ final class LeaderSelection {
     /**
      * Replicas outside the in-sync set have all committed records only as long as nothing is committed without them.
      */
-    private void forgetEligible(TopicImage topic, PartitionDraft draft) {
-        if (!draft.eligible.isEmpty() && commits(topic, draft)) {
+    private void clearStaleEligible(TopicImage topic, PartitionDraft draft) {
+        if (!draft.eligible.isEmpty() && hasMinIsr(topic, draft)) {
             draft.eligible = List.of();
         }
     }
 
     /** The record that applies the decision about a partition; empty if nothing changes. */
     Optional<MetadataRecord> record(TopicImage topic, PartitionDraft draft) {
-        forgetEligible(topic, draft);
+        clearStaleEligible(topic, draft);
         return draft.record(topic.id());
     }
 
@@ -78,13 +78,13 @@ final class LeaderSelection {
         if (!living.isEmpty() && living.size() < draft.isr.size()) {
             draft.isr(living);
         }
-        lead(topic, draft);
+        electLeader(topic, draft);
     }
 
     /**
      * Elects the leader; -1 if no replica is electable. A draining leader stays only if no other replica can take over.
      */
-    void lead(TopicImage topic, PartitionDraft draft) {
+    void electLeader(TopicImage topic, PartitionDraft draft) {
         boolean leads = draft.isr.contains(draft.leader) && draft.replicas.contains(draft.leader);
         if (leads && mayLead(draft.leader)) {
             return;
@@ -98,13 +98,13 @@ final class LeaderSelection {
             draft.leader = next.get();
             return;
         }
-        forgetEligible(topic, draft);
+        clearStaleEligible(topic, draft);
         Optional<Integer> eligible = first(draft.replicas, id -> draft.eligible.contains(id) && isAlive(id));
         if (eligible.isPresent()) {
             // the dead in-sync replicas have all committed records, too, and become eligible in turn
             draft.isr(List.of(eligible.get()));
             draft.leader = eligible.get();
-            complete(topic, draft);
+            completeReassignment(topic, draft);
         } else {
             draft.leader = -1;
         }
@@ -113,7 +113,7 @@ final class LeaderSelection {
     /**
      * Completes a move once all added replicas are in sync: drops the old replicas, and one of those that stay leads.
      */
-    void complete(TopicImage topic, PartitionDraft draft) {
+    void completeReassignment(TopicImage topic, PartitionDraft draft) {
         List<Integer> staying = PartitionDraft.without(draft.isr, draft.removing);
         if ((draft.adding.isEmpty() && draft.removing.isEmpty())
                 || !draft.isr.containsAll(draft.adding)
@@ -125,7 +125,7 @@ final class LeaderSelection {
         draft.eligible = PartitionDraft.without(draft.eligible, draft.removing);
         draft.adding = List.of();
         draft.removing = List.of();
-        lead(topic, draft);
+        electLeader(topic, draft);
     }
 
     private static Optional<Integer> first(List<Integer> replicas, IntPredicate test) {
@@ -138,12 +138,12 @@ final class LeaderSelection {
     }
 
     /** Repairs all partitions that have a replica on the node, up to {@code max} changes. */
-    List<MetadataRecord> repairAround(int node, int max) {
-        return changeAround(node, max, this::repair);
+    List<MetadataRecord> repairPartitionsOn(int node, int max) {
+        return changePartitionsOn(node, max, this::repair);
     }
 
     /** Applies a change to the partitions with a replica on the node; returns at most {@code max} records. */
-    List<MetadataRecord> changeAround(int node, int max, BiConsumer<TopicImage, PartitionDraft> change) {
+    List<MetadataRecord> changePartitionsOn(int node, int max, BiConsumer<TopicImage, PartitionDraft> change) {
         return image.load(node).replicas() == 0
                 ? List.of()
                 : changeAll(partition -> partition.replicas().contains(node), max, change);
@@ -154,7 +154,7 @@ final class LeaderSelection {
      * changes.
      */
     List<MetadataRecord> reviewEligible(int max) {
-        return changeAll(partition -> !partition.eligible().isEmpty(), max, this::forgetEligible);
+        return changeAll(partition -> !partition.eligible().isEmpty(), max, this::clearStaleEligible);
     }
 
     private List<MetadataRecord> changeAll(

@@ -45,7 +45,7 @@ public final class MetadataMachine {
     public MetadataMachine(MetadataLimits limits, EffectiveConfigs defaults) {
         this.configs = new ConfigDecisions(limits, defaults);
         this.topics = new TopicDecisions(
-                limits, new PartitionDecisions(limits, defaults), configs, defaults.deletionRefusal());
+                limits, new PartitionDecisions(limits, defaults), configs, defaults.deletionRejection());
         this.restores = new RestoreDecisions(limits, topics.partitions());
         this.nodes = new NodeDecisions(limits);
         this.replicas = new ReplicaDecisions(limits);

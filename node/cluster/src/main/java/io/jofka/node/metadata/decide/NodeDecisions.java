@@ -32,7 +32,7 @@ record NodeDecisions(MetadataLimits limits) {
     Decision<Outcome<OptionalInt>> register(MetadataImage image, RegisterNode command) {
         NodeImage node = command.node();
         if (node.id() < 0) {
-            return Decision.refused(Fault.INVALID_PARAMETER, "A node id must not be negative");
+            return Decision.rejected(Fault.INVALID_PARAMETER, "A node id must not be negative");
         }
         Optional<NodeImage> known = image.node(node.id());
         NodeImage kept = known.map(k -> node.with(node.fenced(), k.draining(), k.decommissioning()))
@@ -41,13 +41,13 @@ record NodeDecisions(MetadataLimits limits) {
             return new Decision<>(List.of(), new Ok<>(OptionalInt.of(node.id())));
         }
         boolean restarted = known.isPresent() && !known.get().incarnation().equals(node.incarnation());
-        if (restarted && !command.follows().equals(known.map(NodeImage::incarnation))) {
+        if (restarted && !command.previousIncarnation().equals(known.map(NodeImage::incarnation))) {
             // a delayed registration of an earlier incarnation would make the running one look dead
-            return Decision.refused(
+            return Decision.rejected(
                     Fault.PRECONDITION_FAILED, "A newer incarnation of node " + node.id() + " is registered");
         }
         List<MetadataRecord> changes =
-                restarted ? restarted(image, known.get(), kept, false, limits.maxChanges() + 1) : List.of();
+                restarted ? handleRestart(image, known.get(), kept, false, limits.maxChanges() + 1) : List.of();
         List<MetadataRecord> records = new ArrayList<>();
         boolean inParts = changes.size() > limits.maxChanges();
         if (inParts) {
@@ -57,7 +57,7 @@ record NodeDecisions(MetadataLimits limits) {
                 records.add(new NodeChange(
                         node.id(), true, known.get().draining(), known.get().decommissioning()));
             }
-            records.addAll(restarted(image, known.get(), kept, true, limits.maxChanges()));
+            records.addAll(handleRestart(image, known.get(), kept, true, limits.maxChanges()));
         } else {
             records.add(new MetadataRecord.NodeRegistered(kept));
             records.addAll(changes);
@@ -66,15 +66,17 @@ record NodeDecisions(MetadataLimits limits) {
     }
 
     /** Changes to the replicas of a restarted node, up to {@code max}. */
-    private static List<MetadataRecord> restarted(
+    private static List<MetadataRecord> handleRestart(
             MetadataImage image, NodeImage last, NodeImage next, boolean inParts, int max) {
 
         boolean otherDisk = !last.logDirectories().isEmpty()
                 && !new HashSet<>(last.logDirectories()).equals(new HashSet<>(next.logDirectories()));
         LeaderSelection leadership =
                 new LeaderSelection(image, Map.of(next.id(), next.with(true, next.draining(), next.decommissioning())));
-        return leadership.changeAround(
-                next.id(), max, (topic, draft) -> restarted(leadership, topic, draft, next.id(), otherDisk, inParts));
+        return leadership.changePartitionsOn(
+                next.id(),
+                max,
+                (topic, draft) -> handleRestart(leadership, topic, draft, next.id(), otherDisk, inParts));
     }
 
     /**
@@ -91,7 +93,7 @@ record NodeDecisions(MetadataLimits limits) {
      *     it is not made again. A replica that is alone in sync then does not lead until its node is online, which
      *     starts a new epoch as well
      */
-    private static void restarted(
+    private static void handleRestart(
             LeaderSelection leadership,
             TopicImage topic,
             PartitionDraft draft,
@@ -102,16 +104,16 @@ record NodeDecisions(MetadataLimits limits) {
         if (otherDisk) {
             draft.isr = PartitionDraft.without(draft.isr, self);
             draft.eligible = PartitionDraft.without(draft.eligible, self);
-            leadership.lead(topic, draft);
+            leadership.electLeader(topic, draft);
         } else if (draft.isr.equals(self)) {
             boolean led = draft.leader == node;
-            leadership.lead(topic, draft);
+            leadership.electLeader(topic, draft);
             if (led && draft.leader < 0 && !inParts) {
                 draft.leader = node;
                 draft.sameLeaderNewEpoch();
             }
         } else if (leadership.forced(topic)) {
-            leadership.lead(topic, draft);
+            leadership.electLeader(topic, draft);
         } else {
             draft.isr = PartitionDraft.without(draft.isr, self);
             leadership.repair(topic, draft);
@@ -128,7 +130,7 @@ record NodeDecisions(MetadataLimits limits) {
             return unknown(command.id());
         }
         if (!node.get().incarnation().equals(command.incarnation())) {
-            return Decision.refused(Fault.PRECONDITION_FAILED, "Node " + command.id() + " has been restarted");
+            return Decision.rejected(Fault.PRECONDITION_FAILED, "Node " + command.id() + " has been restarted");
         }
         NodeImage known = node.get();
         return change(image, known, known.with(command.fenced(), known.draining(), known.decommissioning()));
@@ -153,12 +155,13 @@ record NodeDecisions(MetadataLimits limits) {
             return change(image, node.get(), node.get());
         }
         boolean others = image.nodes().stream().anyMatch(n -> n.id() != command.id() && n.isUsable());
-        ReassignmentPlanner.Leaving leaving = ReassignmentPlanner.leave(image, command.id(), 0, Set.of());
+        ReassignmentPlanner.DecommissionPlan leaving =
+                ReassignmentPlanner.planDecommission(image, command.id(), 0, Set.of());
         if (!others || leaving.stuck() > 0) {
             String partitions = leaving.firstStuck()
                     .map(first -> leaving.stuck() + " partitions, such as " + first)
                     .orElse("the cluster");
-            return Decision.refused(
+            return Decision.rejected(
                     Fault.PRECONDITION_FAILED,
                     "No other node can replace node " + command.id() + " in " + partitions
                             + ": add a node or lower the replication factor first");
@@ -172,7 +175,7 @@ record NodeDecisions(MetadataLimits limits) {
             records.add(new NodeChange(node.id(), next.fenced(), next.draining(), next.decommissioning()));
         }
         List<MetadataRecord> changes =
-                new LeaderSelection(image, Map.of(node.id(), next)).repairAround(node.id(), limits.maxChanges());
+                new LeaderSelection(image, Map.of(node.id(), next)).repairPartitionsOn(node.id(), limits.maxChanges());
         records.addAll(changes);
         boolean unfinished = changes.size() == limits.maxChanges();
         return new Decision<>(records, new Ok<>(OptionalInt.of(node.id())), unfinished);
@@ -185,12 +188,12 @@ record NodeDecisions(MetadataLimits limits) {
         }
         int replicas = image.load(command.id()).replicas();
         if (replicas > 0) {
-            return Decision.refused(
+            return Decision.rejected(
                     Fault.PRECONDITION_FAILED,
                     "Node " + command.id() + " has " + replicas + " replicas: move them to other nodes first");
         }
         if (!node.get().fenced()) {
-            return Decision.refused(Fault.PRECONDITION_FAILED, "Node " + command.id() + " is running: stop it first");
+            return Decision.rejected(Fault.PRECONDITION_FAILED, "Node " + command.id() + " is running: stop it first");
         }
         return new Decision<>(
                 List.of(new MetadataRecord.RemoveNode(command.id())), new Ok<>(OptionalInt.of(command.id())));
@@ -199,7 +202,7 @@ record NodeDecisions(MetadataLimits limits) {
     Decision<Outcome<Long>> takeProducerIds(MetadataImage image, TakeProducerIds command) {
         long first = image.nextProducerId();
         if (command.size() < 1 || first > Long.MAX_VALUE - command.size()) {
-            return Decision.refused(
+            return Decision.rejected(
                     Fault.INVALID_PARAMETER, "No block of " + command.size() + " producer ids is available");
         }
         long next = first + command.size();
@@ -211,7 +214,7 @@ record NodeDecisions(MetadataLimits limits) {
             return new Decision<>(List.of(), new Ok<>(image.clusterId()));
         }
         if (!image.clusterId().isEmpty()) {
-            return Decision.refused(
+            return Decision.rejected(
                     Fault.PRECONDITION_FAILED,
                     "The metadata belongs to cluster " + image.clusterId() + ", not to " + command.clusterId());
         }
@@ -224,6 +227,6 @@ record NodeDecisions(MetadataLimits limits) {
     }
 
     private static Decision<Outcome<OptionalInt>> unknown(int id) {
-        return Decision.refused(Fault.UNKNOWN_NODE, "Node " + id + " is not registered");
+        return Decision.rejected(Fault.UNKNOWN_NODE, "Node " + id + " is not registered");
     }
 }

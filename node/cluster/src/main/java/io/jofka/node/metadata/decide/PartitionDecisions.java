@@ -4,8 +4,8 @@ import io.jofka.api.fault.Fault;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.common.Outcome.Ok;
 import io.jofka.node.metadata.EffectiveConfigs;
-import io.jofka.node.metadata.MetadataCommand.Growth;
 import io.jofka.node.metadata.MetadataCommand.NewTopic;
+import io.jofka.node.metadata.MetadataCommand.PartitionIncrease;
 import io.jofka.node.metadata.MetadataImage;
 import io.jofka.node.metadata.MetadataLimits;
 import io.jofka.node.metadata.NodeImage;
@@ -26,10 +26,10 @@ record PartitionDecisions(MetadataLimits limits, EffectiveConfigs defaults) {
      * Returns the replicas of each partition. The {@code decided} partitions of the same command are not in the image
      * yet.
      */
-    Outcome<List<List<Integer>>> ofNewTopic(
+    Outcome<List<List<Integer>>> assignNewTopic(
             MetadataImage image, ReplicaPlacement placement, NewTopic topic, int decided) {
         if (!topic.assignment().isEmpty()) {
-            return assigned(image, placement, topic, decided);
+            return manualAssignment(image, placement, topic, decided);
         }
         int partitions =
                 topic.partitions() == -1 ? defaultOf(image, NodeConfigKeys.NUM_PARTITIONS) : topic.partitions();
@@ -61,19 +61,19 @@ record PartitionDecisions(MetadataLimits limits, EffectiveConfigs defaults) {
     }
 
     /** Returns the replicas of the added partitions, in order. */
-    Outcome<List<List<Integer>>> ofGrowth(
-            MetadataImage image, ReplicaPlacement placement, TopicImage topic, Growth growth, int decided) {
+    Outcome<List<List<Integer>>> assignAddedPartitions(
+            MetadataImage image, ReplicaPlacement placement, TopicImage topic, PartitionIncrease growth, int decided) {
         int current = topic.partitions().size();
         int more = growth.totalPartitions() - current;
         if (more <= 0) {
-            return Outcome.refused(
+            return Outcome.rejected(
                     Fault.INVALID_PARTITIONS,
                     "Topic '" + topic.name() + "' already has " + current + " partitions; " + growth.totalPartitions()
                             + " were requested",
                     "/partitions");
         }
         if (topic.internal()) {
-            return Outcome.refused(
+            return Outcome.rejected(
                     Fault.INVALID_TOPIC,
                     "Topic '" + topic.name() + "' is internal: its " + current
                             + " partitions determine where nodes find their data and cannot be changed",
@@ -94,11 +94,11 @@ record PartitionDecisions(MetadataLimits limits, EffectiveConfigs defaults) {
             return badAssignment(
                     more + " partitions are added, but " + growth.assignment().size() + " are assigned");
         }
-        return checked(image, placement, growth.assignment(), replicas);
+        return validateAssignment(image, placement, growth.assignment(), replicas);
     }
 
     /** Creates a partition: replicas on live nodes are in sync, and the first of them leads. */
-    PartitionImage fresh(MetadataImage image, int number, List<Integer> replicas) {
+    PartitionImage newPartition(MetadataImage image, int number, List<Integer> replicas) {
         List<Integer> usable = replicas.stream().filter(id -> usable(image, id)).toList();
         return new PartitionImage(number, replicas, usable, List.of(), usable.getFirst(), 0, 0);
     }
@@ -110,12 +110,12 @@ record PartitionDecisions(MetadataLimits limits, EffectiveConfigs defaults) {
                 : assignment.size() * (48 + 12 * assignment.getFirst().size());
     }
 
-    private Outcome<List<List<Integer>>> assigned(
+    private Outcome<List<List<Integer>>> manualAssignment(
             MetadataImage image, ReplicaPlacement placement, NewTopic topic, int decided) {
         Map<Integer, List<Integer>> assignment = topic.assignment();
         int partitions = assignment.size();
         if (topic.partitions() != -1 && topic.partitions() != partitions) {
-            return Outcome.refused(
+            return Outcome.rejected(
                     Fault.INVALID_PARAMETER,
                     topic.partitions() + " partitions were requested, but " + partitions + " are assigned",
                     "/partitions");
@@ -135,15 +135,15 @@ record PartitionDecisions(MetadataLimits limits, EffectiveConfigs defaults) {
         }
         int replicas = ordered.getFirst().size();
         if (topic.replicationFactor() != -1 && topic.replicationFactor() != replicas) {
-            return Outcome.refused(
+            return Outcome.rejected(
                     Fault.INVALID_PARAMETER,
                     topic.replicationFactor() + " replicas were requested, but " + replicas + " are assigned",
                     "/replicationFactor");
         }
-        return checked(image, placement, ordered, replicas);
+        return validateAssignment(image, placement, ordered, replicas);
     }
 
-    private Outcome<List<List<Integer>>> checked(
+    private Outcome<List<List<Integer>>> validateAssignment(
             MetadataImage image, ReplicaPlacement placement, List<List<Integer>> assignment, int replicas) {
         for (List<Integer> nodes : assignment) {
             if (nodes.isEmpty() || nodes.size() > limits.maxReplicationFactor()) {
@@ -173,13 +173,13 @@ record PartitionDecisions(MetadataLimits limits, EffectiveConfigs defaults) {
     private Optional<Outcome<List<List<Integer>>>> countProblem(
             MetadataImage image, int total, int more, int decided, String pointer) {
         if (total < 1 || total > limits.maxPartitionsPerTopic()) {
-            return Optional.of(Outcome.refused(
+            return Optional.of(Outcome.rejected(
                     Fault.INVALID_PARTITIONS,
                     "A topic must have 1 to " + limits.maxPartitionsPerTopic() + " partitions, not " + total,
                     pointer));
         }
         if ((long) image.partitionCount() + decided + more > limits.maxPartitions()) {
-            return Optional.of(Outcome.refused(
+            return Optional.of(Outcome.rejected(
                     Fault.POLICY_VIOLATION,
                     "The cluster has " + (image.partitionCount() + decided) + " of at most " + limits.maxPartitions()
                             + " partitions",
@@ -190,15 +190,15 @@ record PartitionDecisions(MetadataLimits limits, EffectiveConfigs defaults) {
 
     private Optional<Outcome<List<List<Integer>>>> replicasProblem(ReplicaPlacement placement, int replicas) {
         if (replicas < 1 || replicas > limits.maxReplicationFactor()) {
-            return Optional.of(Outcome.refused(
+            return Optional.of(Outcome.rejected(
                     Fault.INVALID_REPLICATION_FACTOR,
                     "A partition must have 1 to " + limits.maxReplicationFactor() + " replicas, not " + replicas,
                     "/replicationFactor"));
         }
-        if (replicas > placement.brokers() || !placement.hasLeader()) {
-            return Optional.of(Outcome.refused(
+        if (replicas > placement.brokers() || !placement.hasUsableBroker()) {
+            return Optional.of(Outcome.rejected(
                     Fault.INVALID_REPLICATION_FACTOR,
-                    placement.hasLeader()
+                    placement.hasUsableBroker()
                             ? replicas + " replicas require as many brokers; the cluster has " + placement.brokers()
                             : "No broker is online",
                     "/replicationFactor"));
@@ -226,7 +226,7 @@ record PartitionDecisions(MetadataLimits limits, EffectiveConfigs defaults) {
     }
 
     private static Outcome<List<List<Integer>>> badAssignment(String detail) {
-        return Outcome.refused(
+        return Outcome.rejected(
                 Fault.INVALID_REPLICA_ASSIGNMENT, "The assignment is not valid: " + detail, "/assignment");
     }
 }

@@ -33,7 +33,7 @@ public final class ReassignmentPlanner {
      * @param waitsFor what keeps partitions on the node, as a sentence: a node that must return, or an operator's
      *     decision
      */
-    public record Leaving(
+    public record DecommissionPlan(
             List<Step> steps,
             int held,
             int moving,
@@ -81,7 +81,7 @@ public final class ReassignmentPlanner {
      *
      * @param gone nodes that are not expected to return
      */
-    public static Leaving leave(ClusterImage image, int node, int max, Set<Integer> gone) {
+    public static DecommissionPlan planDecommission(ClusterImage image, int node, int max, Set<Integer> gone) {
         ReassignmentPlanner plan = new ReassignmentPlanner(image);
         Predicate<Integer> lost = to -> to == node
                 || gone.contains(to)
@@ -109,7 +109,7 @@ public final class ReassignmentPlanner {
                         && !allLeave
                         && partition.adding().stream().noneMatch(lost)) {
                     moving += partition.removing().contains(node) ? 1 : 0;
-                    waitsFor = waitsFor.or(() -> silent(image, partition)
+                    waitsFor = waitsFor.or(() -> findFencedTarget(image, partition)
                             .map(to -> name + " is being copied to node " + to + ", which is not running"));
                     continue;
                 }
@@ -128,10 +128,10 @@ public final class ReassignmentPlanner {
                 }
             }
         }
-        return new Leaving(List.copyOf(plan.steps), held, moving, stuck, first, waitsFor);
+        return new DecommissionPlan(List.copyOf(plan.steps), held, moving, stuck, first, waitsFor);
     }
 
-    private static Optional<Integer> silent(ClusterImage image, PartitionImage partition) {
+    private static Optional<Integer> findFencedTarget(ClusterImage image, PartitionImage partition) {
         return partition.adding().stream()
                 .filter(to -> image.node(to).filter(NodeImage::fenced).isPresent())
                 .findFirst();

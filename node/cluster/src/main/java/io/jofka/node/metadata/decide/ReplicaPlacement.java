@@ -33,7 +33,7 @@ final class ReplicaPlacement {
         return nodes.size();
     }
 
-    boolean hasLeader() {
+    boolean hasUsableBroker() {
         return nodes.stream().anyMatch(NodeImage::isUsable);
     }
 

@@ -16,26 +16,27 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Fits the records of a lost cluster into this one. Pure. */
+/** Decides restores: adapts a lost cluster's metadata records to this cluster and validates them. Pure. */
 record RestoreDecisions(MetadataLimits limits, PartitionDecisions partitions) {
     Decision<Outcome<Long>> restore(MetadataImage image, MetadataCommand.Restore command) {
         ReplicaPlacement placement = new ReplicaPlacement(image);
         if (image.table(TierTables.RESTORE).revision() != command.revision()) {
-            return Decision.refused(Fault.PRECONDITION_FAILED, "Another restore is in progress");
-        } else if (!placement.hasLeader()) {
-            return Decision.refused(Fault.PRECONDITION_FAILED, "No broker is online");
+            return Decision.rejected(Fault.PRECONDITION_FAILED, "Another restore is in progress");
+        } else if (!placement.hasUsableBroker()) {
+            return Decision.rejected(Fault.PRECONDITION_FAILED, "No broker is online");
         }
         List<MetadataRecord> records = new ArrayList<>();
         records.add(new TableChange(TierTables.RESTORE, command.revision() + 1, Map.of()));
         for (MetadataRecord record : command.records()) {
             if (record instanceof MetadataRecord.Topic topic
                     && image.collidingName(topic.name()).isPresent()) {
-                return Decision.refused(
+                return Decision.rejected(
                         Fault.TOPIC_ALREADY_EXISTS, "Topic '" + topic.name() + "' collides with an existing one");
             }
             records.add(
                     switch (record) {
-                        case Partition old -> new Partition(old.topicId(), placed(image, placement, old.partition()));
+                        case Partition old ->
+                            new Partition(old.topicId(), placeReplicas(image, placement, old.partition()));
                         case TableChange(String table, long revision, var rows) ->
                             new TableChange(
                                     table, Math.max(revision, image.table(table).revision() + 1), rows);
@@ -47,19 +48,19 @@ record RestoreDecisions(MetadataLimits limits, PartitionDecisions partitions) {
             ImageReplay trial = new ImageReplay(image);
             records.forEach(record -> trial.replay(record, image.index() + 1, image.term()));
             if (trial.image().partitionCount() > limits.maxPartitions()) {
-                return Decision.refused(
+                return Decision.rejected(
                         Fault.POLICY_VIOLATION, "A cluster can have at most " + limits.maxPartitions() + " partitions");
             }
         } catch (IllegalStateException e) {
-            return Decision.refused(Fault.PRECONDITION_FAILED, "A client has changed the cluster: " + e.getMessage());
+            return Decision.rejected(Fault.PRECONDITION_FAILED, "A client has changed the cluster: " + e.getMessage());
         }
         return new Decision<>(records, new Outcome.Ok<>(command.revision() + 1));
     }
 
-    private PartitionImage placed(MetadataImage image, ReplicaPlacement placement, PartitionImage old) {
+    private PartitionImage placeReplicas(MetadataImage image, ReplicaPlacement placement, PartitionImage old) {
         List<Integer> replicas =
                 placement.place(old.partition(), Math.clamp(old.replicas().size(), 1, placement.brokers()));
-        PartitionImage fresh = partitions.fresh(image, old.partition(), replicas);
+        PartitionImage fresh = partitions.newPartition(image, old.partition(), replicas);
         return new PartitionImage(
                 old.partition(),
                 replicas,

@@ -32,13 +32,13 @@ final class TableDecisions {
             default -> Feature.TABLES_LEVEL;
         };
         long maxChangeBytes = schemas ? FeatureTable.MAX_SCHEMAS_CHANGE_BYTES : MAX_CHANGE_BYTES;
-        Optional<String> obstacle = MetadataLevel.obstacle(image, level);
-        if (obstacle.isPresent()) {
-            return refused(Fault.FEATURE_OFF, obstacle.get());
+        Optional<String> blocker = MetadataLevel.upgradeBlocker(image, level);
+        if (blocker.isPresent()) {
+            return rejected(Fault.FEATURE_OFF, blocker.get());
         }
         FeatureTable before = image.table(command.table());
         if (before.revision() != command.revision()) {
-            return refused(
+            return rejected(
                     Fault.PRECONDITION_FAILED,
                     "Table " + command.table() + " has revision " + before.revision() + ", not " + command.revision());
         }
@@ -46,7 +46,8 @@ final class TableDecisions {
                 .mapToLong(row -> FeatureTable.size(row.getKey(), row.getValue().orElse(ByteString.EMPTY)))
                 .sum();
         if (changeBytes > maxChangeBytes) {
-            return refused(Fault.POLICY_VIOLATION, "A change of a table may have at most " + maxChangeBytes + " bytes");
+            return rejected(
+                    Fault.POLICY_VIOLATION, "A change of a table may have at most " + maxChangeBytes + " bytes");
         }
         long revision = before.revision() + 1;
         long growth = schemas ? 0 : before.with(revision, command.rows()).bytes() - before.bytes();
@@ -58,15 +59,15 @@ final class TableDecisions {
                                 - image.table(TierTables.POINTERS).bytes()
                                 + growth
                         > MAX_BYTES) {
-            return refused(
+            return rejected(
                     Fault.POLICY_VIOLATION, "The tables in the metadata may have at most " + MAX_BYTES + " bytes");
         }
-        List<MetadataRecord> records = new ArrayList<>(MetadataLevel.raised(image, level));
+        List<MetadataRecord> records = new ArrayList<>(MetadataLevel.upgradeRecords(image, level));
         records.add(new MetadataRecord.TableChange(command.table(), revision, command.rows()));
         return new Decision<>(records, new Outcome.Ok<>(revision));
     }
 
-    private static Decision<Outcome<Long>> refused(Fault fault, String detail) {
-        return new Decision<>(List.of(), Outcome.refused(fault, detail));
+    private static Decision<Outcome<Long>> rejected(Fault fault, String detail) {
+        return new Decision<>(List.of(), Outcome.rejected(fault, detail));
     }
 }

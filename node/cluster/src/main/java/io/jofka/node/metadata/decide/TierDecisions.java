@@ -41,12 +41,12 @@ final class TierDecisions {
         RemoteLog proposed = commit.log();
         Optional<PartitionImage> partition = image.partition(commit.partition());
         Optional<RemoteLog> stored = TierTables.log(image, commit.partition())
-                .filter(log -> log.folder().equals(proposed.folder()));
+                .filter(log -> log.directory().equals(proposed.directory()));
         if (partition.isEmpty() || stored.isEmpty()) {
-            return Outcome.refused(Fault.PRECONDITION_FAILED, "The topic was deleted, or its tiering was turned off");
+            return Outcome.rejected(Fault.PRECONDITION_FAILED, "The topic was deleted, or its tiering was turned off");
         }
         if (partition.get().leaderEpoch() != commit.leaderEpoch()) {
-            return Outcome.refused(Fault.NOT_LEADER, "Leader epoch " + commit.leaderEpoch() + " has ended");
+            return Outcome.rejected(Fault.NOT_LEADER, "Leader epoch " + commit.leaderEpoch() + " has ended");
         }
         RemoteLog before = changed.getOrDefault(commit.partition(), stored.get());
         RemoteLog after = before.startingAt(proposed.logStart());
@@ -54,7 +54,7 @@ final class TierDecisions {
             after = proposed.startingAt(after.logStart());
             if (after.manifest().version() != before.manifest().version() + 1
                     || after.remoteEnd() < before.remoteEnd()) {
-                return Outcome.refused(Fault.PRECONDITION_FAILED, "The manifest does not follow the committed one");
+                return Outcome.rejected(Fault.PRECONDITION_FAILED, "The manifest does not follow the committed one");
             }
         }
         if (!after.equals(before)) {
@@ -63,7 +63,7 @@ final class TierDecisions {
         return new Outcome.Ok<>(after.logStart());
     }
 
-    /** Adds the record that makes a topic tiered to those of a decision. Its position gives a number that is used once. */
+    /** Appends the record that enables tiering for a topic. Its position gives the unique activation number. */
     static void activate(MetadataImage image, UUID topic, List<MetadataRecord> records) {
         ByteString activation = ByteString.copyFromUtf8(Long.toString(image.index() + 1 + records.size()));
         records.add(change(image, TierTables.STATE, Map.of(TierTables.TOPIC + topic, Optional.of(activation))));
@@ -71,7 +71,7 @@ final class TierDecisions {
 
     /** If the topic is tiered, adds the records that remove its pointers and mark its folder for deletion. */
     static void retire(MetadataImage image, TopicImage topic, List<MetadataRecord> records) {
-        TierTables.folder(image, topic.id()).ifPresent(folder -> {
+        TierTables.directory(image, topic.id()).ifPresent(directory -> {
             Map<String, Optional<ByteString>> pointers = new HashMap<>();
             for (PartitionImage partition : topic.partitions()) {
                 pointers.put(
@@ -84,7 +84,7 @@ final class TierDecisions {
                     Map.of(
                             TierTables.TOPIC + topic.id(),
                             Optional.empty(),
-                            TierTables.RETIRED + folder,
+                            TierTables.RETIRED + directory,
                             Optional.of(ByteString.EMPTY))));
             records.add(change(image, TierTables.POINTERS, pointers));
         });

@@ -34,7 +34,7 @@ record TopicDecisions(
         MetadataLimits limits,
         PartitionDecisions partitions,
         ConfigDecisions configs,
-        Optional<String> deletionRefusal) {
+        Optional<String> deletionRejection) {
     Decision<List<Outcome<CreatedTopic>>> create(MetadataImage image, CreateTopics command) {
         Map<String, Integer> seen = new HashMap<>();
         command.topics().forEach(topic -> seen.merge(topic.name(), 1, Integer::sum));
@@ -42,7 +42,7 @@ record TopicDecisions(
         List<Outcome<CreatedTopic>> verdicts = new ArrayList<>();
         for (NewTopic topic : command.topics()) {
             if (Objects.requireNonNullElse(seen.get(topic.name()), 0) > 1) {
-                verdicts.add(Outcome.refused(
+                verdicts.add(Outcome.rejected(
                         Fault.INVALID_PARAMETER,
                         "Topic '" + QuotedText.of(topic.name()) + "' is listed twice",
                         "/name"));
@@ -61,13 +61,13 @@ record TopicDecisions(
             Outcome<TopicImage> found = find(image, key);
             verdicts.add(
                     switch (found) {
-                        case Outcome.Refused<TopicImage> no -> Outcome.refused(no.fault(), no.detail(), no.pointer());
+                        case Outcome.Rejected<TopicImage> no -> Outcome.rejected(no.fault(), no.detail(), no.pointer());
                         case Ok<TopicImage> _
-                        when deletionRefusal.isPresent() ->
-                            Outcome.refused(Fault.POLICY_VIOLATION, deletionRefusal.get());
+                        when deletionRejection.isPresent() ->
+                            Outcome.rejected(Fault.POLICY_VIOLATION, deletionRejection.get());
                         case Ok<TopicImage>(TopicImage topic)
                         when !removed.add(topic.id()) ->
-                            Outcome.refused(Fault.INVALID_PARAMETER, "Topic '" + topic.name() + "' is listed twice");
+                            Outcome.rejected(Fault.INVALID_PARAMETER, "Topic '" + topic.name() + "' is listed twice");
                         case Ok<TopicImage>(TopicImage topic) -> {
                             records.add(new MetadataRecord.RemoveTopic(topic.id()));
                             TierDecisions.retire(image, topic, records);
@@ -84,9 +84,9 @@ record TopicDecisions(
         command.growths().forEach(growth -> seen.merge(growth.topic(), 1, Integer::sum));
         Batch batch = new Batch(image, new ReplicaPlacement(image));
         List<Outcome<Integer>> verdicts = new ArrayList<>();
-        for (MetadataCommand.Growth growth : command.growths()) {
+        for (MetadataCommand.PartitionIncrease growth : command.growths()) {
             if (Objects.requireNonNullElse(seen.get(growth.topic()), 0) > 1) {
-                verdicts.add(Outcome.refused(
+                verdicts.add(Outcome.rejected(
                         Fault.INVALID_PARAMETER, "Topic '" + QuotedText.of(growth.topic()) + "' is listed twice"));
             } else {
                 verdicts.add(grow(batch, growth));
@@ -100,20 +100,20 @@ record TopicDecisions(
         if (badName.isPresent()) {
             return badName.get();
         }
-        Optional<Outcome.Refused<?>> badConfig = configs.problem(batch.image, topic.name(), topic.configs());
+        Optional<Outcome.Rejected<?>> badConfig = configs.problem(batch.image, topic.name(), topic.configs());
         if (badConfig.isPresent()) {
-            Outcome.Refused<?> no = badConfig.get();
-            return Outcome.refused(no.fault(), no.detail(), no.pointer());
+            Outcome.Rejected<?> no = badConfig.get();
+            return Outcome.rejected(no.fault(), no.detail(), no.pointer());
         }
         Outcome<List<List<Integer>>> placed =
-                partitions.ofNewTopic(batch.image, batch.placement, topic, batch.newPartitions);
+                partitions.assignNewTopic(batch.image, batch.placement, topic, batch.newPartitions);
         return placed.flatMap(assignment -> {
             int bytes = partitions.recordBytes(assignment) + topic.name().length() + 64;
             bytes += topic.configs().values().stream()
                     .mapToInt(value -> value.length() * 3 + 64)
                     .sum();
             if (!batch.fits(bytes, limits)) {
-                return Outcome.refused(
+                return Outcome.rejected(
                         Fault.POLICY_VIOLATION, "The request exceeds the size of one metadata batch: split it");
             }
             batch.add(topic, assignment, partitions);
@@ -126,16 +126,16 @@ record TopicDecisions(
     private static Optional<Outcome<CreatedTopic>> nameProblem(Batch batch, String name) {
         Optional<String> bad = TopicNames.problem(name);
         if (bad.isPresent()) {
-            return Optional.of(Outcome.refused(Fault.INVALID_TOPIC, bad.get(), "/name"));
+            return Optional.of(Outcome.rejected(Fault.INVALID_TOPIC, bad.get(), "/name"));
         }
         if (batch.image.topic(name).isPresent()) {
             return Optional.of(
-                    Outcome.refused(Fault.TOPIC_ALREADY_EXISTS, "Topic '" + name + "' already exists", "/name"));
+                    Outcome.rejected(Fault.TOPIC_ALREADY_EXISTS, "Topic '" + name + "' already exists", "/name"));
         }
         Optional<String> other = batch.image
                 .collidingName(name)
                 .or(() -> Optional.ofNullable(batch.collidingNames.get(TopicNames.collisionKey(name))));
-        return other.map(existing -> Outcome.refused(
+        return other.map(existing -> Outcome.rejected(
                 Fault.INVALID_TOPIC,
                 "Topic '" + name + "' collides with existing topic '" + existing
                         + "': '.' and '_' must not be the only difference",
@@ -144,39 +144,39 @@ record TopicDecisions(
 
     private static Outcome<TopicImage> find(MetadataImage image, TopicKey key) {
         if (key.name().isPresent() == key.id().isPresent()) {
-            return Outcome.refused(Fault.INVALID_PARAMETER, "Specify a topic by either its name or its id");
+            return Outcome.rejected(Fault.INVALID_PARAMETER, "Specify a topic by either its name or its id");
         }
         Optional<TopicImage> found = key.name().isPresent()
                 ? image.topic(key.name().get())
                 : image.topic(key.id().orElseThrow());
         if (found.isEmpty()) {
             return key.name().isPresent()
-                    ? Outcome.refused(
+                    ? Outcome.rejected(
                             Fault.UNKNOWN_TOPIC_OR_PARTITION,
                             "Topic '" + QuotedText.of(key.name().get()) + "' does not exist")
-                    : Outcome.refused(
+                    : Outcome.rejected(
                             Fault.UNKNOWN_TOPIC_ID,
                             "No topic has the id " + key.id().get());
         }
         Optional<Long> expected = key.expectedChangedIndex();
         if (expected.isPresent() && expected.get() != found.get().changedIndex()) {
-            return Outcome.refused(
+            return Outcome.rejected(
                     Fault.PRECONDITION_FAILED, "Topic '" + found.get().name() + "' has changed since it was read");
         }
         return new Ok<>(found.get());
     }
 
-    private Outcome<Integer> grow(Batch batch, MetadataCommand.Growth growth) {
+    private Outcome<Integer> grow(Batch batch, MetadataCommand.PartitionIncrease growth) {
         Optional<TopicImage> topic = batch.image.topic(growth.topic());
         if (topic.isEmpty()) {
-            return Outcome.refused(
+            return Outcome.rejected(
                     Fault.UNKNOWN_TOPIC_OR_PARTITION, "Topic '" + QuotedText.of(growth.topic()) + "' does not exist");
         }
-        Outcome<List<List<Integer>>> placed =
-                partitions.ofGrowth(batch.image, batch.placement, topic.get(), growth, batch.newPartitions);
+        Outcome<List<List<Integer>>> placed = partitions.assignAddedPartitions(
+                batch.image, batch.placement, topic.get(), growth, batch.newPartitions);
         return placed.flatMap(assignment -> {
             if (!batch.fits(partitions.recordBytes(assignment), limits)) {
-                return Outcome.refused(
+                return Outcome.rejected(
                         Fault.POLICY_VIOLATION, "The request exceeds the size of one metadata batch: split it");
             }
             int first = topic.get().partitions().size();
@@ -240,7 +240,7 @@ record TopicDecisions(
         void addPartitions(UUID id, int first, List<List<Integer>> assignment, PartitionDecisions partitions) {
             int number = first;
             for (List<Integer> replicas : assignment) {
-                records.add(new MetadataRecord.Partition(id, partitions.fresh(image, number++, replicas)));
+                records.add(new MetadataRecord.Partition(id, partitions.newPartition(image, number++, replicas)));
             }
             newPartitions += assignment.size();
             bytes += partitions.recordBytes(assignment);

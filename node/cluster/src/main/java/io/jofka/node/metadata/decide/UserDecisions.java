@@ -26,16 +26,16 @@ final class UserDecisions {
 
     /** Each change is checked against the users that result from the ones before it. */
     Decision<List<Outcome<String>>> alter(MetadataImage image, AlterUsers command) {
-        Optional<String> obstacle = MetadataLevel.obstacle(image, Feature.USERS_LEVEL);
+        Optional<String> blocker = MetadataLevel.upgradeBlocker(image, Feature.USERS_LEVEL);
         List<MetadataRecord> records = new ArrayList<>();
         List<Outcome<String>> results = new ArrayList<>();
         UserTable users = image.users();
         for (UserChange change : command.changes()) {
-            Optional<Outcome<String>> refusal = obstacle.isPresent()
-                    ? obstacle.map(reason -> Outcome.refused(Fault.FEATURE_OFF, reason))
-                    : refusal(users, change);
-            if (refusal.isPresent()) {
-                results.add(refusal.get());
+            Optional<Outcome<String>> rejection = blocker.isPresent()
+                    ? blocker.map(reason -> Outcome.rejected(Fault.FEATURE_OFF, reason))
+                    : rejection(users, change);
+            if (rejection.isPresent()) {
+                results.add(rejection.get());
                 continue;
             }
             Set<ScramMechanism> removed = removed(users, change);
@@ -53,44 +53,44 @@ final class UserDecisions {
             records.addFirst(new MetadataRecord.UserSeed(command.seed()));
         }
         if (!records.isEmpty()) {
-            records.addAll(0, MetadataLevel.raised(image, Feature.USERS_LEVEL));
+            records.addAll(0, MetadataLevel.upgradeRecords(image, Feature.USERS_LEVEL));
         }
         return new Decision<>(records, results);
     }
 
-    /** A new password for one mechanism also ends the old one for the other, if both came from one password. */
+    /** Setting one mechanism's password removes the other's credential if both came from the same password. */
     private static Set<ScramMechanism> removed(UserTable users, UserChange change) {
-        Set<ScramMechanism> removed =
-                new TreeSet<>(change.credentials().isEmpty() ? Set.of() : users.ofOnePassword(change.user()));
+        Set<ScramMechanism> removed = new TreeSet<>(
+                change.credentials().isEmpty() ? Set.of() : users.mechanismsSharingPassword(change.user()));
         change.credentials().forEach(credential -> removed.remove(credential.mechanism()));
         removed.addAll(change.removed());
         return removed;
     }
 
-    private static Optional<Outcome<String>> refusal(UserTable users, UserChange change) {
+    private static Optional<Outcome<String>> rejection(UserTable users, UserChange change) {
         Optional<String> fault = UserTable.problem(change.user())
                 .or(() -> change.credentials().stream()
                         .flatMap(credential -> credential.fault().stream())
                         .findFirst());
         if (fault.isPresent()) {
-            return fault.map(reason -> Outcome.refused(Fault.INVALID_PARAMETER, reason));
+            return fault.map(reason -> Outcome.rejected(Fault.INVALID_PARAMETER, reason));
         }
         if (users.names().size() >= MAX_USERS && !users.names().contains(change.user())) {
             return Optional.of(
-                    Outcome.refused(Fault.POLICY_VIOLATION, "The cluster has " + MAX_USERS + " users, the maximum"));
+                    Outcome.rejected(Fault.POLICY_VIOLATION, "The cluster has " + MAX_USERS + " users, the maximum"));
         }
         if (change.mustBeNew() && users.names().contains(change.user())) {
             return Optional.of(
-                    Outcome.refused(Fault.PRECONDITION_FAILED, "User '" + QuotedText.of(change.user()) + "' exists"));
+                    Outcome.rejected(Fault.PRECONDITION_FAILED, "User '" + QuotedText.of(change.user()) + "' exists"));
         }
-        return absent(users, change);
+        return checkCredentialsExist(users, change);
     }
 
-    private static Optional<Outcome<String>> absent(UserTable users, UserChange change) {
+    private static Optional<Outcome<String>> checkCredentialsExist(UserTable users, UserChange change) {
         return change.removed().stream()
                 .filter(mechanism -> users.credential(change.user(), mechanism).isEmpty())
                 .findFirst()
-                .map(mechanism -> Outcome.refused(
+                .map(mechanism -> Outcome.rejected(
                         Fault.NOT_FOUND,
                         "User '" + QuotedText.of(change.user()) + "' has no credential for " + mechanism.text()));
     }

@@ -57,7 +57,7 @@ class ControllerLoopTest {
     private final LocalMetadataImages images = new LocalMetadataImages();
     private final LinkedBlockingQueue<Throwable> faults = new LinkedBlockingQueue<>();
     private final AdvancingClock clock = new AdvancingClock();
-    private final MetadataEvents events = new MetadataEvents((type, sentence, details) -> {});
+    private final MetadataEvents events = new MetadataEvents((type, message, details) -> {});
     private SnapshotStore snapshots;
     private ControllerLoop loop;
 
@@ -102,7 +102,7 @@ class ControllerLoopTest {
     private static long first(CompletableFuture<ControllerReply<Outcome<Long>>> call) throws Exception {
         ControllerReply<Outcome<Long>> reply = call.get(60, TimeUnit.SECONDS);
         assertThat(reply, instanceOf(ControllerReply.Done.class));
-        return ((Outcome.Ok<Long>) ((ControllerReply.Done<Outcome<Long>>) reply).answer()).value();
+        return ((Outcome.Ok<Long>) ((ControllerReply.Done<Outcome<Long>>) reply).response()).value();
     }
 
     @Test
@@ -162,7 +162,7 @@ class ControllerLoopTest {
         CompletableFuture<ControllerReply<Outcome<Long>>> call = take(60_000);
         log.awaitAppend();
         log.listener().leader(2, 2);
-        log.refuse(new io.jofka.node.consensus.MetadataLog.OutcomeUnknown("lost"));
+        log.reject(new io.jofka.node.consensus.MetadataLog.OutcomeUnknown("lost"));
         assertThat(fault(call), is(Fault.OUTCOME_UNKNOWN));
     }
 
@@ -171,7 +171,7 @@ class ControllerLoopTest {
         lead(1);
         CompletableFuture<ControllerReply<Outcome<Long>>> call = take(60_000);
         log.awaitAppend();
-        log.refuse(new io.jofka.node.consensus.MetadataLog.NotLeader("no"));
+        log.reject(new io.jofka.node.consensus.MetadataLog.NotLeader("no"));
         assertThat(fault(call), is(Fault.NOT_CONTROLLER));
     }
 
@@ -279,7 +279,8 @@ class ControllerLoopTest {
         lead(1);
         log.listener().leader(2, 2);
         assertThat(fault(take(30)), is(Fault.NOT_CONTROLLER));
-        CommandSubmitter submitter = new CommandSubmitter(SELF, false, loop, images, net, clock, MetadataPlane::later);
+        CommandSubmitter submitter =
+                new CommandSubmitter(SELF, false, loop, images, net, clock, MetadataPlane::schedule);
         CompletableFuture<ControllerReply<Outcome<Long>>> reply =
                 submitter.submit(new TakeProducerIds(SELF, 10), false, 60_000);
         assertThat(net.asked.await(60, TimeUnit.SECONDS), is(true));
@@ -331,7 +332,7 @@ class ControllerLoopTest {
         net.passMs(150);
         heartbeats.tick();
         assertThat("nobody has asked it", net.probes, is(1));
-        var _ = new ConnectionFailureMonitor(net, heartbeats::refused).call(2, Network.Call.REPLICA, new byte[0], 100);
+        var _ = new ConnectionFailureMonitor(net, heartbeats::rejected).call(2, Network.Call.REPLICA, new byte[0], 100);
         heartbeats.tick();
         assertThat(images.current().node(2).orElseThrow().fenced(), is(false));
         net.passMs(120);
@@ -345,9 +346,9 @@ class ControllerLoopTest {
         TalkingController net = new TalkingController();
         Heartbeats heartbeats = watching(net);
         log.listener().leader(3, 2);
-        heartbeats.refused(2);
+        heartbeats.rejected(2);
         net.passMs(120);
-        heartbeats.refused(2);
+        heartbeats.rejected(2);
         net.gone = true;
         log.listener().leader(SELF, 3);
         CompletableFuture<ControllerReply<Outcome<Long>>> served = take(60_000);
@@ -423,7 +424,7 @@ class ControllerLoopTest {
                 probes++;
             }
             if (gone) {
-                return CompletableFuture.failedFuture(new Refused("node " + node + " has ended"));
+                return CompletableFuture.failedFuture(new PortClosed("node " + node + " has ended"));
             }
             return CompletableFuture.completedFuture(HeartbeatResponse.newBuilder()
                     .setController(true)

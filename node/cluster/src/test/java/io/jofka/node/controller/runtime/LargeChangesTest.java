@@ -47,7 +47,7 @@ final class LargeChangesTest {
             new MetadataMachine(
                     new MetadataLimits(100, 100, 3, 100, 1 << 20, MAX_CHANGES), new EffectiveConfigs(SELF, Map.of())),
             new MetadataOutputs(
-                    images, new SimulatedSnapshots(log, 1 << 20), new MetadataEvents((type, sentence, details) -> {})),
+                    images, new SimulatedSnapshots(log, 1 << 20), new MetadataEvents((type, message, details) -> {})),
             clock,
             (what, cause) -> {
                 throw new AssertionError(what, cause);
@@ -113,7 +113,7 @@ final class LargeChangesTest {
         log.awaitAppend();
         log.commit(1);
         log.awaitAppend();
-        log.refuse(new MetadataLog.NotLeader("no"));
+        log.reject(new MetadataLog.NotLeader("no"));
         ControllerReply<Outcome<OptionalInt>> reply = drained.get(10, TimeUnit.SECONDS);
         assertThat(reply, instanceOf(ControllerReply.Failed.class));
         assertThat(((ControllerReply.Failed<?>) reply).fault(), is(Fault.OUTCOME_UNKNOWN));
@@ -122,11 +122,11 @@ final class LargeChangesTest {
     @Test
     void whatTheControllersOwnNodeAsksForIsTriedAgainWhenTheLeadMoves() throws Exception {
         CommandSubmitter submitter =
-                new CommandSubmitter(SELF, false, loop, images, new Nobody(), clock, MetadataPlane::later);
+                new CommandSubmitter(SELF, false, loop, images, new Nobody(), clock, MetadataPlane::schedule);
         CompletableFuture<ControllerReply<Outcome<Long>>> taken =
                 submitter.submit(new TakeProducerIds(SELF, 10), false, 60_000);
         log.awaitAppend();
-        log.refuse(new MetadataLog.NotLeader("no"));
+        log.reject(new MetadataLog.NotLeader("no"));
         log.awaitAppend();
         log.commit(1);
         assertThat(taken.get(10, TimeUnit.SECONDS), instanceOf(ControllerReply.Done.class));

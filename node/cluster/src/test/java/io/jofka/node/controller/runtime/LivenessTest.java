@@ -42,15 +42,15 @@ final class LivenessTest {
     void aSilentNodeIsFencedWhenItsSessionIsOver() {
         liveness.startLeading(1_000);
         liveness.received(1, LIFE, 10, true, 1_050);
-        assertThat(liveness.due(image, 1_150), is(empty()));
-        assertThat(liveness.due(image, 1_151), contains(new FenceNode(1, LIFE, true)));
+        assertThat(liveness.dueFenceChanges(image, 1_150), is(empty()));
+        assertThat(liveness.dueFenceChanges(image, 1_151), contains(new FenceNode(1, LIFE, true)));
     }
 
     @Test
     void aNodeThatServesNoMoreIsFencedAtOnce() {
         liveness.startLeading(0);
         liveness.received(1, LIFE, 10, false, 10);
-        assertThat(liveness.due(image, 11), contains(new FenceNode(1, LIFE, true)));
+        assertThat(liveness.dueFenceChanges(image, 11), contains(new FenceNode(1, LIFE, true)));
     }
 
     @Test
@@ -58,15 +58,15 @@ final class LivenessTest {
         liveness.startLeading(0);
         liveness.received(1, LIFE, 10, true, 10);
         liveness.startLeading(500);
-        assertThat(liveness.due(image, 600), is(empty()));
-        assertThat(liveness.due(image, 601), contains(new FenceNode(1, LIFE, true)));
+        assertThat(liveness.dueFenceChanges(image, 600), is(empty()));
+        assertThat(liveness.dueFenceChanges(image, 601), contains(new FenceNode(1, LIFE, true)));
     }
 
     @Test
     void theWordOfAnotherLifeCountsNothing() {
         liveness.startLeading(0);
         liveness.received(1, NEW_LIFE, 10, true, 90);
-        assertThat(liveness.due(image, 101), contains(new FenceNode(1, LIFE, true)));
+        assertThat(liveness.dueFenceChanges(image, 101), contains(new FenceNode(1, LIFE, true)));
     }
 
     @Test
@@ -74,41 +74,41 @@ final class LivenessTest {
         liveness.startLeading(0);
         liveness.received(1, LIFE, 10, true, 50);
         liveness.received(2, LIFE, 10, false, 50);
-        assertThat(liveness.due(image, 51), is(empty()));
+        assertThat(liveness.dueFenceChanges(image, 51), is(empty()));
         liveness.received(2, LIFE, 9, true, 52);
-        assertThat(liveness.due(image, 53), is(empty()));
+        assertThat(liveness.dueFenceChanges(image, 53), is(empty()));
         liveness.received(2, LIFE, 10, true, 54);
-        assertThat(liveness.due(image, 55), contains(new FenceNode(2, LIFE, false)));
+        assertThat(liveness.dueFenceChanges(image, 55), contains(new FenceNode(2, LIFE, false)));
     }
 
     @Test
     void whoMissesAHeartbeatIsAskedAndControllersAreNot() {
         liveness.startLeading(0);
         liveness.received(1, LIFE, 10, true, 1);
-        assertThat(liveness.missing(image, Set.of(), 31), is(empty()));
-        assertThat(liveness.missing(image, Set.of(), 32), contains(1));
+        assertThat(liveness.nodesToProbe(image, Set.of(), 31), is(empty()));
+        assertThat(liveness.nodesToProbe(image, Set.of(), 32), contains(1));
         liveness.received(1, LIFE, 10, true, 32);
-        assertThat(liveness.missing(image, Set.of(), 60), is(empty()));
-        assertThat(liveness.missing(image, Set.of(1), 60), contains(1));
+        assertThat(liveness.nodesToProbe(image, Set.of(), 60), is(empty()));
+        assertThat(liveness.nodesToProbe(image, Set.of(1), 60), contains(1));
     }
 
     @Test
     void whoWasNotHeardByANewControllerIsAskedAtOnce() {
         liveness.received(1, LIFE, 10, true, 0);
         liveness.startLeading(1);
-        assertThat(liveness.missing(image, Set.of(), 1), contains(1));
+        assertThat(liveness.nodesToProbe(image, Set.of(), 1), contains(1));
     }
 
     @Test
     void whoStaysFencedForASessionIsNamedOnce() {
         MetadataImage bothFenced = image(true, true);
         liveness.startLeading(0);
-        assertThat(liveness.due(bothFenced, 50), is(empty()));
+        assertThat(liveness.dueFenceChanges(bothFenced, 50), is(empty()));
         liveness.received(1, LIFE, 10, false, 140);
-        assertThat(liveness.due(bothFenced, 150), is(empty()));
+        assertThat(liveness.dueFenceChanges(bothFenced, 150), is(empty()));
         assertThat(
-                liveness.due(bothFenced, 151),
+                liveness.dueFenceChanges(bothFenced, 151),
                 containsInAnyOrder(new FenceNode(1, LIFE, true), new FenceNode(2, LIFE, true)));
-        assertThat(liveness.due(bothFenced, 5_000), is(empty()));
+        assertThat(liveness.dueFenceChanges(bothFenced, 5_000), is(empty()));
     }
 }

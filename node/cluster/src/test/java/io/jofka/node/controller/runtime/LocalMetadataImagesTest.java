@@ -17,7 +17,7 @@ class LocalMetadataImagesTest {
 
     @BeforeEach
     void electAControllerAfterTwoRequests() {
-        images.readCommittedIndexBy(() -> requests.incrementAndGet() <= 2
+        images.setCommittedIndexSource(() -> requests.incrementAndGet() <= 2
                 ? CompletableFuture.failedFuture(new IllegalStateException("no active controller"))
                 : CompletableFuture.completedFuture(-1L));
     }
@@ -30,7 +30,7 @@ class LocalMetadataImagesTest {
 
     @Test
     void aNodeThatHasLostContactDoesNotWait() throws InterruptedException {
-        images.watchContact(() -> MetadataImages.ControllerContact.LOST);
+        images.setContactSupplier(() -> MetadataImages.ControllerContact.LOST);
         assertThat(images.catchUp(AMPLE_MS), is(false));
         assertThat(requests.get(), is(1));
     }

@@ -23,8 +23,8 @@ class MetadataEventsTest {
     void changeOfAConfigurationNamesItsOwner(String key, String resource, String name, String owner) {
         List<String> events = new ArrayList<>();
         MetadataImage image = MetadataImage.empty();
-        new MetadataEvents((type, sentence, details) ->
-                        events.add(sentence + " " + details.get("resource") + " " + details.get("name")))
+        new MetadataEvents((type, message, details) ->
+                        events.add(message + " " + details.get("resource") + " " + details.get("name")))
                 .committed(
                         List.of(new MetadataRecord.NodeConfig(key, Map.of("interval.ms", Optional.of("100")))),
                         image,

@@ -9,9 +9,9 @@ import static org.hamcrest.Matchers.is;
 
 import io.jofka.api.fault.Fault;
 import io.jofka.node.common.Outcome;
-import io.jofka.node.controller.ClusterAdmin.Ballot;
-import io.jofka.node.controller.ClusterAdmin.Place;
-import io.jofka.node.controller.TopicAdmin.Answer;
+import io.jofka.node.controller.ClusterAdmin.ElectionRequest;
+import io.jofka.node.controller.ClusterAdmin.PartitionRef;
+import io.jofka.node.controller.TopicAdmin.AdminResult;
 import io.jofka.node.metadata.MetadataCommand.CreatedTopic;
 import io.jofka.node.metadata.MetadataCommand.ElectLeaders.Election;
 import io.jofka.node.metadata.MetadataCommand.RemovedTopic;
@@ -172,7 +172,7 @@ class MetadataPlaneTest {
                                     after.topic(id).map(TopicImage::name).orElse("gone")))));
             node.create("a", 1, Map.of());
             assertThat(seen, contains("a"));
-            Answer<RemovedTopic> gone = node.plane()
+            AdminResult<RemovedTopic> gone = node.plane()
                     .topics()
                     .deleteTopics(
                             List.of(new TopicKey(Optional.of("a"), Optional.empty(), Optional.empty())), false, 60_000)
@@ -186,13 +186,13 @@ class MetadataPlaneTest {
     @Test
     void manyWaitingCommandsShareFewCommits() throws Exception {
         try (Plane node = Plane.start(directory)) {
-            List<CompletableFuture<Answer<CreatedTopic>>> answers = new ArrayList<>();
+            List<CompletableFuture<AdminResult<CreatedTopic>>> responses = new ArrayList<>();
             for (int i = 0; i < 500; i++) {
-                answers.add(
+                responses.add(
                         node.plane().topics().createTopics(List.of(Plane.spec("t" + i, 1, Map.of())), false, 20_000));
             }
-            for (CompletableFuture<Answer<CreatedTopic>> answer : answers) {
-                assertThat(answer.get(20, TimeUnit.SECONDS).outcomes().getFirst(), instanceOf(Outcome.Ok.class));
+            for (CompletableFuture<AdminResult<CreatedTopic>> response : responses) {
+                assertThat(response.get(20, TimeUnit.SECONDS).outcomes().getFirst(), instanceOf(Outcome.Ok.class));
             }
             assertThat(node.plane().images().current().topics().size(), is(500));
         }
@@ -213,11 +213,11 @@ class MetadataPlaneTest {
     void validationChangesNothing() throws Exception {
         try (Plane node = Plane.start(directory)) {
             long index = node.plane().images().current().index();
-            Answer<CreatedTopic> answer = node.plane()
+            AdminResult<CreatedTopic> response = node.plane()
                     .topics()
                     .createTopics(List.of(Plane.spec("a", 1, Map.of())), true, 60_000)
                     .get(60, TimeUnit.SECONDS);
-            assertThat(answer.outcomes().getFirst(), instanceOf(Outcome.Ok.class));
+            assertThat(response.outcomes().getFirst(), instanceOf(Outcome.Ok.class));
             assertThat(node.plane().images().current().index(), is(index));
             assertThat(node.plane().images().current().topics().size(), is(0));
         }
@@ -227,8 +227,9 @@ class MetadataPlaneTest {
     void errorsNameThePartitionThatDoesNotExist() throws Exception {
         try (Plane node = Plane.start(directory)) {
             node.create("a", 1, Map.of());
-            List<Ballot> ballots = Stream.of(new Place("a", 1), new Place("a", -1), new Place("b", 0))
-                    .map(place -> new Ballot(place, -1))
+            List<ElectionRequest> ballots = Stream.of(
+                            new PartitionRef("a", 1), new PartitionRef("a", -1), new PartitionRef("b", 0))
+                    .map(place -> new ElectionRequest(place, -1))
                     .toList();
             List<Outcome<Integer>> outcomes = node.plane()
                     .cluster()
@@ -240,7 +241,7 @@ class MetadataPlaneTest {
     }
 
     private static Outcome<Integer> absent(String topic, int partition) {
-        return new Outcome.Refused<>(
+        return new Outcome.Rejected<>(
                 Fault.UNKNOWN_TOPIC_OR_PARTITION, "Topic '" + topic + "' has no partition " + partition, "");
     }
 
@@ -261,13 +262,13 @@ class MetadataPlaneTest {
     void callsAfterTheEndAreRefusedAndDoNotHang() throws Exception {
         Plane node = Plane.start(directory);
         node.close();
-        Answer<CreatedTopic> answer = node.plane()
+        AdminResult<CreatedTopic> response = node.plane()
                 .topics()
                 .createTopics(List.of(Plane.spec("a", 1, Map.of())), false, 1_000)
                 .get(60, TimeUnit.SECONDS);
-        Outcome<CreatedTopic> outcome = answer.outcomes().getFirst();
-        assertThat(outcome, instanceOf(Outcome.Refused.class));
-        assertThat(((Outcome.Refused<CreatedTopic>) outcome).fault(), is(Fault.SHUTTING_DOWN));
+        Outcome<CreatedTopic> outcome = response.outcomes().getFirst();
+        assertThat(outcome, instanceOf(Outcome.Rejected.class));
+        assertThat(((Outcome.Rejected<CreatedTopic>) outcome).fault(), is(Fault.SHUTTING_DOWN));
     }
 
     @Test

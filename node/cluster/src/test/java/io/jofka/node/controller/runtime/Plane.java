@@ -6,7 +6,7 @@ import io.jofka.node.common.NodeContext;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.common.SecureRandomSource;
 import io.jofka.node.consensus.KafkaRaftMetadataLog;
-import io.jofka.node.controller.TopicAdmin.Answer;
+import io.jofka.node.controller.TopicAdmin.AdminResult;
 import io.jofka.node.controller.TopicAdmin.TopicSpec;
 import io.jofka.node.metadata.MetadataCommand.CreatedTopic;
 import io.jofka.node.metadata.NodeImage.Endpoint;
@@ -31,7 +31,7 @@ record Plane(MetadataPlane plane, List<String> events, List<Throwable> faults, A
         List<String> events = new CopyOnWriteArrayList<>();
         List<Throwable> faults = new CopyOnWriteArrayList<>();
         SecureRandomSource seed = new SecureRandomSource();
-        EventSink sink = (type, sentence, details) -> events.add(type);
+        EventSink sink = (type, message, details) -> events.add(type);
         MetadataPlane plane = new MetadataPlane(
                 config,
                 new KafkaRaftMetadataLog(config.raft(), new io.jofka.node.common.NoNetwork(), clock, seed),
@@ -52,7 +52,7 @@ record Plane(MetadataPlane plane, List<String> events, List<Throwable> faults, A
                 standard.rack(),
                 standard.broker(),
                 standard.controller(),
-                standard.alone(),
+                standard.singleNode(),
                 standard.logDirectories(),
                 standard.startConfigs(),
                 standard.limits(),
@@ -69,12 +69,12 @@ record Plane(MetadataPlane plane, List<String> events, List<Throwable> faults, A
     }
 
     CreatedTopic create(String name, int partitions, Map<String, String> configs) throws Exception {
-        Answer<CreatedTopic> answer = plane.topics()
+        AdminResult<CreatedTopic> response = plane.topics()
                 .createTopics(List.of(spec(name, partitions, configs)), false, 60_000)
                 .get(60, TimeUnit.SECONDS);
-        return switch (answer.outcomes().getFirst()) {
+        return switch (response.outcomes().getFirst()) {
             case Outcome.Ok<CreatedTopic>(CreatedTopic made) -> made;
-            case Outcome.Refused<CreatedTopic> no -> throw new AssertionError(no.fault() + ": " + no.detail());
+            case Outcome.Rejected<CreatedTopic> no -> throw new AssertionError(no.fault() + ": " + no.detail());
         };
     }
 

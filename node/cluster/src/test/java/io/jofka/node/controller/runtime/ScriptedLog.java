@@ -65,7 +65,7 @@ final class ScriptedLog implements MetadataLog {
         outcome.complete(batch.getLast().index());
     }
 
-    synchronized void refuse(Throwable failure) {
+    synchronized void reject(Throwable failure) {
         append = new CountDownLatch(1);
         outcome.completeExceptionally(failure);
     }
@@ -87,8 +87,8 @@ final class ScriptedLog implements MetadataLog {
     }
 
     @Override
-    public Pulse pulse() {
-        return new Pulse(1, 1, 1, Role.LEADER, history.size(), history.size());
+    public RaftState raftState() {
+        return new RaftState(1, 1, 1, Role.LEADER, history.size(), history.size());
     }
 
     @Override

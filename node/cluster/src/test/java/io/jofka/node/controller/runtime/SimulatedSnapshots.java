@@ -18,7 +18,7 @@ final class SimulatedSnapshots implements ImageSnapshots {
 
     @Override
     public MetadataImage load(long index, int term, Iterator<byte[]> records) {
-        return index < 0 ? MetadataImage.empty() : SnapshotStore.decoded(index, term, records);
+        return index < 0 ? MetadataImage.empty() : SnapshotStore.decode(index, term, records);
     }
 
     @Override
@@ -37,7 +37,7 @@ final class SimulatedSnapshots implements ImageSnapshots {
     public void take(MetadataImage image, CompletableFuture<Long> done) {
         bytes = 0;
         try {
-            log.snapshot(image.index(), image.term(), SnapshotStore.encoded(image));
+            log.snapshot(image.index(), image.term(), SnapshotStore.encode(image));
             done.complete(image.index());
         } catch (RuntimeException e) {
             // an engine that has just begun anew does not know yet that so much is committed

@@ -53,10 +53,10 @@ final class VoterChangeServiceTest implements VoterChangeService.Removals {
         return VoterChangeRequest.newBuilder().setNode(node).setVotes(votes).build();
     }
 
-    private String refused(Quorum quorum, int node, boolean votes) {
-        QuorumResponse answer = wishes.handle(() -> quorum, wish(node, votes));
+    private String rejected(Quorum quorum, int node, boolean votes) {
+        QuorumResponse response = wishes.handle(() -> quorum, wish(node, votes));
         assertThat(log.voterChanges, is(empty()));
-        return answer.getRefused().getFault() + ": " + answer.getRefused().getDetail();
+        return response.getRefused().getFault() + ": " + response.getRefused().getDetail();
     }
 
     @Test
@@ -103,18 +103,18 @@ final class VoterChangeServiceTest implements VoterChangeService.Removals {
     void whatWouldLeaveNoMajorityIsRefused() {
         Quorum oneAway = quorum(List.of(node(1, 0), node(2, RUNS), node(3, SILENT)));
         assertThat(
-                refused(oneAway, 2, false),
+                rejected(oneAway, 2, false),
                 is("POLICY_VIOLATION: The quorum would have no majority: of 2 voters, only [1] are running and up to"
                         + " date."));
-        assertThat(refused(oneAway, 1, false), containsString("no majority"));
-        assertThat(refused(quorum(List.of(node(1, 0))), 1, false), containsString("the only voter"));
+        assertThat(rejected(oneAway, 1, false), containsString("no majority"));
+        assertThat(rejected(quorum(List.of(node(1, 0))), 1, false), containsString("the only voter"));
         assertThat(wishes.handle(() -> oneAway, wish(3, false)).getDone(), is(true));
     }
 
     @Test
     void whoIsSilentOrUnknownIsNotAdded() {
-        assertThat(refused(THREE, 5, true), containsString("NODE_SILENT: Node 5 is not running"));
-        assertThat(refused(THREE, 9, true), containsString("NODE_SILENT: Node 9 is not running"));
+        assertThat(rejected(THREE, 5, true), containsString("NODE_SILENT: Node 5 is not running"));
+        assertThat(rejected(THREE, 9, true), containsString("NODE_SILENT: Node 9 is not running"));
     }
 
     @Test

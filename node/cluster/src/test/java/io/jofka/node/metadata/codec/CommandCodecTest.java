@@ -17,7 +17,7 @@ class CommandCodecTest {
     void aCommandOfAnotherNodeThatNamesNoPartitionIsRejected() {
         IsrChange change = new IsrChange(new UUID(1, 2), -1, 0, 0, List.of(1), Map.of());
         var sent = CommandCodec.message(new AlterIsr(1, new UUID(3, 4), List.of(change)));
-        UnreadableMetadata refusal = assertThrows(UnreadableMetadata.class, () -> CommandCodec.command(sent));
-        assertThat(refusal.getMessage(), containsString("partition -1"));
+        UnreadableMetadata rejection = assertThrows(UnreadableMetadata.class, () -> CommandCodec.command(sent));
+        assertThat(rejection.getMessage(), containsString("partition -1"));
     }
 }

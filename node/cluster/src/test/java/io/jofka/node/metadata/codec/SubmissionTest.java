@@ -23,12 +23,12 @@ import io.jofka.node.metadata.MetadataCommand.ElectLeaders;
 import io.jofka.node.metadata.MetadataCommand.ElectLeaders.Election;
 import io.jofka.node.metadata.MetadataCommand.FenceNode;
 import io.jofka.node.metadata.MetadataCommand.GrowTopics;
-import io.jofka.node.metadata.MetadataCommand.Growth;
 import io.jofka.node.metadata.MetadataCommand.IsrChange;
 import io.jofka.node.metadata.MetadataCommand.Move;
 import io.jofka.node.metadata.MetadataCommand.MoveReplicas;
 import io.jofka.node.metadata.MetadataCommand.NameCluster;
 import io.jofka.node.metadata.MetadataCommand.NewTopic;
+import io.jofka.node.metadata.MetadataCommand.PartitionIncrease;
 import io.jofka.node.metadata.MetadataCommand.RegisterNode;
 import io.jofka.node.metadata.MetadataCommand.RemovedTopic;
 import io.jofka.node.metadata.MetadataCommand.TakeProducerIds;
@@ -76,7 +76,8 @@ final class SubmissionTest {
                         new DeleteTopics(List.of(new TopicKey(Optional.empty(), Optional.of(ID), Optional.of(3L)))),
                         one(new RemovedTopic("orders", ID))),
                 Arguments.of(
-                        new GrowTopics(List.of(new Growth("orders", 9, List.of(List.of(1, 2), List.of(2, 3))))),
+                        new GrowTopics(
+                                List.of(new PartitionIncrease("orders", 9, List.of(List.of(1, 2), List.of(2, 3))))),
                         one(9)),
                 Arguments.of(new AlterConfigs(List.of(change)), one("4")),
                 Arguments.of(new RegisterNode(node, Optional.of(ID)), node(4)),
@@ -102,45 +103,45 @@ final class SubmissionTest {
                 Arguments.of(new MoveReplicas(List.of(new Move(KEY, Optional.of(List.of(4, 1))))), one(List.of(4, 1))),
                 Arguments.of(
                         new MoveReplicas(List.of(new Move(KEY, Optional.empty()))),
-                        List.of(Outcome.refused(Fault.NO_REASSIGNMENT_IN_PROGRESS, "no", "/x"))),
+                        List.of(Outcome.rejected(Fault.NO_REASSIGNMENT_IN_PROGRESS, "no", "/x"))),
                 Arguments.of(new TakeProducerIds(4, 1000), new Outcome.Ok<>(5_000_000_000L)),
                 Arguments.of(new NameCluster("c"), new Outcome.Ok<>("c")));
     }
 
     @ParameterizedTest
     @MethodSource("commands")
-    void aCommandAndItsAnswerSurviveTheirBytes(MetadataCommand<?> command, Object answer) {
+    void aCommandAndItsAnswerSurviveTheirBytes(MetadataCommand<?> command, Object response) {
         Submission submission = new Submission(command, true, 1234);
         assertThat(Submission.parse(submission.bytes()), is(submission));
         assertThat(
-                CommandAnswerCodec.parse(command, CommandAnswerCodec.done(42, answer)),
-                is(new ControllerReply.Done<>(42, answer)));
+                CommandResponseCodec.parse(command, CommandResponseCodec.done(42, response)),
+                is(new ControllerReply.Done<>(42, response)));
         ControllerReply<?> failed =
-                CommandAnswerCodec.parse(command, CommandAnswerCodec.failed(Fault.NOT_CONTROLLER, "elsewhere"));
+                CommandResponseCodec.parse(command, CommandResponseCodec.failed(Fault.NOT_CONTROLLER, "elsewhere"));
         assertThat(failed, is(new ControllerReply.Failed<>(Fault.NOT_CONTROLLER, "elsewhere")));
     }
 
     @Test
     void anAnswerWithTooFewVerdictsIsNotRead() {
-        byte[] none = CommandAnswerCodec.done(1, List.of());
+        byte[] none = CommandResponseCodec.done(1, List.of());
         assertThrows(
                 UnreadableMetadata.class,
-                () -> CommandAnswerCodec.parse(new ElectLeaders(Election.PREFERRED, List.of(KEY)), none));
+                () -> CommandResponseCodec.parse(new ElectLeaders(Election.PREFERRED, List.of(KEY)), none));
     }
 
     @Test
     void bytesThatAreNoCommandAreNotRead() {
         Random random = new Random(3);
-        int refused = 0;
+        int rejected = 0;
         for (int i = 0; i < 2_000; i++) {
             byte[] bytes = new byte[random.nextInt(80)];
             random.nextBytes(bytes);
             try {
                 assertThat(Submission.parse(bytes), instanceOf(Submission.class));
             } catch (UnreadableMetadata expected) {
-                refused++;
+                rejected++;
             }
         }
-        assertThat(refused, greaterThan(1_500));
+        assertThat(rejected, greaterThan(1_500));
     }
 }

@@ -45,7 +45,7 @@ class ConfigDecisionsTest {
         "preallocate, perhaps", "min.cleanable.dirty.ratio, 1.5"
     })
     void badSettingsOfANewTopicAreRefused(String key, String value) {
-        assertThat(cluster.refusal(cluster.topic("u", Map.of(key, value))), is(Fault.INVALID_CONFIG));
+        assertThat(cluster.rejection(cluster.topic("u", Map.of(key, value))), is(Fault.INVALID_CONFIG));
         assertThat(alter(set(key, value)), is(Optional.of(Fault.INVALID_CONFIG)));
         assertThat(configs(), is(Map.of("retention.ms", "5000")));
     }
@@ -233,7 +233,7 @@ class ConfigDecisionsTest {
         Outcome<String> verdict = cluster.run(
                         new AlterConfigs(List.of(new ConfigChange(topic, name, Arrays.asList(ops), Optional.empty()))))
                 .getFirst();
-        return verdict instanceof Outcome.Refused<String> no ? Optional.of(no.fault()) : Optional.empty();
+        return verdict instanceof Outcome.Rejected<String> no ? Optional.of(no.fault()) : Optional.empty();
     }
 
     private Outcome<String> change(boolean topic, String name) {

@@ -26,7 +26,7 @@ class LogAdoptionTest {
     private TopicImage recoverWithOneTopic() {
         accepted(cluster.create(cluster.topic("orders", 1, 1)));
         ImageReplay replay = new ImageReplay(MetadataImage.empty());
-        RecoveryMargins.raised(cluster.image, new EffectiveConfigs(1, Map.of()), 1)
+        RecoveryMargins.applyMargins(cluster.image, new EffectiveConfigs(1, Map.of()), 1)
                 .forEach(record -> replay.replay(record, cluster.image.index(), cluster.image.term()));
         cluster.image = replay.image();
         return cluster.image.topic("orders").orElseThrow();

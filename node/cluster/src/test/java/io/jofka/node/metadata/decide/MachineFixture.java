@@ -81,7 +81,7 @@ public final class MachineFixture {
         while (decision.unfinished()) {
             decision = step(command);
         }
-        return decision.answer();
+        return decision.response();
     }
 
     /** One decision, which one batch of the metadata log holds. */
@@ -128,7 +128,7 @@ public final class MachineFixture {
         return run(new CreateTopics(List.of(topic))).getFirst();
     }
 
-    public Fault refusal(NewTopic topic) {
+    public Fault rejection(NewTopic topic) {
         return faultOf(create(topic));
     }
 
@@ -140,14 +140,14 @@ public final class MachineFixture {
     public static Fault faultOf(Outcome<?> verdict) {
         return switch (verdict) {
             case Outcome.Ok<?>(Object value) -> throw new AssertionError("accepted: " + value);
-            case Outcome.Refused<?>(Fault fault, String detail, String pointer) -> fault;
+            case Outcome.Rejected<?>(Fault fault, String detail, String pointer) -> fault;
         };
     }
 
     public static <T> T accepted(Outcome<T> verdict) {
         return switch (verdict) {
             case Outcome.Ok<T>(T value) -> value;
-            case Outcome.Refused<T>(Fault fault, String detail, String pointer) ->
+            case Outcome.Rejected<T>(Fault fault, String detail, String pointer) ->
                 throw new AssertionError(fault + ": " + detail);
         };
     }

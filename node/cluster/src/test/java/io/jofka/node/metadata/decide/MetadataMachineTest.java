@@ -20,8 +20,8 @@ import io.jofka.node.metadata.MetadataCommand.CreatedTopic;
 import io.jofka.node.metadata.MetadataCommand.DeleteTopics;
 import io.jofka.node.metadata.MetadataCommand.FenceNode;
 import io.jofka.node.metadata.MetadataCommand.GrowTopics;
-import io.jofka.node.metadata.MetadataCommand.Growth;
 import io.jofka.node.metadata.MetadataCommand.NameCluster;
+import io.jofka.node.metadata.MetadataCommand.PartitionIncrease;
 import io.jofka.node.metadata.MetadataCommand.RegisterNode;
 import io.jofka.node.metadata.MetadataCommand.TakeProducerIds;
 import io.jofka.node.metadata.MetadataCommand.TopicKey;
@@ -68,22 +68,22 @@ class MetadataMachineTest {
                 "٣"
             })
     void hostileNamesAreRefused(String name) {
-        assertThat(cluster.refusal(cluster.topic(name, 1, 1)), is(Fault.INVALID_TOPIC));
+        assertThat(cluster.rejection(cluster.topic(name, 1, 1)), is(Fault.INVALID_TOPIC));
         assertThat(cluster.image.topics(), hasSize(0));
     }
 
     @Test
     void namesHaveAtMost249Characters() {
         accepted(cluster.create(cluster.topic("x".repeat(249), 1, 1)));
-        assertThat(cluster.refusal(cluster.topic("x".repeat(250), 1, 1)), is(Fault.INVALID_TOPIC));
-        assertThat(cluster.refusal(cluster.topic("x".repeat(100_000), 1, 1)), is(Fault.INVALID_TOPIC));
+        assertThat(cluster.rejection(cluster.topic("x".repeat(250), 1, 1)), is(Fault.INVALID_TOPIC));
+        assertThat(cluster.rejection(cluster.topic("x".repeat(100_000), 1, 1)), is(Fault.INVALID_TOPIC));
     }
 
     @Test
     void aDotAndAnUnderscoreMustNotBeTheOnlyDifference() {
         accepted(cluster.create(cluster.topic("a.b", 1, 1)));
-        assertThat(cluster.refusal(cluster.topic("a_b", 1, 1)), is(Fault.INVALID_TOPIC));
-        assertThat(cluster.refusal(cluster.topic("a.b", 1, 1)), is(Fault.TOPIC_ALREADY_EXISTS));
+        assertThat(cluster.rejection(cluster.topic("a_b", 1, 1)), is(Fault.INVALID_TOPIC));
+        assertThat(cluster.rejection(cluster.topic("a.b", 1, 1)), is(Fault.TOPIC_ALREADY_EXISTS));
         accepted(cluster.create(cluster.topic("ab", 1, 1)));
         cluster.run(new DeleteTopics(List.of(byName("a.b"))));
         accepted(cluster.create(cluster.topic("a_b", 1, 1)));
@@ -122,7 +122,7 @@ class MetadataMachineTest {
         "1, 32767, INVALID_REPLICATION_FACTOR"
     })
     void hostileCountsAreRefused(int partitions, int replicas, Fault fault) {
-        assertThat(cluster.refusal(cluster.topic("t", partitions, replicas)), is(fault));
+        assertThat(cluster.rejection(cluster.topic("t", partitions, replicas)), is(fault));
         assertThat(cluster.image.topics(), hasSize(0));
     }
 
@@ -134,7 +134,7 @@ class MetadataMachineTest {
         accepted(verdicts.get(0));
         assertThat(faultOf(verdicts.get(1)), is(Fault.POLICY_VIOLATION));
         assertThat(
-                faultOf(small.run(new GrowTopics(List.of(new Growth("a", 11, List.of()))))
+                faultOf(small.run(new GrowTopics(List.of(new PartitionIncrease("a", 11, List.of()))))
                         .getFirst()),
                 is(Fault.INVALID_PARTITIONS));
     }
@@ -187,7 +187,7 @@ class MetadataMachineTest {
         for (Map<Integer, List<Integer>> assignment : hostile) {
             assertThat(
                     assignment.toString(),
-                    cluster.refusal(cluster.assigned("t", assignment)),
+                    cluster.rejection(cluster.assigned("t", assignment)),
                     is(Fault.INVALID_REPLICA_ASSIGNMENT));
         }
         assertThat(cluster.image.topics(), hasSize(0));
@@ -280,7 +280,7 @@ class MetadataMachineTest {
     void anOldExpectationIsRefused() {
         accepted(cluster.create(cluster.topic("a", 1, 1)));
         long seen = cluster.image.topic("a").orElseThrow().changedIndex();
-        accepted(cluster.run(new GrowTopics(List.of(new Growth("a", 2, List.of()))))
+        accepted(cluster.run(new GrowTopics(List.of(new PartitionIncrease("a", 2, List.of()))))
                 .getFirst());
         assertThat(
                 deletion(new TopicKey(Optional.of("a"), Optional.empty(), Optional.of(seen))),
@@ -295,7 +295,7 @@ class MetadataMachineTest {
     @CsvSource({"1", "2", "0", "-1", "-2147483648", "1000000000", "2147483647"})
     void topicsDoNotShrinkNorGrowWithoutBounds(int total) {
         accepted(cluster.create(cluster.topic("a", 2, 1)));
-        Outcome<Integer> verdict = cluster.run(new GrowTopics(List.of(new Growth("a", total, List.of()))))
+        Outcome<Integer> verdict = cluster.run(new GrowTopics(List.of(new PartitionIncrease("a", total, List.of()))))
                 .getFirst();
         assertThat(faultOf(verdict), is(Fault.INVALID_PARTITIONS));
         assertThat(cluster.image.partitionCount(), is(2));
@@ -304,12 +304,13 @@ class MetadataMachineTest {
     @Test
     void growthKeepsTheNumberOfReplicas() {
         accepted(cluster.create(cluster.topic("a", 1, 2)));
-        accepted(cluster.run(new GrowTopics(List.of(new Growth("a", 3, List.of(List.of(1, 2), List.of(2, 3))))))
+        accepted(cluster.run(new GrowTopics(
+                        List.of(new PartitionIncrease("a", 3, List.of(List.of(1, 2), List.of(2, 3))))))
                 .getFirst());
         assertThat(cluster.image.topic("a").orElseThrow().partitions().get(2).replicas(), is(List.of(2, 3)));
-        assertThat(growth(new Growth("a", 4, List.of(List.of(1)))), is(Fault.INVALID_REPLICA_ASSIGNMENT));
-        assertThat(growth(new Growth("a", 5, List.of(List.of(1, 2)))), is(Fault.INVALID_REPLICA_ASSIGNMENT));
-        assertThat(growth(new Growth("nope", 5, List.of())), is(Fault.UNKNOWN_TOPIC_OR_PARTITION));
+        assertThat(growth(new PartitionIncrease("a", 4, List.of(List.of(1)))), is(Fault.INVALID_REPLICA_ASSIGNMENT));
+        assertThat(growth(new PartitionIncrease("a", 5, List.of(List.of(1, 2)))), is(Fault.INVALID_REPLICA_ASSIGNMENT));
+        assertThat(growth(new PartitionIncrease("nope", 5, List.of())), is(Fault.UNKNOWN_TOPIC_OR_PARTITION));
     }
 
     @Test
@@ -336,7 +337,7 @@ class MetadataMachineTest {
         RegisterNode next = RegisterNode.of(cluster.image, living);
         accepted(cluster.run(next));
         assertThat(faultOf(cluster.run(late)), is(Fault.PRECONDITION_FAILED));
-        assertThat(late.follows(), is(Optional.of(first.incarnation())));
+        assertThat(late.previousIncarnation(), is(Optional.of(first.incarnation())));
         accepted(cluster.run(next));
         assertThat(cluster.image.node(1).orElseThrow(), is(living));
     }
@@ -368,7 +369,7 @@ class MetadataMachineTest {
     @Test
     void refusalsQuoteTheCallerWithoutControlCharacters() {
         Outcome<CreatedTopic> verdict = cluster.create(cluster.topic("a\r\nSet-Cookie: x", 1, 1));
-        assertThat(((Outcome.Refused<CreatedTopic>) verdict).detail(), not(containsString("\n")));
+        assertThat(((Outcome.Rejected<CreatedTopic>) verdict).detail(), not(containsString("\n")));
     }
 
     private void setNode(String node, String key, String value) {
@@ -384,7 +385,7 @@ class MetadataMachineTest {
         return faultOf(cluster.run(new DeleteTopics(List.of(key))).getFirst());
     }
 
-    private Fault growth(Growth growth) {
+    private Fault growth(PartitionIncrease growth) {
         return faultOf(cluster.run(new GrowTopics(List.of(growth))).getFirst());
     }
 

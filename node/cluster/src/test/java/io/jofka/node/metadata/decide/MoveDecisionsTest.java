@@ -15,14 +15,14 @@ import io.jofka.node.metadata.MetadataCommand.DecommissionNode;
 import io.jofka.node.metadata.MetadataCommand.ElectLeaders;
 import io.jofka.node.metadata.MetadataCommand.FenceNode;
 import io.jofka.node.metadata.MetadataCommand.GrowTopics;
-import io.jofka.node.metadata.MetadataCommand.Growth;
 import io.jofka.node.metadata.MetadataCommand.IsrChange;
 import io.jofka.node.metadata.MetadataCommand.Move;
 import io.jofka.node.metadata.MetadataCommand.MoveReplicas;
 import io.jofka.node.metadata.MetadataCommand.NewTopic;
+import io.jofka.node.metadata.MetadataCommand.PartitionIncrease;
 import io.jofka.node.metadata.MetadataCommand.UnregisterNode;
 import io.jofka.node.metadata.PartitionImage;
-import io.jofka.node.metadata.decide.ReassignmentPlanner.Leaving;
+import io.jofka.node.metadata.decide.ReassignmentPlanner.DecommissionPlan;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -72,16 +72,16 @@ final class MoveDecisionsTest {
     void aNodeIsLeftAlthoughTheOneThatTakesOverDiesForGood() {
         create(List.of(1, 2, 4), Map.of());
         MachineFixture.accepted(kit.run(new DecommissionNode(4)));
-        move(ReassignmentPlanner.leave(kit.image, 4, 100, Set.of())
+        move(ReassignmentPlanner.planDecommission(kit.image, 4, 100, Set.of())
                 .steps()
                 .getFirst()
                 .replicas());
         assertThat(partition(0).adding(), contains(3));
         fence(3);
-        Leaving waiting = ReassignmentPlanner.leave(kit.image, 4, 100, Set.of());
+        DecommissionPlan waiting = ReassignmentPlanner.planDecommission(kit.image, 4, 100, Set.of());
         assertThat("it may be starting anew", waiting.steps(), is(empty()));
         assertThat(waiting.waitsFor().orElse(""), containsString("node 3, which is not running"));
-        move(ReassignmentPlanner.leave(kit.image, 4, 100, Set.of(3))
+        move(ReassignmentPlanner.planDecommission(kit.image, 4, 100, Set.of(3))
                 .steps()
                 .getFirst()
                 .replicas());
@@ -99,7 +99,7 @@ final class MoveDecisionsTest {
         move(List.of(1, 2, 3));
         kit.run(new DecommissionNode(3));
         assertThat(
-                ReassignmentPlanner.leave(kit.image, 4, 100, Set.of())
+                ReassignmentPlanner.planDecommission(kit.image, 4, 100, Set.of())
                         .steps()
                         .getFirst()
                         .replicas(),
@@ -112,7 +112,7 @@ final class MoveDecisionsTest {
         kit.run(new DecommissionNode(4));
         move(List.of(1));
         fence(4);
-        Leaving leaving = ReassignmentPlanner.leave(kit.image, 4, 100, Set.of(4));
+        DecommissionPlan leaving = ReassignmentPlanner.planDecommission(kit.image, 4, 100, Set.of(4));
         assertThat(leaving.waitsFor().orElse(""), containsString("t-0 has no leader"));
     }
 
@@ -143,17 +143,18 @@ final class MoveDecisionsTest {
     void addedPartitionsHaveAsManyReplicasAsTheTopicAfterTheMove() {
         create(List.of(1, 2), Map.of());
         move(List.of(4, 5));
-        MachineFixture.accepted(
-                kit.run(new GrowTopics(List.of(new Growth("t", 2, List.of())))).getFirst());
+        MachineFixture.accepted(kit.run(new GrowTopics(List.of(new PartitionIncrease("t", 2, List.of()))))
+                .getFirst());
         assertThat(partition(1).replicas(), hasSize(2));
-        MachineFixture.accepted(kit.run(new GrowTopics(List.of(new Growth("t", 3, List.of(List.of(1, 2))))))
+        MachineFixture.accepted(kit.run(new GrowTopics(List.of(new PartitionIncrease("t", 3, List.of(List.of(1, 2))))))
                 .getFirst());
     }
 
     @Test
     void internalTopicsKeepTheNumberByWhichNodesFindTheirState() {
         MachineFixture.accepted(kit.create(kit.topic("__consumer_offsets", 3, 1)));
-        Outcome<Integer> grown = kit.run(new GrowTopics(List.of(new Growth("__consumer_offsets", 4, List.of()))))
+        Outcome<Integer> grown = kit.run(
+                        new GrowTopics(List.of(new PartitionIncrease("__consumer_offsets", 4, List.of()))))
                 .getFirst();
         assertThat(MachineFixture.faultOf(grown), is(Fault.INVALID_TOPIC));
         assertThat(kit.image.topic("__consumer_offsets").orElseThrow().partitions(), hasSize(3));

@@ -11,7 +11,7 @@ import io.jofka.node.metadata.MetadataCommand.MoveReplicas;
 import io.jofka.node.metadata.NodeImage;
 import io.jofka.node.metadata.PartitionImage;
 import io.jofka.node.metadata.TopicImage;
-import io.jofka.node.metadata.decide.ReassignmentPlanner.Leaving;
+import io.jofka.node.metadata.decide.ReassignmentPlanner.DecommissionPlan;
 import io.jofka.node.metadata.decide.ReassignmentPlanner.Step;
 import java.util.List;
 import java.util.Map;
@@ -66,14 +66,17 @@ final class ReassignmentPlannerTest {
     void aNodeIsLeftForOtherRacksFirst() {
         kit.nodes(4, "a", "b", "b", "c");
         assign("t", Map.of(0, List.of(1, 2), 1, List.of(2, 1)));
-        Leaving leaving = ReassignmentPlanner.leave(kit.image, 1, 100, Set.of());
+        DecommissionPlan leaving = ReassignmentPlanner.planDecommission(kit.image, 1, 100, Set.of());
         assertThat(leaving.stuck(), is(0));
         assertThat(
                 "rack b is there already",
                 leaving.steps(),
                 is(List.of(new Step("t", 0, List.of(4, 2)), new Step("t", 1, List.of(2, 4)))));
         carryOut(leaving.steps());
-        assertThat(ReassignmentPlanner.leave(kit.image, 1, 100, Set.of()).steps(), is(empty()));
+        assertThat(
+                ReassignmentPlanner.planDecommission(kit.image, 1, 100, Set.of())
+                        .steps(),
+                is(empty()));
         assertThat(count().get(1), is(0));
     }
 
@@ -82,7 +85,7 @@ final class ReassignmentPlannerTest {
         kit.nodes(3);
         assign("s", Map.of(0, List.of(1, 2)));
         assign("t", Map.of(0, List.of(1, 2, 3)));
-        Leaving leaving = ReassignmentPlanner.leave(kit.image, 1, 100, Set.of());
+        DecommissionPlan leaving = ReassignmentPlanner.planDecommission(kit.image, 1, 100, Set.of());
         assertThat(leaving.stuck(), is(1));
         assertThat(leaving.firstStuck(), is(Optional.of("t-0")));
         assertThat(leaving.steps(), is(List.of(new Step("s", 0, List.of(3, 2)))));

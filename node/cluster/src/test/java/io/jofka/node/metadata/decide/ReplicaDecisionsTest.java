@@ -110,7 +110,7 @@ final class ReplicaDecisionsTest {
     void aPartitionThatIsNotThereIsNamedAsItsUserKnowsIt() {
         assertThat(
                 kit.run(new ElectLeaders(Election.PREFERRED, List.of(new TopicPartition(topic, 9)))),
-                contains(Outcome.refused(Fault.UNKNOWN_TOPIC_OR_PARTITION, "Topic 't' has no partition 9")));
+                contains(Outcome.rejected(Fault.UNKNOWN_TOPIC_OR_PARTITION, "Topic 't' has no partition 9")));
     }
 
     private void anew(int node, UUID disk) {
@@ -338,9 +338,9 @@ final class ReplicaDecisionsTest {
         fence(1);
         unfence(1);
         assertThat(MachineFixture.faultOf(elect(Election.PREFERRED)), is(Fault.PREFERRED_LEADER_NOT_AVAILABLE));
-        assertThat(PreferredLeaders.missing(kit.image, 10), is(empty()));
+        assertThat(PreferredLeaders.findImbalanced(kit.image, 10), is(empty()));
         MachineFixture.accepted(isr(1, 2, 3));
-        assertThat(PreferredLeaders.missing(kit.image, 10), contains(new TopicPartition(topic, 0)));
+        assertThat(PreferredLeaders.findImbalanced(kit.image, 10), contains(new TopicPartition(topic, 0)));
         assertThat(MachineFixture.accepted(elect(Election.PREFERRED)), is(1));
         assertThat(state(), is("leader 1 isr [1, 2, 3] eligible []"));
     }

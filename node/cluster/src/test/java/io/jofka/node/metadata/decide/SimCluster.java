@@ -88,7 +88,7 @@ final class SimCluster {
         for (int part = 0; part < MAX_PARTS; part++) {
             Decision<A> decision = step(command);
             if (!decision.unfinished()) {
-                return decision.answer();
+                return decision.response();
             }
             // whoever has what a restarted node may have lost has to stay as it is until the loss is known
             if (depth == 0 && random.nextInt(4) == 0 && !(command instanceof MetadataCommand.RegisterNode)) {
@@ -104,7 +104,7 @@ final class SimCluster {
         int from = kit.log.size();
         Decision<A> decision = kit.step(command);
         List<MetadataRecord> records = kit.log.subList(from, kit.log.size());
-        if (command instanceof AlterIsr alter && decision.answer() instanceof List<?> verdicts) {
+        if (command instanceof AlterIsr alter && decision.response() instanceof List<?> verdicts) {
             for (int i = 0; i < verdicts.size(); i++) {
                 IsrChange change = alter.changes().get(i);
                 if (verdicts.get(i) instanceof Outcome.Ok<?>) {

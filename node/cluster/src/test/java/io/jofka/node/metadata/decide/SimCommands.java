@@ -11,11 +11,11 @@ import io.jofka.node.metadata.MetadataCommand.DrainNode;
 import io.jofka.node.metadata.MetadataCommand.ElectLeaders;
 import io.jofka.node.metadata.MetadataCommand.FenceNode;
 import io.jofka.node.metadata.MetadataCommand.GrowTopics;
-import io.jofka.node.metadata.MetadataCommand.Growth;
 import io.jofka.node.metadata.MetadataCommand.IsrChange;
 import io.jofka.node.metadata.MetadataCommand.Move;
 import io.jofka.node.metadata.MetadataCommand.MoveReplicas;
 import io.jofka.node.metadata.MetadataCommand.NewTopic;
+import io.jofka.node.metadata.MetadataCommand.PartitionIncrease;
 import io.jofka.node.metadata.MetadataCommand.RegisterNode;
 import io.jofka.node.metadata.MetadataRecord;
 import io.jofka.node.metadata.NodeImage;
@@ -78,8 +78,8 @@ final class SimCommands {
                         List.of(new Move(key, random.nextInt(4) == 0 ? Optional.empty() : Optional.of(target))));
             }
             case 11 ->
-                new GrowTopics(
-                        List.of(new Growth(topic.name(), topic.partitions().size() + 1, List.of())));
+                new GrowTopics(List.of(
+                        new PartitionIncrease(topic.name(), topic.partitions().size() + 1, List.of())));
             case 12, 13 -> configs(topic, node);
             default -> isr(key);
         };

@@ -15,7 +15,7 @@ import io.jofka.node.metadata.MetadataCommand.UnregisterNode;
 import io.jofka.node.metadata.NodeImage;
 import io.jofka.node.metadata.PartitionImage;
 import io.jofka.node.metadata.TopicImage;
-import io.jofka.node.metadata.decide.ReassignmentPlanner.Leaving;
+import io.jofka.node.metadata.decide.ReassignmentPlanner.DecommissionPlan;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -45,7 +45,7 @@ final class SimDeparture {
             sim.run(new DrainNode(node, false), 1);
         }
         acceptLosses();
-        if (sim.run(new DecommissionNode(leaving), 1) instanceof Outcome.Refused<?> no) {
+        if (sim.run(new DecommissionNode(leaving), 1) instanceof Outcome.Rejected<?> no) {
             assertThat(no.detail(), isStuck(Set.of()), is(true));
             return;
         }
@@ -63,7 +63,7 @@ final class SimDeparture {
             move(gone);
             sim.catchUp(true);
         }
-        Leaving left = ReassignmentPlanner.leave(kit.image, leaving, 100, gone);
+        DecommissionPlan left = ReassignmentPlanner.planDecommission(kit.image, leaving, 100, gone);
         if (left.held() == 0) {
             sim.fence(leaving, true);
             assertThat(sim.run(new UnregisterNode(leaving), 1), instanceOf(Outcome.Ok.class));
@@ -94,7 +94,7 @@ final class SimDeparture {
 
     /** As the active controller does. */
     private void move(Set<Integer> gone) {
-        List<Move> moves = ReassignmentPlanner.leave(kit.image, leaving, 3, gone).steps().stream()
+        List<Move> moves = ReassignmentPlanner.planDecommission(kit.image, leaving, 3, gone).steps().stream()
                 .map(step -> new Move(
                         new TopicPartition(
                                 kit.image.topic(step.topic()).orElseThrow().id(), step.partition()),

@@ -58,7 +58,7 @@ class TierDecisionsTest {
         return new RemoteCommit(
                 partition,
                 epoch,
-                new RemoteLog(log().folder(), 0, end, new RemoteLog.ManifestRef(version, "to " + end, 7, end, 0)));
+                new RemoteLog(log().directory(), 0, end, new RemoteLog.ManifestRef(version, "to " + end, 7, end, 0)));
     }
 
     private Outcome<Long> commit(RemoteCommit... commits) {
@@ -90,7 +90,7 @@ class TierDecisionsTest {
     @Test
     void anUploadDoesNotUndoADeletionThatOvertookIt() {
         set(ON);
-        commit(RemoteCommit.start(partition, 0, log().folder(), 15));
+        commit(RemoteCommit.start(partition, 0, log().directory(), 15));
         assertThat(accepted(commit(upload(0, 1, 10))), is(15L));
         assertThat(log().remoteEnd(), is(15L));
     }
@@ -100,13 +100,14 @@ class TierDecisionsTest {
         set(ON);
         RemoteCommit repeated = upload(0, 1, 10);
         commit(repeated);
-        String folder = TierTables.folder(cluster.image, partition.topicId()).orElseThrow();
+        String directory =
+                TierTables.directory(cluster.image, partition.topicId()).orElseThrow();
         String off = "remote.storage.enable=false remote.log.delete.on.disable=true";
         assertThat(set(off).toString(), containsString("has the older ones only in the store"));
         accepted(set(off + " local.retention.ms=0"));
         set(ON);
         assertThat(faultOf(commit(repeated)), is(Fault.PRECONDITION_FAILED));
-        assertThat(TierTables.keys(cluster.image, TierTables.RETIRED), contains(folder));
+        assertThat(TierTables.keys(cluster.image, TierTables.RETIRED), contains(directory));
         assertThat(cluster.image.table(TierTables.POINTERS).rows(), anEmptyMap());
     }
 

@@ -5,12 +5,12 @@ import io.jofka.node.common.Outcome;
 import io.jofka.node.controller.ChangeAuthor;
 import io.jofka.node.controller.ClientChange;
 import io.jofka.node.coordinator.ShardLocation;
-import io.jofka.node.groups.message.GroupAnswer;
-import io.jofka.node.groups.message.GroupAnswer.Listing;
 import io.jofka.node.groups.message.GroupRequest;
 import io.jofka.node.groups.message.GroupRequest.ListGroups;
+import io.jofka.node.groups.message.GroupResponse;
+import io.jofka.node.groups.message.GroupResponse.Listing;
 import io.jofka.node.security.ChangeAudit;
-import io.jofka.node.security.RecentReports;
+import io.jofka.node.security.ReportDeduplicator;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -21,38 +21,38 @@ public final class AuditedGroups implements ConsumerGroups {
     private final boolean knowsResets;
     private final ChangeAudit audit;
     /** Consumers of the SDK that choose their partitions themselves reset offsets to commit them. */
-    private final RecentReports<String> resets;
+    private final ReportDeduplicator<String> resets;
 
     /**
      * @param knowsResets whether a commit without a member is a reset. Of clients of the Kafka protocol, those that choose
      *     their partitions themselves commit in the same way as tools that reset offsets
      */
     public AuditedGroups(ConsumerGroups service, boolean knowsResets, Clock clock, Consumer<ClientChange> audit) {
-        this.resets = new RecentReports<>(clock);
+        this.resets = new ReportDeduplicator<>(clock);
         this.service = service;
         this.knowsResets = knowsResets;
         this.audit = new ChangeAudit(audit);
     }
 
     @Override
-    public <A extends GroupAnswer> CompletableFuture<Outcome<A>> ask(GroupRequest<A> request, int timeoutMs) {
-        CompletableFuture<Outcome<A>> answer = service.ask(request, timeoutMs);
+    public <A extends GroupResponse> CompletableFuture<Outcome<A>> ask(GroupRequest<A> request, int timeoutMs) {
+        CompletableFuture<Outcome<A>> response = service.ask(request, timeoutMs);
         return switch (request) {
-            case GroupRequest.DeleteGroup _ -> audited(request, "deleteGroup", "", answer);
+            case GroupRequest.DeleteGroup _ -> audited(request, "deleteGroup", "", response);
             case GroupRequest.DeleteOffsets offsets ->
                 audited(
                         request,
                         "deleteGroupOffsets",
                         "partitions=" + offsets.partitions().size(),
-                        answer);
+                        response);
             case GroupRequest.CommitOffsets commit
             when knowsResets && commit.member().isEmpty() && isNewReset(commit) ->
                 audited(
                         request,
                         "resetGroupOffsets",
                         "partitions=" + commit.offsets().size(),
-                        answer);
-            default -> answer;
+                        response);
+            default -> response;
         };
     }
 
@@ -62,9 +62,9 @@ public final class AuditedGroups implements ConsumerGroups {
                 .isPresent();
     }
 
-    private <A extends GroupAnswer> CompletableFuture<Outcome<A>> audited(
-            GroupRequest<A> request, String operation, String details, CompletableFuture<Outcome<A>> answer) {
-        return audit.report(operation, "group " + request.group(), details, answer, ChangeAudit::fault);
+    private <A extends GroupResponse> CompletableFuture<Outcome<A>> audited(
+            GroupRequest<A> request, String operation, String details, CompletableFuture<Outcome<A>> response) {
+        return audit.report(operation, "group " + request.group(), details, response, ChangeAudit::fault);
     }
 
     @Override

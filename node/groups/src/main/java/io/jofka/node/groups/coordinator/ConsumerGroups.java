@@ -2,10 +2,10 @@ package io.jofka.node.groups.coordinator;
 
 import io.jofka.node.common.Outcome;
 import io.jofka.node.coordinator.ShardLocation;
-import io.jofka.node.groups.message.GroupAnswer;
-import io.jofka.node.groups.message.GroupAnswer.Listing;
 import io.jofka.node.groups.message.GroupRequest;
 import io.jofka.node.groups.message.GroupRequest.ListGroups;
+import io.jofka.node.groups.message.GroupResponse;
+import io.jofka.node.groups.message.GroupResponse.Listing;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 
@@ -26,7 +26,7 @@ import java.util.concurrent.CompletableFuture;
  * it must be short and must not block. Virtual threads can simply wait for the future.
  */
 public interface ConsumerGroups {
-    <A extends GroupAnswer> CompletableFuture<Outcome<A>> ask(GroupRequest<A> request, int timeoutMs);
+    <A extends GroupResponse> CompletableFuture<Outcome<A>> ask(GroupRequest<A> request, int timeoutMs);
 
     /** Lists the groups of all coordinators; rejected if one of them does not answer in time. */
     CompletableFuture<Outcome<Listing>> list(ListGroups request, int timeoutMs);

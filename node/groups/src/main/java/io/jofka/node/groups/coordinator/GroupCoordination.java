@@ -13,11 +13,11 @@ import io.jofka.node.coordinator.ShardCoordinators;
 import io.jofka.node.coordinator.ShardLocation;
 import io.jofka.node.coordinator.ShardRouter;
 import io.jofka.node.coordinator.ShardedTopic;
-import io.jofka.node.groups.message.GroupAnswer;
-import io.jofka.node.groups.message.GroupAnswer.Listing;
 import io.jofka.node.groups.message.GroupRecord;
 import io.jofka.node.groups.message.GroupRequest;
 import io.jofka.node.groups.message.GroupRequest.ListGroups;
+import io.jofka.node.groups.message.GroupResponse;
+import io.jofka.node.groups.message.GroupResponse.Listing;
 import io.jofka.node.shard.ShardMachine;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
@@ -46,7 +46,7 @@ public final class GroupCoordination implements ConsumerGroups, AutoCloseable {
                 config.shards(),
                 expectedBrokers);
         CoordinatorMetrics metrics = offsets.metrics();
-        ShardCoordinators<GroupRequest<?>, GroupRecord> shards = offsets.here();
+        ShardCoordinators<GroupRequest<?>, GroupRecord> shards = offsets.localCoordinators();
         metrics.gauge("jofka.groups.shards", "Shards that this node coordinates", shards, ShardCoordinators::count);
         metrics.gauge(
                 "jofka.groups.groups",
@@ -84,9 +84,9 @@ public final class GroupCoordination implements ConsumerGroups, AutoCloseable {
 
     @Override
     @SuppressWarnings("unchecked") // a machine returns the answer type of the request
-    public <A extends GroupAnswer> CompletableFuture<Outcome<A>> ask(GroupRequest<A> request, int timeoutMs) {
+    public <A extends GroupResponse> CompletableFuture<Outcome<A>> ask(GroupRequest<A> request, int timeoutMs) {
         if (others.has(request.group())) {
-            return CompletableFuture.completedFuture(Outcome.refused(
+            return CompletableFuture.completedFuture(Outcome.rejected(
                     Fault.GROUP_ID_NOT_FOUND, "Group " + request.group() + " is a queue, not a consumer group."));
         }
         return router.ask(request, timeoutMs).thenApply(outcome -> (Outcome<A>) outcome);
@@ -100,7 +100,7 @@ public final class GroupCoordination implements ConsumerGroups, AutoCloseable {
 
     @Override
     public CompletableFuture<Outcome<Listing>> listHere(ListGroups request, int timeoutMs) {
-        return GroupListings.merged(offsets.here().askAll(request, timeoutMs));
+        return GroupListings.merged(offsets.localCoordinators().askAll(request, timeoutMs));
     }
 
     @Override

@@ -9,7 +9,6 @@ import io.jofka.node.coordinator.ShardCodec;
 import io.jofka.node.coordinator.ShardKind;
 import io.jofka.node.coordinator.ShardWire;
 import io.jofka.node.groups.machine.GroupMachine;
-import io.jofka.node.groups.message.AnswerCodec;
 import io.jofka.node.groups.message.GroupRecord;
 import io.jofka.node.groups.message.GroupRecordCodec;
 import io.jofka.node.groups.message.GroupRequest;
@@ -22,6 +21,7 @@ import io.jofka.node.groups.message.GroupRequest.FetchOffsets;
 import io.jofka.node.groups.message.GroupRequest.ListGroups;
 import io.jofka.node.groups.message.GroupRetries;
 import io.jofka.node.groups.message.RequestCodec;
+import io.jofka.node.groups.message.ResponseCodec;
 import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.EffectiveConfigs;
 import io.jofka.node.shard.ShardMachine;
@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 /** Groups and their offsets. */
 public record GroupKind(CoordinatorConfig config)
         implements ShardKind<GroupRequest<?>, GroupRecord>, ShardWire<GroupRequest<?>> {
-    /** Members wait for a long time. */
+    /** Uses the lane for long-running calls, because joins and heartbeats can wait at the coordinator. */
     public static final Network.Call CALL = new Network.Call("GROUP", Network.Lane.WAITING);
 
     public static final ShardCodec<GroupRecord> CODEC = new ShardCodec<>() {
@@ -98,7 +98,7 @@ public record GroupKind(CoordinatorConfig config)
     }
 
     @Override
-    public boolean creates(GroupRequest<?> request) {
+    public boolean createsEntry(GroupRequest<?> request) {
         return switch (request) {
             case DescribeGroup _, FetchOffsets _, DeleteOffsets _, DeleteGroup _, ListGroups _ -> false;
             case GroupRequest<?> _ -> true;
@@ -123,7 +123,7 @@ public record GroupKind(CoordinatorConfig config)
         return request instanceof FetchOffsets;
     }
 
-    /** This coordinator may not know that the transaction has ended. */
+    /** A transactional commit for another coordinator epoch is outdated: this coordinator may have missed the transaction's end. */
     @Override
     public boolean isOutdated(GroupRequest<?> request, int coordinatorEpoch) {
         return request instanceof CommitInTransaction commit
@@ -148,11 +148,11 @@ public record GroupKind(CoordinatorConfig config)
 
     @Override
     public byte[] bytes(Outcome<?> outcome) {
-        return AnswerCodec.bytes(outcome);
+        return ResponseCodec.bytes(outcome);
     }
 
     @Override
     public Outcome<?> outcome(GroupRequest<?> request, byte[] bytes) {
-        return AnswerCodec.outcome(request, bytes);
+        return ResponseCodec.outcome(request, bytes);
     }
 }

@@ -2,8 +2,8 @@ package io.jofka.node.groups.coordinator;
 
 import io.jofka.api.fault.Fault;
 import io.jofka.node.common.Outcome;
-import io.jofka.node.groups.message.GroupAnswer.Listed;
-import io.jofka.node.groups.message.GroupAnswer.Listing;
+import io.jofka.node.groups.message.GroupResponse.Listed;
+import io.jofka.node.groups.message.GroupResponse.Listing;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -12,19 +12,19 @@ import java.util.concurrent.CompletableFuture;
 final class GroupListings {
     private GroupListings() {}
 
-    static CompletableFuture<Outcome<Listing>> merged(List<CompletableFuture<Outcome<?>>> answers) {
-        return CompletableFuture.allOf(answers.toArray(CompletableFuture[]::new))
-                .thenApply(_ -> merge(answers));
+    static CompletableFuture<Outcome<Listing>> merged(List<CompletableFuture<Outcome<?>>> responses) {
+        return CompletableFuture.allOf(responses.toArray(CompletableFuture[]::new))
+                .thenApply(_ -> merge(responses));
     }
 
-    private static Outcome<Listing> merge(List<CompletableFuture<Outcome<?>>> answers) {
+    private static Outcome<Listing> merge(List<CompletableFuture<Outcome<?>>> responses) {
         List<Listed> all = new ArrayList<>();
-        for (CompletableFuture<Outcome<?>> answer : answers) {
-            switch (answer.resultNow()) {
+        for (CompletableFuture<Outcome<?>> response : responses) {
+            switch (response.resultNow()) {
                 case Outcome.Ok<?>(Listing listing) -> all.addAll(listing.groups());
                 case Outcome.Ok<?> other -> throw new IllegalStateException("expected a listing, not " + other);
-                case Outcome.Refused<?>(Fault fault, String detail, String _) -> {
-                    return new Outcome.Refused<>(fault, detail);
+                case Outcome.Rejected<?>(Fault fault, String detail, String _) -> {
+                    return new Outcome.Rejected<>(fault, detail);
                 }
             }
         }

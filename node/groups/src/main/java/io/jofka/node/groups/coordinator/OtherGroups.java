@@ -22,7 +22,7 @@ public interface OtherGroups {
         @Override
         public CompletableFuture<? extends Outcome<?>> delete(String name) {
             return CompletableFuture.completedFuture(
-                    Outcome.refused(Fault.GROUP_ID_NOT_FOUND, "There is no such group."));
+                    Outcome.rejected(Fault.GROUP_ID_NOT_FOUND, "There is no such group."));
         }
     };
 

@@ -68,12 +68,13 @@ final class RebalanceNotifier implements ShardLog<GroupRecord> {
     }
 
     private void trackEpoch(GroupRecord stored, Map<String, Integer> rebalanced) {
-        if (stored instanceof GroupRecord.Head head) {
+        if (stored instanceof GroupRecord.GroupMetadata head) {
             Integer before = epochs.put(head.group(), head.epoch());
             if (before == null || before != head.epoch()) {
                 rebalanced.put(head.group(), head.epoch());
             }
-        } else if (stored instanceof GroupRecord.Gone(io.jofka.node.groups.message.GroupKey.OfGroup(String group))) {
+        } else if (stored
+                instanceof GroupRecord.Tombstone(io.jofka.node.groups.message.GroupKey.OfGroup(String group))) {
             epochs.remove(group);
         }
     }

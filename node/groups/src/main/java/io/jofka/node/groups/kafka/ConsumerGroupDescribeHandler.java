@@ -2,9 +2,9 @@ package io.jofka.node.groups.kafka;
 
 import io.jofka.node.access.ResourceType;
 import io.jofka.node.controller.MetadataImages;
-import io.jofka.node.groups.message.GroupAnswer.Description;
-import io.jofka.node.groups.message.GroupAnswer.MemberDescription;
 import io.jofka.node.groups.message.GroupRequest.DescribeGroup;
+import io.jofka.node.groups.message.GroupResponse.Description;
+import io.jofka.node.groups.message.GroupResponse.MemberDescription;
 import io.jofka.node.groups.message.GroupType;
 import io.jofka.node.kafka.HandlerReply;
 import io.jofka.node.kafka.RequestContext;
@@ -28,21 +28,21 @@ import org.apache.kafka.common.protocol.Errors;
 /** ConsumerGroupDescribe (KIP-848): groups whose partitions are assigned by the coordinator. */
 record ConsumerGroupDescribeHandler(GroupService service, MetadataImages images) {
     HandlerReply handle(ConsumerGroupDescribeRequestData request, RequestContext call) {
-        return HandlerReply.together(
+        return HandlerReply.combine(
                 request.groupIds().stream()
                         .map(group -> service.describe(
                                 new DescribeGroup(group),
                                 call,
-                                found -> answer(found, request.includeAuthorizedOperations(), call),
-                                ConsumerGroupDescribeHandler::refused))
+                                found -> response(found, request.includeAuthorizedOperations(), call),
+                                ConsumerGroupDescribeHandler::rejected))
                         .toList(),
                 groups -> new ConsumerGroupDescribeResponseData().setGroups(groups));
     }
 
-    private DescribedGroup answer(Description found, boolean withOperations, RequestContext call) {
+    private DescribedGroup response(Description found, boolean withOperations, RequestContext call) {
         String group = found.group();
         if (found.type() != GroupType.CONSUMER) {
-            return refused(group, Errors.GROUP_ID_NOT_FOUND, "Group " + group + " is not a consumer group.");
+            return rejected(group, Errors.GROUP_ID_NOT_FOUND, "Group " + group + " is not a consumer group.");
         }
         int operations = AuthorizedOperations.ofGroup(withOperations, call, group);
         return visible(described(found).setAuthorizedOperations(operations), call);
@@ -61,13 +61,13 @@ record ConsumerGroupDescribeHandler(GroupService service, MetadataImages images)
                 .allMatch(topic -> call.permits(ResourceType.TOPIC, topic));
         return visible
                 ? group
-                : refused(
+                : rejected(
                         group.groupId(),
                         Errors.TOPIC_AUTHORIZATION_FAILED,
                         "The group has described topic(s) that the client is not authorized to describe.");
     }
 
-    private static DescribedGroup refused(String group, Errors error, String detail) {
+    private static DescribedGroup rejected(String group, Errors error, String detail) {
         return new DescribedGroup().setGroupId(group).setErrorCode(error.code()).setErrorMessage(detail);
     }
 

@@ -3,8 +3,8 @@ package io.jofka.node.groups.kafka;
 import io.jofka.node.access.ResourceType;
 import io.jofka.node.common.RandomSource;
 import io.jofka.node.common.TopicPartition;
-import io.jofka.node.groups.message.GroupAnswer.ConsumerBeat;
 import io.jofka.node.groups.message.GroupRequest.ConsumerHeartbeat;
+import io.jofka.node.groups.message.GroupResponse.ConsumerHeartbeatResult;
 import io.jofka.node.kafka.HandlerReply;
 import io.jofka.node.kafka.RequestContext;
 import io.jofka.node.kafka.handler.TopicIds;
@@ -35,7 +35,7 @@ record ConsumerGroupHeartbeatHandler(GroupService service, RandomSource random) 
                         : request.memberId();
         Optional<String> problem = problem(request, member);
         if (problem.isPresent()) {
-            return new HandlerReply.Now(refused(Errors.INVALID_REQUEST, problem.get()));
+            return new HandlerReply.Now(rejected(Errors.INVALID_REQUEST, problem.get()));
         }
         ConsumerHeartbeat heartbeat = new ConsumerHeartbeat(
                 request.groupId(),
@@ -47,16 +47,16 @@ record ConsumerGroupHeartbeatHandler(GroupService service, RandomSource random) 
                 OptionalInt.empty(),
                 Optional.ofNullable(request.subscribedTopicNames()),
                 Optional.ofNullable(request.subscribedTopicRegex())
-                        .map(pattern -> call.client().access().scoped(pattern)),
+                        .map(pattern -> call.client().access().restrictPattern(pattern)),
                 Optional.ofNullable(request.serverAssignor()),
                 owned(request.topicPartitions()),
                 0,
                 GroupService.client(call));
-        return service.answer(
+        return service.response(
                 heartbeat,
                 GroupService.TIMEOUT_MS,
-                ConsumerGroupHeartbeatHandler::answer,
-                ConsumerGroupHeartbeatHandler::refused);
+                ConsumerGroupHeartbeatHandler::response,
+                ConsumerGroupHeartbeatHandler::rejected);
     }
 
     /** The rules of the Kafka protocol that do not hold for REST members. */
@@ -68,13 +68,13 @@ record ConsumerGroupHeartbeatHandler(GroupService service, RandomSource random) 
                 && (request.rebalanceTimeoutMs() == -1 || !List.of().equals(request.topicPartitions()))) {
             return Optional.of("To join, a member must send a rebalance timeout and an empty list of partitions");
         }
-        return request.memberEpoch() == ConsumerHeartbeat.LEAVE_FOR_A_WHILE && request.instanceId() == null
+        return request.memberEpoch() == ConsumerHeartbeat.STATIC_LEAVE && request.instanceId() == null
                 ? Optional.of("Only a member with an instance id can leave with epoch -2")
                 : Optional.empty();
     }
 
-    /** For this protocol, a group that it cannot join does not exist. */
-    private static ConsumerGroupHeartbeatResponseData refused(Errors error, String detail) {
+    /** The consumer protocol reports a group with an incompatible protocol as GROUP_ID_NOT_FOUND. */
+    private static ConsumerGroupHeartbeatResponseData rejected(Errors error, String detail) {
         return new ConsumerGroupHeartbeatResponseData()
                 .setErrorCode((error == Errors.INCONSISTENT_GROUP_PROTOCOL ? Errors.GROUP_ID_NOT_FOUND : error).code())
                 .setErrorMessage(detail);
@@ -95,7 +95,7 @@ record ConsumerGroupHeartbeatHandler(GroupService service, RandomSource random) 
         return Optional.of(PartitionSet.of(all));
     }
 
-    private static ConsumerGroupHeartbeatResponseData answer(ConsumerBeat beat) {
+    private static ConsumerGroupHeartbeatResponseData response(ConsumerHeartbeatResult beat) {
         return new ConsumerGroupHeartbeatResponseData()
                 .setMemberId(beat.member())
                 .setMemberEpoch(beat.epoch())

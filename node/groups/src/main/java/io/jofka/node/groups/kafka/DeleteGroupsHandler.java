@@ -17,7 +17,7 @@ import org.apache.kafka.common.protocol.Errors;
 /** DeleteGroups: deletes groups without members. */
 record DeleteGroupsHandler(GroupService service) {
     HandlerReply handle(DeleteGroupsRequestData request, RequestContext call) {
-        return HandlerReply.together(
+        return HandlerReply.combine(
                 request.groupsNames().stream()
                         .distinct()
                         .map(group -> delete(group, call))
@@ -35,7 +35,7 @@ record DeleteGroupsHandler(GroupService service) {
                 ? others.delete(group)
                 : service.groups().ask(new DeleteGroup(group), GroupService.TIMEOUT_MS);
         return deleted.thenApply(outcome ->
-                result(group, outcome instanceof Outcome.Refused<?> no ? GroupErrors.of(no.fault()) : Errors.NONE));
+                result(group, outcome instanceof Outcome.Rejected<?> no ? GroupErrors.of(no.fault()) : Errors.NONE));
     }
 
     private static DeletableGroupResult result(String group, Errors error) {

@@ -1,9 +1,9 @@
 package io.jofka.node.groups.kafka;
 
 import io.jofka.node.access.ResourceType;
-import io.jofka.node.groups.message.GroupAnswer.Description;
-import io.jofka.node.groups.message.GroupAnswer.MemberDescription;
 import io.jofka.node.groups.message.GroupRequest.DescribeGroup;
+import io.jofka.node.groups.message.GroupResponse.Description;
+import io.jofka.node.groups.message.GroupResponse.MemberDescription;
 import io.jofka.node.groups.message.GroupState;
 import io.jofka.node.groups.message.GroupType;
 import io.jofka.node.kafka.HandlerReply;
@@ -24,7 +24,7 @@ record DescribeGroupsHandler(GroupService service) {
     private static final short FIRST_VERSION_WITH_NOT_FOUND = 6;
 
     HandlerReply handle(DescribeGroupsRequestData request, RequestContext call) {
-        return HandlerReply.together(
+        return HandlerReply.combine(
                 request.groups().stream()
                         .map(group -> describe(group, request.includeAuthorizedOperations(), call))
                         .toList(),
@@ -33,7 +33,7 @@ record DescribeGroupsHandler(GroupService service) {
 
     private CompletableFuture<DescribedGroup> describe(String group, boolean withOperations, RequestContext call) {
         if (!call.permits(ResourceType.GROUP, group)) {
-            return CompletableFuture.completedFuture(refused(group, Errors.GROUP_AUTHORIZATION_FAILED));
+            return CompletableFuture.completedFuture(rejected(group, Errors.GROUP_AUTHORIZATION_FAILED));
         }
         return service.groups()
                 .ask(new DescribeGroup(group), GroupService.TIMEOUT_MS)
@@ -44,12 +44,12 @@ record DescribeGroupsHandler(GroupService service) {
                                 : missing(group, "Group " + group + " is not a classic group.", call.version()),
                         (error, detail) -> error == Errors.GROUP_ID_NOT_FOUND
                                 ? missing(group, detail, call.version())
-                                : refused(group, error)))
+                                : rejected(group, error)))
                 .thenApply(described -> described.setAuthorizedOperations(AuthorizedOperations.ofGroup(
                         withOperations && described.errorCode() == Errors.NONE.code(), call, group)));
     }
 
-    private static DescribedGroup refused(String group, Errors error) {
+    private static DescribedGroup rejected(String group, Errors error) {
         return new DescribedGroup().setGroupId(group).setErrorCode(error.code());
     }
 

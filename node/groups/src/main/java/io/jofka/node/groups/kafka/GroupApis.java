@@ -69,7 +69,7 @@ public final class GroupApis {
 
     private static List<ServedApi<?>> members(Platform platform, GroupService groups) {
 
-        int longestMs = Math.max(1, platform.kafka().limits().answerMs() - MARGIN_MS);
+        int longestMs = Math.max(1, platform.kafka().limits().responseMs() - MARGIN_MS);
         return List.of(
                 new ServedApi<JoinGroupRequestData>(
                         ApiKeys.JOIN_GROUP,

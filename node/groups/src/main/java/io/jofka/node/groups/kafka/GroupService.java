@@ -4,9 +4,9 @@ import io.jofka.api.fault.Fault;
 import io.jofka.node.access.ResourceType;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.groups.coordinator.ConsumerGroups;
-import io.jofka.node.groups.message.GroupAnswer;
 import io.jofka.node.groups.message.GroupRequest;
 import io.jofka.node.groups.message.GroupRequest.Client;
+import io.jofka.node.groups.message.GroupResponse;
 import io.jofka.node.kafka.HandlerReply;
 import io.jofka.node.kafka.RequestContext;
 import io.jofka.node.kafka.handler.GroupErrors;
@@ -24,47 +24,47 @@ public record GroupService(ConsumerGroups groups) {
     /** Less than the 30 s after which clients time out. */
     public static final int TIMEOUT_MS = 25_000;
 
-    /** Responds with {@code done} or {@code refused} once the coordinator has answered. */
-    <A extends GroupAnswer> HandlerReply answer(
+    /** Responds with {@code done} or {@code rejected} once the coordinator has answered. */
+    <A extends GroupResponse> HandlerReply response(
             GroupRequest<A> request,
             int timeoutMs,
             Function<A, ? extends ApiMessage> done,
-            BiFunction<Errors, String, ? extends ApiMessage> refused) {
+            BiFunction<Errors, String, ? extends ApiMessage> rejected) {
         return new HandlerReply.Later(
-                ask(request, timeoutMs).thenApply(outcome -> new HandlerReply.Now(map(outcome, done, refused))));
+                ask(request, timeoutMs).thenApply(outcome -> new HandlerReply.Now(map(outcome, done, rejected))));
     }
 
     /** Refuses the empty group id, except for commits: old clients without a group use it to store offsets. */
-    <A extends GroupAnswer> CompletableFuture<Outcome<A>> ask(GroupRequest<A> request, int timeoutMs) {
+    <A extends GroupResponse> CompletableFuture<Outcome<A>> ask(GroupRequest<A> request, int timeoutMs) {
         return request.group().isEmpty() && !(request instanceof GroupRequest.CommitOffsets)
                 ? CompletableFuture.completedFuture(
-                        new Outcome.Refused<>(Fault.INVALID_GROUP_ID, "A group id must not be empty"))
+                        new Outcome.Rejected<>(Fault.INVALID_GROUP_ID, "A group id must not be empty"))
                 : groups.ask(request, timeoutMs);
     }
 
     /** Builds the entry of a group that is not described. */
     @FunctionalInterface
-    interface Undescribed<R> {
+    interface ErrorEntryFactory<R> {
         R of(String group, Errors error, String detail);
     }
 
     /** Asks for the description of a group, if the client may see it. */
-    <A extends GroupAnswer, R> CompletableFuture<R> describe(
-            GroupRequest<A> request, RequestContext call, Function<A, R> found, Undescribed<R> undescribed) {
-        BiFunction<Errors, String, R> refused = (error, detail) -> undescribed.of(request.group(), error, detail);
+    <A extends GroupResponse, R> CompletableFuture<R> describe(
+            GroupRequest<A> request, RequestContext call, Function<A, R> found, ErrorEntryFactory<R> undescribed) {
+        BiFunction<Errors, String, R> rejected = (error, detail) -> undescribed.of(request.group(), error, detail);
         if (!call.permits(ResourceType.GROUP, request.group())) {
             Errors error = Errors.GROUP_AUTHORIZATION_FAILED;
-            return CompletableFuture.completedFuture(refused.apply(error, error.message()));
+            return CompletableFuture.completedFuture(rejected.apply(error, error.message()));
         }
-        return ask(request, TIMEOUT_MS).thenApply(outcome -> map(outcome, found, refused));
+        return ask(request, TIMEOUT_MS).thenApply(outcome -> map(outcome, found, rejected));
     }
 
-    static <A extends GroupAnswer, R> R map(
-            Outcome<A> outcome, Function<A, ? extends R> done, BiFunction<Errors, String, ? extends R> refused) {
+    static <A extends GroupResponse, R> R map(
+            Outcome<A> outcome, Function<A, ? extends R> done, BiFunction<Errors, String, ? extends R> rejected) {
         return switch (outcome) {
-            case Outcome.Ok<A>(A answer) -> done.apply(answer);
-            case Outcome.Refused<A>(Fault fault, String detail, String _) ->
-                refused.apply(GroupErrors.of(fault), detail);
+            case Outcome.Ok<A>(A response) -> done.apply(response);
+            case Outcome.Rejected<A>(Fault fault, String detail, String _) ->
+                rejected.apply(GroupErrors.of(fault), detail);
         };
     }
 

@@ -17,7 +17,7 @@ record HeartbeatHandler(GroupService service) {
                 request.memberId(),
                 request.generationId(),
                 Optional.ofNullable(request.groupInstanceId()));
-        return service.answer(
+        return service.response(
                 heartbeat,
                 GroupService.TIMEOUT_MS,
                 _ -> new HeartbeatResponseData(),

@@ -5,7 +5,7 @@ import io.jofka.node.access.ResourceType;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.controller.TopicAdmin;
 import io.jofka.node.controller.TopicAdmin.TopicSpec;
-import io.jofka.node.groups.message.GroupAnswer.Notice;
+import io.jofka.node.groups.message.GroupResponse.Notice;
 import io.jofka.node.groups.streams.Topology.InternalTopic;
 import io.jofka.node.kafka.RequestContext;
 import io.jofka.node.metadata.MetadataCommand.CreatedTopic;
@@ -68,8 +68,8 @@ record InternalTopicCreation(TopicAdmin topics) {
                 call.changedPartitions(created.partitions());
                 yield "";
             }
-            case Outcome.Refused<CreatedTopic> refused ->
-                refused.fault() == Fault.TOPIC_ALREADY_EXISTS ? "" : name + ": " + refused.detail();
+            case Outcome.Rejected<CreatedTopic> rejected ->
+                rejected.fault() == Fault.TOPIC_ALREADY_EXISTS ? "" : name + ": " + rejected.detail();
         };
     }
 }

@@ -2,9 +2,9 @@ package io.jofka.node.groups.kafka;
 
 import io.jofka.node.access.ResourceType;
 import io.jofka.node.common.RandomSource;
-import io.jofka.node.groups.message.GroupAnswer.Joined;
 import io.jofka.node.groups.message.GroupRequest.JoinGroup;
 import io.jofka.node.groups.message.GroupRequest.Protocol;
+import io.jofka.node.groups.message.GroupResponse.Joined;
 import io.jofka.node.kafka.HandlerReply;
 import io.jofka.node.kafka.RequestContext;
 import io.jofka.node.kafka.handler.GroupErrors;
@@ -47,13 +47,13 @@ record JoinGroupHandler(GroupService service, RandomSource random, int longestMs
                         .toList(),
                 GroupService.client(call));
         int timeoutMs = Math.clamp((long) rebalanceMs + GRACE_MS, GRACE_MS, longestMs);
-        return service.answer(
+        return service.response(
                 join,
                 timeoutMs,
                 joined -> joined(joined, call.version()),
                 (error, detail) -> new JoinGroupResponseData()
-                        .setErrorCode(
-                                GroupErrors.again(error, Errors.NOT_COORDINATOR).code())
+                        .setErrorCode(GroupErrors.replaceIfUnavailable(error, Errors.NOT_COORDINATOR)
+                                .code())
                         .setGenerationId(-1)
                         .setProtocolName(call.version() >= FIRST_VERSION_WITHOUT_PROTOCOL ? null : "")
                         .setMemberId(error == Errors.MEMBER_ID_REQUIRED ? fresh : request.memberId()));

@@ -1,9 +1,9 @@
 package io.jofka.node.groups.kafka;
 
 import io.jofka.node.access.ResourceType;
-import io.jofka.node.groups.message.GroupAnswer.Left;
 import io.jofka.node.groups.message.GroupRequest.LeaveGroup;
-import io.jofka.node.groups.message.GroupRequest.Leaver;
+import io.jofka.node.groups.message.GroupRequest.LeavingMember;
+import io.jofka.node.groups.message.GroupResponse.Left;
 import io.jofka.node.kafka.HandlerReply;
 import io.jofka.node.kafka.RequestContext;
 import java.util.ArrayList;
@@ -21,12 +21,13 @@ record LeaveGroupHandler(GroupService service) {
     HandlerReply handle(LeaveGroupRequestData request, RequestContext call) {
         call.require(ResourceType.GROUP, request.groupId());
         boolean batched = call.version() >= FIRST_BATCHED_VERSION;
-        List<Leaver> leavers = batched
+        List<LeavingMember> leavers = batched
                 ? request.members().stream()
-                        .map(member -> new Leaver(member.memberId(), Optional.ofNullable(member.groupInstanceId())))
+                        .map(member ->
+                                new LeavingMember(member.memberId(), Optional.ofNullable(member.groupInstanceId())))
                         .toList()
-                : List.of(new Leaver(request.memberId(), Optional.empty()));
-        return service.answer(
+                : List.of(new LeavingMember(request.memberId(), Optional.empty()));
+        return service.response(
                 new LeaveGroup(request.groupId(), leavers),
                 GroupService.TIMEOUT_MS,
                 left -> batched
@@ -37,13 +38,13 @@ record LeaveGroupHandler(GroupService service) {
     }
 
     private static List<MemberResponse> members(List<MemberIdentity> asked, Left left) {
-        List<MemberResponse> answers = new ArrayList<>(asked.size());
+        List<MemberResponse> responses = new ArrayList<>(asked.size());
         for (int i = 0; i < asked.size(); i++) {
-            answers.add(new MemberResponse()
+            responses.add(new MemberResponse()
                     .setMemberId(asked.get(i).memberId())
                     .setGroupInstanceId(asked.get(i).groupInstanceId())
                     .setErrorCode(GroupService.code(left.results().get(i))));
         }
-        return answers;
+        return responses;
     }
 }

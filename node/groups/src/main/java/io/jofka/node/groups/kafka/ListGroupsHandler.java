@@ -3,8 +3,8 @@ package io.jofka.node.groups.kafka;
 import io.jofka.node.access.ResourceType;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.groups.coordinator.OtherGroups;
-import io.jofka.node.groups.message.GroupAnswer.Listed;
 import io.jofka.node.groups.message.GroupRequest.ListGroups;
+import io.jofka.node.groups.message.GroupResponse.Listed;
 import io.jofka.node.kafka.HandlerReply;
 import io.jofka.node.kafka.RequestContext;
 import io.jofka.node.kafka.handler.GroupErrors;
@@ -28,12 +28,12 @@ record ListGroupsHandler(GroupService service) {
                                         listing.groups().stream().map(ListGroupsHandler::listed),
                                         more.stream().map(ListGroupsHandler::listed))
                                 .filter(group ->
-                                        matches(request, group) && call.shows(ResourceType.GROUP, group.groupId()))
+                                        matches(request, group) && call.isVisible(ResourceType.GROUP, group.groupId()))
                                 .toList())))
                 .thenApply(outcome -> new HandlerReply.Now(
                         switch (outcome) {
                             case Outcome.Ok<List<ListedGroup>> ok -> new ListGroupsResponseData().setGroups(ok.value());
-                            case Outcome.Refused<?> no ->
+                            case Outcome.Rejected<?> no ->
                                 new ListGroupsResponseData()
                                         .setErrorCode(GroupErrors.of(no.fault()).code());
                         })));

@@ -33,16 +33,16 @@ record OffsetCommitHandler(GroupService service, MetadataImages images) {
         OffsetCommitResponseData response = new OffsetCommitResponseData();
         RequestedOffsets offsets = new RequestedOffsets();
         for (OffsetCommitRequestTopic topic : request.topics()) {
-            OffsetCommitResponseTopic answers =
+            OffsetCommitResponseTopic responses =
                     new OffsetCommitResponseTopic().setName(topic.name()).setTopicId(topic.topicId());
             if (!topic.partitions().isEmpty()) {
-                response.topics().add(answers);
+                response.topics().add(responses);
             }
             RequestedOffsets.OfTopic ofTopic = offsets.topic(image, call, byId, topic.name(), topic.topicId());
             for (OffsetCommitRequestPartition partition : topic.partitions()) {
                 OffsetCommitResponsePartition answer =
                         new OffsetCommitResponsePartition().setPartitionIndex(partition.partitionIndex());
-                answers.partitions().add(answer);
+                responses.partitions().add(answer);
                 ofTopic.add(
                         partition.partitionIndex(),
                         partition.committedOffset(),

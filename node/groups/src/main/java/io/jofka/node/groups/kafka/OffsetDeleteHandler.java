@@ -3,8 +3,8 @@ package io.jofka.node.groups.kafka;
 import io.jofka.node.access.ResourceType;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.controller.MetadataImages;
-import io.jofka.node.groups.message.GroupAnswer.DeletedOffsets;
 import io.jofka.node.groups.message.GroupRequest.DeleteOffsets;
+import io.jofka.node.groups.message.GroupResponse.DeletedOffsets;
 import io.jofka.node.kafka.HandlerReply;
 import io.jofka.node.kafka.RequestContext;
 import io.jofka.node.kafka.handler.RequestedPartitions;
@@ -29,12 +29,12 @@ record OffsetDeleteHandler(GroupService service, MetadataImages images) {
         List<OffsetDeleteResponsePartition> asked = new ArrayList<>();
         for (var topic : request.topics()) {
             Optional<TopicImage> known = image.topic(topic.name());
-            OffsetDeleteResponseTopic answers = new OffsetDeleteResponseTopic().setName(topic.name());
+            OffsetDeleteResponseTopic responses = new OffsetDeleteResponseTopic().setName(topic.name());
             boolean permitted = call.permits(ResourceType.TOPIC, topic.name());
             for (var partition : topic.partitions()) {
                 OffsetDeleteResponsePartition answer =
                         new OffsetDeleteResponsePartition().setPartitionIndex(partition.partitionIndex());
-                answers.partitions().add(answer);
+                responses.partitions().add(answer);
                 if (!permitted) {
                     answer.setErrorCode(Errors.TOPIC_AUTHORIZATION_FAILED.code());
                     continue;
@@ -48,10 +48,10 @@ record OffsetDeleteHandler(GroupService service, MetadataImages images) {
                                 () -> answer.setErrorCode(Errors.UNKNOWN_TOPIC_OR_PARTITION.code()));
             }
             if (!topic.partitions().isEmpty()) {
-                response.topics().add(answers);
+                response.topics().add(responses);
             }
         }
-        return service.answer(
+        return service.response(
                 new DeleteOffsets(request.groupId(), partitions),
                 GroupService.TIMEOUT_MS,
                 deleted -> answered(response, asked, deleted),

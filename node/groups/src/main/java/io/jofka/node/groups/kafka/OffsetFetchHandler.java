@@ -3,11 +3,11 @@ package io.jofka.node.groups.kafka;
 import io.jofka.node.access.ResourceType;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.controller.MetadataImages;
-import io.jofka.node.groups.message.GroupAnswer.CommittedOffset;
-import io.jofka.node.groups.message.GroupAnswer.Offsets;
 import io.jofka.node.groups.message.GroupRequest.FetchOffsets;
 import io.jofka.node.groups.message.GroupRequest.NewOffset;
 import io.jofka.node.groups.message.GroupRequest.WhilePending;
+import io.jofka.node.groups.message.GroupResponse.CommittedOffset;
+import io.jofka.node.groups.message.GroupResponse.Offsets;
 import io.jofka.node.kafka.HandlerReply;
 import io.jofka.node.kafka.RequestContext;
 import io.jofka.node.kafka.handler.RequestedPartitions;
@@ -49,7 +49,7 @@ record OffsetFetchHandler(GroupService service, MetadataImages images) {
     HandlerReply handle(OffsetFetchRequestData request, RequestContext call) {
         if (call.version() >= FIRST_BATCHED_VERSION) {
             boolean byId = call.version() >= FIRST_VERSION_BY_ID;
-            return HandlerReply.together(
+            return HandlerReply.combine(
                     request.groups().stream()
                             .map(group -> fetch(group, byId, request.requireStable(), call))
                             .toList(),
@@ -128,7 +128,7 @@ record OffsetFetchHandler(GroupService service, MetadataImages images) {
                                 .setTopics(
                                         topics == null
                                                 ? all(image, offsets, call)
-                                                : answers(image, topics, byId, offsets, call)),
+                                                : responses(image, topics, byId, offsets, call)),
                         (error, detail) -> new OffsetFetchResponseGroup()
                                 .setGroupId(group.groupId())
                                 .setErrorCode(ofGroup(error).code())));
@@ -154,7 +154,7 @@ record OffsetFetchHandler(GroupService service, MetadataImages images) {
         return wanted;
     }
 
-    private static List<OffsetFetchResponseTopics> answers(
+    private static List<OffsetFetchResponseTopics> responses(
             ClusterImage image,
             List<OffsetFetchRequestTopics> topics,
             boolean byId,
@@ -164,27 +164,27 @@ record OffsetFetchHandler(GroupService service, MetadataImages images) {
         for (CommittedOffset one : offsets.offsets()) {
             found.put(one.offset().partition(), one.offset());
         }
-        List<OffsetFetchResponseTopics> answers = new ArrayList<>(topics.size());
+        List<OffsetFetchResponseTopics> responses = new ArrayList<>(topics.size());
         for (OffsetFetchRequestTopics topic : topics) {
             Optional<TopicImage> known = topic(image, topic, byId);
             boolean permitted = TopicAccess.permits(call, known, topic.name());
             Errors error = permitted
                     ? byId && known.isEmpty() ? Errors.UNKNOWN_TOPIC_ID : Errors.NONE
                     : Errors.TOPIC_AUTHORIZATION_FAILED;
-            answers.add(new OffsetFetchResponseTopics()
+            responses.add(new OffsetFetchResponseTopics()
                     .setName(topic.name())
                     .setTopicId(topic.topicId())
                     .setPartitions(topic.partitionIndexes().stream()
                             .map(index -> RequestedPartitions.find(known, index)
                                     .filter(_ -> permitted)
-                                    .map(where -> answer(where, found.get(where), offsets.unstable()))
+                                    .map(where -> response(where, found.get(where), offsets.unstable()))
                                     .orElseGet(() -> none(index, error)))
                             .toList()));
         }
-        return answers;
+        return responses;
     }
 
-    private static OffsetFetchResponsePartitions answer(
+    private static OffsetFetchResponsePartitions response(
             TopicPartition where, @Nullable NewOffset offset, PartitionSet unstable) {
         if (unstable.contains(where)) {
             return none(where.partition(), Errors.UNSTABLE_OFFSET_COMMIT);
@@ -212,14 +212,14 @@ record OffsetFetchHandler(GroupService service, MetadataImages images) {
         for (CommittedOffset one : offsets.offsets()) {
             TopicPartition where = one.offset().partition();
             image.topic(where.topicId())
-                    .filter(topic -> call.shows(ResourceType.TOPIC, topic.name()))
+                    .filter(topic -> call.isVisible(ResourceType.TOPIC, topic.name()))
                     .ifPresent(topic -> topics.computeIfAbsent(
                                     topic.name(),
                                     name -> new OffsetFetchResponseTopics()
                                             .setName(name)
                                             .setTopicId(TopicIds.of(topic.id())))
                             .partitions()
-                            .add(answer(where, one.offset(), offsets.unstable())));
+                            .add(response(where, one.offset(), offsets.unstable())));
         }
         return List.copyOf(topics.values());
     }

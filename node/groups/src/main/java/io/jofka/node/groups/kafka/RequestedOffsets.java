@@ -3,8 +3,8 @@ package io.jofka.node.groups.kafka;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
-import io.jofka.node.groups.message.GroupAnswer.Committed;
 import io.jofka.node.groups.message.GroupRequest.NewOffset;
+import io.jofka.node.groups.message.GroupResponse.Committed;
 import io.jofka.node.kafka.HandlerReply;
 import io.jofka.node.kafka.RequestContext;
 import io.jofka.node.kafka.handler.RequestedPartitions;
@@ -64,7 +64,7 @@ public final class RequestedOffsets {
                 Optional<Fault> fault = switch (outcome) {
                     case Outcome.Ok<Committed>(Committed committed) ->
                         committed.results().get(i);
-                    case Outcome.Refused<Committed> refused -> Optional.of(refused.fault());
+                    case Outcome.Rejected<Committed> rejected -> Optional.of(rejected.fault());
                 };
                 errorCodes.get(i).accept(fault.map(errors).orElse(Errors.NONE).code());
             }

@@ -14,14 +14,14 @@ import java.util.concurrent.CompletableFuture;
 record StreamsFeature(MetadataImages images, ClusterAdmin cluster) {
 
     /** Returns why there cannot be streams groups now; empty: there can. */
-    CompletableFuture<Optional<String>> begin(int timeoutMs) {
-        Optional<String> obstacle = MetadataLevel.obstacle(images.current(), MetadataLevel.STREAMS_GROUPS);
+    CompletableFuture<Optional<String>> ensureEnabled(int timeoutMs) {
+        Optional<String> obstacle = MetadataLevel.upgradeBlocker(images.current(), MetadataLevel.STREAMS_GROUPS);
         if (obstacle.isPresent() || images.current().metadataLevel() >= MetadataLevel.STREAMS_GROUPS) {
             return CompletableFuture.completedFuture(obstacle);
         }
         return cluster.raiseLevel(MetadataLevel.STREAMS_GROUPS, timeoutMs)
-                .thenApply(answer -> answer.outcomes().getFirst() instanceof Outcome.Refused<Integer> refused
-                        ? Optional.of(refused.detail())
+                .thenApply(response -> response.outcomes().getFirst() instanceof Outcome.Rejected<Integer> rejected
+                        ? Optional.of(rejected.detail())
                         : Optional.empty());
     }
 }

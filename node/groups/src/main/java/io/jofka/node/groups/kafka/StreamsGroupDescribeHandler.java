@@ -1,12 +1,12 @@
 package io.jofka.node.groups.kafka;
 
 import io.jofka.node.access.ResourceType;
-import io.jofka.node.groups.message.GroupAnswer.StreamsDescription;
-import io.jofka.node.groups.message.GroupAnswer.StreamsMemberDescription;
 import io.jofka.node.groups.message.GroupRecord.StreamsClient;
 import io.jofka.node.groups.message.GroupRequest;
 import io.jofka.node.groups.message.GroupRequest.DescribeStreams;
 import io.jofka.node.groups.message.GroupRequest.TaskLists;
+import io.jofka.node.groups.message.GroupResponse.StreamsDescription;
+import io.jofka.node.groups.message.GroupResponse.StreamsMemberDescription;
 import io.jofka.node.groups.streams.TaskAssignor;
 import io.jofka.node.groups.streams.TopicPlan;
 import io.jofka.node.groups.streams.Topology.InternalTopic;
@@ -36,13 +36,13 @@ record StreamsGroupDescribeHandler(GroupService service) {
     private static final byte NOT_STORED = 1;
 
     HandlerReply handle(StreamsGroupDescribeRequestData request, RequestContext call) {
-        return HandlerReply.together(
+        return HandlerReply.combine(
                 request.groupIds().stream()
                         .map(group -> service.describe(
                                 new DescribeStreams(group),
                                 call,
                                 found -> visible(found, request, call),
-                                StreamsGroupDescribeHandler::refused))
+                                StreamsGroupDescribeHandler::rejected))
                         .toList(),
                 groups -> new StreamsGroupDescribeResponseData().setGroups(groups));
     }
@@ -55,13 +55,13 @@ record StreamsGroupDescribeHandler(GroupService service) {
                         .setAuthorizedOperations(AuthorizedOperations.ofGroup(
                                 request.includeAuthorizedOperations(), call, group.group()))
                         .setTopologyDescriptionStatus(request.includeTopologyDescription() ? NOT_STORED : NOT_REQUESTED)
-                : refused(
+                : rejected(
                         group.group(),
                         Errors.TOPIC_AUTHORIZATION_FAILED,
                         "The group has topics that the client is not authorized to describe.");
     }
 
-    private static DescribedGroup refused(String group, Errors error, String detail) {
+    private static DescribedGroup rejected(String group, Errors error, String detail) {
         return new DescribedGroup().setGroupId(group).setErrorCode(error.code()).setErrorMessage(detail);
     }
 

@@ -3,14 +3,14 @@ package io.jofka.node.groups.kafka;
 import io.jofka.node.access.ResourceType;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
-import io.jofka.node.groups.message.GroupAnswer.EndpointTasks;
-import io.jofka.node.groups.message.GroupAnswer.StreamsBeat;
 import io.jofka.node.groups.message.GroupRecord.StreamsClient;
 import io.jofka.node.groups.message.GroupRequest;
 import io.jofka.node.groups.message.GroupRequest.ConsumerHeartbeat;
 import io.jofka.node.groups.message.GroupRequest.StreamsHeartbeat;
 import io.jofka.node.groups.message.GroupRequest.TaskLists;
 import io.jofka.node.groups.message.GroupRequest.TaskOffset;
+import io.jofka.node.groups.message.GroupResponse.EndpointTasks;
+import io.jofka.node.groups.message.GroupResponse.StreamsHeartbeatResult;
 import io.jofka.node.kafka.HandlerReply;
 import io.jofka.node.kafka.RequestContext;
 import io.jofka.node.kafka.handler.GroupErrors;
@@ -50,34 +50,34 @@ record StreamsGroupHeartbeatHandler(GroupService service, StreamsFeature feature
         try {
             heartbeat = heartbeat(request, call);
         } catch (ApiException invalid) {
-            return new HandlerReply.Now(refused(Errors.forException(invalid), invalid.getMessage()));
+            return new HandlerReply.Now(rejected(Errors.forException(invalid), invalid.getMessage()));
         }
         if (heartbeat.epoch() != ConsumerHeartbeat.JOIN) {
             return new HandlerReply.Later(ask(heartbeat, call).thenApply(HandlerReply.Now::new));
         }
-        return new HandlerReply.Later(feature.begin(GroupService.TIMEOUT_MS)
+        return new HandlerReply.Later(feature.ensureEnabled(GroupService.TIMEOUT_MS)
                 .thenCompose(obstacle -> obstacle.isPresent()
-                        ? CompletableFuture.completedFuture(refused(Errors.UNSUPPORTED_VERSION, obstacle.get()))
+                        ? CompletableFuture.completedFuture(rejected(Errors.UNSUPPORTED_VERSION, obstacle.get()))
                         : ask(heartbeat, call))
                 .thenApply(HandlerReply.Now::new));
     }
 
     private CompletableFuture<StreamsGroupHeartbeatResponseData> ask(StreamsHeartbeat heartbeat, RequestContext call) {
         return service.groups().ask(heartbeat, GroupService.TIMEOUT_MS).thenCompose(outcome -> switch (outcome) {
-            case Outcome.Ok<StreamsBeat>(StreamsBeat beat) ->
+            case Outcome.Ok<StreamsHeartbeatResult>(StreamsHeartbeatResult beat) ->
                 creation.create(beat.missing(), beat.notices(), call)
-                        .thenApply(notices -> answer(beat)
+                        .thenApply(notices -> response(beat)
                                 .setStatus(notices.stream()
                                         .map(notice -> new Status()
                                                 .setStatusCode((byte) notice.code())
                                                 .setStatusDetail(notice.detail()))
                                         .toList()));
-            case Outcome.Refused<StreamsBeat> refused ->
-                CompletableFuture.completedFuture(refused(GroupErrors.of(refused.fault()), refused.detail()));
+            case Outcome.Rejected<StreamsHeartbeatResult> rejected ->
+                CompletableFuture.completedFuture(rejected(GroupErrors.of(rejected.fault()), rejected.detail()));
         });
     }
 
-    private static StreamsGroupHeartbeatResponseData refused(Errors error, @Nullable String detail) {
+    private static StreamsGroupHeartbeatResponseData rejected(Errors error, @Nullable String detail) {
         return new StreamsGroupHeartbeatResponseData()
                 .setStatus(List.of())
                 .setErrorCode(error.code())
@@ -116,7 +116,7 @@ record StreamsGroupHeartbeatHandler(GroupService service, StreamsFeature feature
             }
             sorted.forEach((key, value) -> tags.addAll(List.of(key, value)));
         }
-        // a member that names no process is one of its own
+        // a member that joins without a process id uses its member id instead
         return Optional.ofNullable(request.processId())
                 .or(() -> Optional.of(request.memberId()).filter(_ -> request.memberEpoch() == ConsumerHeartbeat.JOIN))
                 .map(process -> new StreamsClient(
@@ -156,7 +156,7 @@ record StreamsGroupHeartbeatHandler(GroupService service, StreamsFeature feature
                         .toList());
     }
 
-    private StreamsGroupHeartbeatResponseData answer(StreamsBeat beat) {
+    private StreamsGroupHeartbeatResponseData response(StreamsHeartbeatResult beat) {
         StreamsGroupHeartbeatResponseData response = new StreamsGroupHeartbeatResponseData()
                 .setMemberId(beat.member())
                 .setMemberEpoch(beat.epoch())

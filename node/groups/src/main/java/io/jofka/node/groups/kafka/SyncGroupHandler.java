@@ -20,7 +20,7 @@ record SyncGroupHandler(GroupService service) {
         call.require(ResourceType.GROUP, request.groupId());
         if (call.version() >= FIRST_VERSION_WITH_PROTOCOL
                 && (request.protocolType() == null || request.protocolName() == null)) {
-            return new HandlerReply.Now(refused(Errors.INCONSISTENT_GROUP_PROTOCOL));
+            return new HandlerReply.Now(rejected(Errors.INCONSISTENT_GROUP_PROTOCOL));
         }
         SyncGroup sync = new SyncGroup(
                 request.groupId(),
@@ -32,17 +32,17 @@ record SyncGroupHandler(GroupService service) {
                 request.assignments().stream()
                         .map(one -> new MemberAssignment(one.memberId(), ImmutableBytes.copyOf(one.assignment())))
                         .toList());
-        return service.answer(
+        return service.response(
                 sync,
                 GroupService.TIMEOUT_MS,
                 synced -> new SyncGroupResponseData()
                         .setProtocolType(synced.protocolType())
                         .setProtocolName(synced.protocol())
                         .setAssignment(synced.assignment().toArray()),
-                (error, detail) -> refused(GroupErrors.again(error, Errors.REBALANCE_IN_PROGRESS)));
+                (error, detail) -> rejected(GroupErrors.replaceIfUnavailable(error, Errors.REBALANCE_IN_PROGRESS)));
     }
 
-    private static SyncGroupResponseData refused(Errors error) {
+    private static SyncGroupResponseData rejected(Errors error) {
         return new SyncGroupResponseData().setErrorCode(error.code());
     }
 }

@@ -68,7 +68,7 @@ final class AssignmentBalancer {
                     candidate.member(), pools.computeIfAbsent(candidate.topics().keySet(), this::newPool));
             load.pool.add(load);
             loads.add(load);
-            for (TopicPartition had : candidate.had()) {
+            for (TopicPartition had : candidate.previousTarget()) {
                 Topic topic = candidate.topics().get(had.topicId());
                 if (topic != null && had.partition() < topic.partitions() && taken.add(had)) {
                     load.add(had);
@@ -92,35 +92,35 @@ final class AssignmentBalancer {
         loads.forEach(load -> action.accept(load.member, load.partitions));
     }
 
-    void giveIfFree(TopicPartition partition) {
+    void assignIfFree(TopicPartition partition) {
         if (taken.add(partition)) {
-            least(partition.topicId()).ifPresent(load -> load.add(partition));
+            leastLoaded(partition.topicId()).ifPresent(load -> load.add(partition));
         }
     }
 
-    private Optional<Load> least(UUID topic) {
+    private Optional<Load> leastLoaded(UUID topic) {
         return subscribers.getOrDefault(topic, List.of()).stream()
                 .map(NavigableSet::first)
                 .min(LEAST_FIRST);
     }
 
     /** Moves up to one partition from each member, most loaded first, if that evens out the load. */
-    boolean levelOnce() {
+    boolean balanceOnce() {
         boolean moved = false;
         for (Load load : loads.stream().sorted(LEAST_FIRST.reversed()).toList()) {
-            moved |= giveOne(load);
+            moved |= moveOnePartition(load);
         }
         return moved;
     }
 
-    private boolean giveOne(Load from) {
+    private boolean moveOnePartition(Load from) {
         Set<UUID> tried = new HashSet<>();
         for (int i = from.partitions.size() - 1; i >= 0; i--) {
             TopicPartition partition = from.partitions.get(i);
             if (!tried.add(partition.topicId())) {
                 continue;
             }
-            Optional<Load> to = least(partition.topicId());
+            Optional<Load> to = leastLoaded(partition.topicId());
             if (to.isPresent() && to.get().partitions.size() + 2 <= from.partitions.size()) {
                 from.remove(i);
                 to.get().add(partition);

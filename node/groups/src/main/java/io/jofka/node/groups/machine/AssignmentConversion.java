@@ -5,7 +5,7 @@ import io.jofka.node.groups.machine.ConsumerProtocol.Assignment;
 import io.jofka.node.groups.machine.ConsumerProtocol.Subscription;
 import io.jofka.node.groups.message.GroupRecord.ClassicGroup;
 import io.jofka.node.groups.message.GroupRecord.ConsumerGroup;
-import io.jofka.node.groups.message.GroupRecord.Current;
+import io.jofka.node.groups.message.GroupRecord.CurrentAssignment;
 import io.jofka.node.groups.message.GroupRecord.Member;
 import io.jofka.node.groups.message.GroupState;
 import io.jofka.node.groups.message.GroupType;
@@ -22,12 +22,12 @@ final class AssignmentConversion {
 
     private AssignmentConversion() {}
 
-    static boolean assignsForItself(Member member) {
-        return ClassicRebalance.names(member).contains(STREAMS);
+    static boolean usesStreamsAssignor(Member member) {
+        return ClassicRebalance.protocolNames(member).contains(STREAMS);
     }
 
     /** Switches to assignment by the coordinator. Members keep their partitions; the caller starts a new epoch. */
-    static Optional<GroupRefusal> toConsumer(Step step, Group group) {
+    static Optional<GroupRejection> toConsumer(Step step, Group group) {
         ClassicGroup head = ClassicRebalance.head(group);
         Map<String, PartitionSet> had = new TreeMap<>();
         PartitionSet taken = PartitionSet.NONE;
@@ -35,21 +35,21 @@ final class AssignmentConversion {
             Optional<Assignment> assignment =
                     ConsumerProtocol.assignment(member.current().assignment(), step.topics);
             if (!head.protocolType().equals(ConsumerGroup.PROTOCOL_TYPE)
-                    || assignsForItself(member.self())
-                    || ClassicMemberDecisions.subscription(member.self(), step.topics)
+                    || usesStreamsAssignor(member.metadata())
+                    || ClassicMemberDecisions.subscription(member.metadata(), step.topics)
                             .isEmpty()
                     || assignment.isEmpty()
                     || assignment.get().hasUserData()) {
-                return MemberValidation.refusal(
+                return MemberValidation.rejection(
                         Fault.INCONSISTENT_GROUP_PROTOCOL,
                         "The coordinator cannot take over the assignments of the members of this group");
             }
             had.put(member.id(), assignment.get().partitions().minus(taken));
             taken = taken.plus(assignment.get().partitions());
         }
-        ClassicRebalance.dismiss(step, group, "The coordinator now assigns the partitions: rejoin");
-        group.gatheredByMs = MemberTimers.NEVER;
-        group.gatherUntilMs = MemberTimers.NEVER;
+        ClassicRebalance.rejectWaitingRequests(step, group, "The coordinator now assigns the partitions: rejoin");
+        group.joinDeadlineMs = MemberTimers.NEVER;
+        group.initialDelayLimitMs = MemberTimers.NEVER;
         step.write(new ConsumerGroup(group.id(), head.epoch(), head.epoch(), 0, step.wallMs));
         for (GroupMember member : group.members()) {
             PartitionSet partitions = had.getOrDefault(member.id(), PartitionSet.NONE);
@@ -57,27 +57,27 @@ final class AssignmentConversion {
                             && member.current().epoch() > 0
                     ? member.current().epoch()
                     : head.epoch();
-            step.write(new Current(
+            step.write(new CurrentAssignment(
                     group.id(), member.id(), epoch, epoch, partitions, PartitionSet.NONE, ImmutableBytes.EMPTY));
-            MemberReplacement.retarget(step, group, member, partitions);
+            MemberReplacement.updateTarget(step, group, member, partitions);
         }
         return Optional.empty();
     }
 
     static boolean isOnlyClassic(Group group) {
         return !group.members().isEmpty()
-                && group.members().stream().allMatch(member -> member.self().type() == GroupType.CLASSIC);
+                && group.members().stream().allMatch(member -> member.metadata().type() == GroupType.CLASSIC);
     }
 
     /** Switches back to assignment by the members; the caller starts a rebalance. */
     static void toClassic(Step step, Group group) {
         int epoch = group.epoch();
         for (GroupMember member : group.members()) {
-            Current current = member.current();
-            short version = ClassicMemberDecisions.subscription(member.self(), step.topics)
+            CurrentAssignment current = member.current();
+            short version = ClassicMemberDecisions.subscription(member.metadata(), step.topics)
                     .map(Subscription::version)
                     .orElse((short) 0);
-            step.write(new Current(
+            step.write(new CurrentAssignment(
                     group.id(),
                     member.id(),
                     current.epoch(),
@@ -85,8 +85,8 @@ final class AssignmentConversion {
                     PartitionSet.NONE,
                     PartitionSet.NONE,
                     ConsumerProtocol.write(version, current.assigned().plus(current.revoking()), step.topics)));
-            MemberReplacement.retarget(step, group, member, PartitionSet.NONE);
-            member.presence.lateAtMs = MemberTimers.NEVER;
+            MemberReplacement.updateTarget(step, group, member, PartitionSet.NONE);
+            member.timers.rebalanceDeadlineMs = MemberTimers.NEVER;
         }
         step.write(new ClassicGroup(
                 group.id(), GroupState.STABLE, epoch, ConsumerGroup.PROTOCOL_TYPE, "", "", step.wallMs));

@@ -3,8 +3,8 @@ package io.jofka.node.groups.machine;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.groups.machine.Assignor.Candidate;
 import io.jofka.node.groups.message.GroupRecord.ConsumerGroup;
-import io.jofka.node.groups.message.GroupRecord.Current;
-import io.jofka.node.groups.message.GroupRecord.Head;
+import io.jofka.node.groups.message.GroupRecord.CurrentAssignment;
+import io.jofka.node.groups.message.GroupRecord.GroupMetadata;
 import io.jofka.node.groups.message.GroupRecord.StreamsGroup;
 import io.jofka.node.groups.message.GroupTopics;
 import io.jofka.node.groups.message.GroupType;
@@ -33,15 +33,15 @@ final class Assignments {
      * Starts a group epoch with a new target assignment. Required after members, subscriptions or topics have changed.
      */
     void rebalance(Step step, Group group) {
-        if (group.head().orElse(null) instanceof StreamsGroup) {
+        if (group.metadata().orElse(null) instanceof StreamsGroup) {
             StreamsAssignments.rebalance(step, group);
             return;
         }
         List<Candidate> candidates = group.members().stream()
                 .map(member -> new Candidate(
                         member.id(),
-                        member.self().instance().orElse(member.id()),
-                        subscriptions.of(member.self(), step.topics),
+                        member.metadata().instance().orElse(member.id()),
+                        subscriptions.of(member.metadata(), step.topics),
                         member.target()))
                 .toList();
         Assignor assignor = Assignor.named(assignorName(group)).orElseGet(UniformAssignor::new);
@@ -49,7 +49,7 @@ final class Assignments {
         int epoch = Math.max(group.epoch(), step.topics.minEpoch()) + 1;
         step.write(new ConsumerGroup(group.id(), epoch, epoch, topicsHash(step.topics, group), step.wallMs));
         for (GroupMember member : group.members()) {
-            MemberReplacement.retarget(step, group, member, assigned.getOrDefault(member.id(), PartitionSet.NONE));
+            MemberReplacement.updateTarget(step, group, member, assigned.getOrDefault(member.id(), PartitionSet.NONE));
         }
         group.changedAtMs = step.nowMs;
     }
@@ -58,7 +58,7 @@ final class Assignments {
     String assignorName(Group group) {
         Map<String, Integer> votes = new TreeMap<>();
         for (GroupMember member : group.members()) {
-            String asked = member.self().assignor();
+            String asked = member.metadata().assignor();
             votes.merge(asked.isEmpty() ? Assignor.DEFAULT : asked, 1, Integer::sum);
         }
         return votes.entrySet().stream()
@@ -69,18 +69,18 @@ final class Assignments {
 
     /** Topics that at least one member subscribes to. */
     Map<UUID, Topic> subscribed(GroupTopics topics, Group group) {
-        if (group.head().orElse(null) instanceof StreamsGroup) {
+        if (group.metadata().orElse(null) instanceof StreamsGroup) {
             return group.members().isEmpty() ? Map.of() : StreamsAssignments.topics(topics, group);
         }
         Map<UUID, Topic> subscribed = new HashMap<>();
-        group.members().forEach(member -> subscribed.putAll(subscriptions.of(member.self(), topics)));
+        group.members().forEach(member -> subscribed.putAll(subscriptions.of(member.metadata(), topics)));
         return subscribed;
     }
 
     /** Partitions of the topics that members subscribe to; all partitions if a subscription cannot be read. */
     Predicate<TopicPartition> inUse(GroupTopics topics, Group group) {
         boolean unknown = group.members().stream()
-                .map(GroupMember::self)
+                .map(GroupMember::metadata)
                 .anyMatch(member -> member.type() == GroupType.CLASSIC
                         && ClassicMemberDecisions.subscription(member, topics).isEmpty());
         Set<UUID> subscribed = subscribed(topics, group).keySet();
@@ -90,7 +90,7 @@ final class Assignments {
     /** Whether subscribed topics were created or deleted, or got partitions, since the last target assignment. */
     boolean isOutdated(GroupTopics topics, Group group) {
         return !group.members().isEmpty()
-                && switch (group.head().orElse(null)) {
+                && switch (group.metadata().orElse(null)) {
                     case ConsumerGroup head -> head.topicsHash() != topicsHash(topics, group);
                     case StreamsGroup head -> head.topicsHash() != StreamsAssignments.topicsHash(topics, group);
                     case null, default -> false;
@@ -107,26 +107,26 @@ final class Assignments {
      * @param owned partitions that the member reports; empty: none reported, so it may still own all that it was
      *     assigned
      */
-    Current reconcile(Step step, Group group, GroupMember member, Optional<PartitionSet> owned) {
-        Current now = member.current();
-        PartitionSet lost = lost(member);
+    CurrentAssignment reconcile(Step step, Group group, GroupMember member, Optional<PartitionSet> owned) {
+        CurrentAssignment now = member.current();
+        PartitionSet lost = partitionsToRevoke(member);
         boolean holds =
-                owned.isEmpty() ? !lost.isEmpty() : !owned.get().and(lost).isEmpty();
+                owned.isEmpty() ? !lost.isEmpty() : !owned.get().intersect(lost).isEmpty();
         if (holds) {
-            return withdraw(step, member, lost);
+            return startRevocation(step, member, lost);
         }
-        Head head = group.head().orElseThrow();
+        GroupMetadata head = group.metadata().orElseThrow();
         PartitionSet kept = now.assigned().minus(lost);
-        member.presence.lateAtMs = MemberTimers.NEVER;
+        member.timers.rebalanceDeadlineMs = MemberTimers.NEVER;
         return write(
                 step,
                 now,
-                new Current(
+                new CurrentAssignment(
                         group.id(),
                         member.id(),
                         head.assignmentEpoch(),
                         now.epoch() == head.assignmentEpoch() ? now.previousEpoch() : now.epoch(),
-                        kept.plus(member.target().where(group.freeFor(member, kept))),
+                        kept.plus(member.target().filter(group.freeFor(member, kept))),
                         PartitionSet.NONE,
                         ImmutableBytes.EMPTY));
     }
@@ -138,33 +138,33 @@ final class Assignments {
      *
      * @param owned partitions that the member reports, perhaps in an old request: no proof that it revoked the others
      */
-    Current repeat(Step step, GroupMember member, PartitionSet owned) {
-        PartitionSet lost = lost(member);
+    CurrentAssignment assignmentForRetry(Step step, GroupMember member, PartitionSet owned) {
+        PartitionSet lost = partitionsToRevoke(member);
         if (!lost.isEmpty()) {
-            isDue(step, member);
+            startRevocationTimer(step, member);
         }
-        return owned.and(lost).isEmpty() ? member.current() : withdraw(step, member, lost);
+        return owned.intersect(lost).isEmpty() ? member.current() : startRevocation(step, member, lost);
     }
 
-    private static PartitionSet lost(GroupMember member) {
-        Current now = member.current();
+    private static PartitionSet partitionsToRevoke(GroupMember member) {
+        CurrentAssignment now = member.current();
         return now.revoking().plus(now.assigned().minus(member.target()));
     }
 
     /** Other members wait for the partitions that this one loses: it must revoke them within its rebalance timeout. */
-    private static void isDue(Step step, GroupMember member) {
-        if (member.presence.lateAtMs == MemberTimers.NEVER) {
-            member.presence.lateAtMs = step.nowMs + member.self().rebalanceTimeoutMs();
+    private static void startRevocationTimer(Step step, GroupMember member) {
+        if (member.timers.rebalanceDeadlineMs == MemberTimers.NEVER) {
+            member.timers.rebalanceDeadlineMs = step.nowMs + member.metadata().rebalanceTimeoutMs();
         }
     }
 
-    private static Current withdraw(Step step, GroupMember member, PartitionSet lost) {
-        isDue(step, member);
-        Current now = member.current();
+    private static CurrentAssignment startRevocation(Step step, GroupMember member, PartitionSet lost) {
+        startRevocationTimer(step, member);
+        CurrentAssignment now = member.current();
         return write(
                 step,
                 now,
-                new Current(
+                new CurrentAssignment(
                         now.group(),
                         now.member(),
                         now.epoch(),
@@ -174,7 +174,7 @@ final class Assignments {
                         ImmutableBytes.EMPTY));
     }
 
-    private static Current write(Step step, Current now, Current next) {
+    private static CurrentAssignment write(Step step, CurrentAssignment now, CurrentAssignment next) {
         if (!next.equals(now)) {
             step.write(next);
         }

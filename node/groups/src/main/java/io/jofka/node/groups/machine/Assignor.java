@@ -14,11 +14,11 @@ interface Assignor {
     /**
      * A member, as assignors see it.
      *
-     * @param place sort key: the instance id or, without one, the member id
+     * @param sortKey sort key: the instance id or, without one, the member id
      * @param topics subscribed topics by id, in order
-     * @param had its previous target assignment
+     * @param previousTarget its previous target assignment
      */
-    record Candidate(String member, String place, Map<UUID, Topic> topics, PartitionSet had) {}
+    record Candidate(String member, String sortKey, Map<UUID, Topic> topics, PartitionSet previousTarget) {}
 
     /** Returns the target assignment of each member. The order of the candidates must not matter. */
     Map<String, PartitionSet> assign(List<Candidate> candidates);

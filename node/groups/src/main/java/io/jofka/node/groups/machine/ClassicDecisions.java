@@ -3,13 +3,13 @@ package io.jofka.node.groups.machine;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.groups.machine.ConsumerProtocol.Assignment;
-import io.jofka.node.groups.message.GroupAnswer;
 import io.jofka.node.groups.message.GroupRecord.ClassicGroup;
 import io.jofka.node.groups.message.GroupRecord.ConsumerGroup;
 import io.jofka.node.groups.message.GroupRecord.Member;
 import io.jofka.node.groups.message.GroupRequest.ClassicHeartbeat;
 import io.jofka.node.groups.message.GroupRequest.JoinGroup;
 import io.jofka.node.groups.message.GroupRequest.SyncGroup;
+import io.jofka.node.groups.message.GroupResponse;
 import io.jofka.node.groups.message.GroupState;
 import io.jofka.node.groups.message.GroupTopics;
 import io.jofka.node.shard.Topics.Topic;
@@ -22,69 +22,69 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 
 /** Handles JoinGroup, SyncGroup and Heartbeat requests of classic groups. */
-record ClassicDecisions(ClassicRebalance generations) {
+record ClassicDecisions(ClassicRebalance rebalances) {
     /** @param id of the member, which is already in the group or joins it now */
     void join(Step step, long ticket, JoinGroup request, Group group, String id) {
-        Optional<Member> known = group.member(id).map(GroupMember::self);
-        Member self = self(request, id, step.topics);
+        Optional<Member> known = group.member(id).map(GroupMember::metadata);
+        Member self = toMemberRecord(request, id, step.topics);
         GroupState state = group.state();
         boolean same = known.isPresent() && known.get().protocols().equals(self.protocols());
-        boolean leads = group.head().orElse(null) instanceof ClassicGroup head
+        boolean leads = group.metadata().orElse(null) instanceof ClassicGroup head
                 && head.leader().equals(id);
         // The answer may have been lost. Only the leader of a stable group rejoins to trigger a new assignment.
         if (same && (state == GroupState.COMPLETING_REBALANCE || (state == GroupState.STABLE && !leads))) {
-            answer(step, ticket, group, group.member(id).orElseThrow(), Optional.empty());
+            respond(step, ticket, group, group.member(id).orElseThrow(), Optional.empty());
             return;
         }
-        generations.gather(step, group, request.protocolType());
+        rebalances.prepareRebalance(step, group, request.protocolType());
         if (!known.equals(Optional.of(self))) {
             step.write(self);
         }
         if (known.isEmpty()) {
-            generations.prolong(step, group);
+            rebalances.extendInitialDelay(step, group);
         }
         park(step, ticket, group.member(id).orElseThrow());
-        generations.beginWhenGathered(step, group);
+        rebalances.maybeCompleteJoin(step, group);
     }
 
     /** A static member rejoins with a new member id, which causes no rebalance unless something else has changed. */
-    void comeBack(Step step, long ticket, JoinGroup request, Group group, GroupMember old) {
-        List<String> topics = old.self().topics();
+    void rejoinStaticMember(Step step, long ticket, JoinGroup request, Group group, GroupMember old) {
+        List<String> topics = old.metadata().topics();
         String protocol = ClassicRebalance.head(group).protocol();
         String id = request.freshMember();
-        Member self = self(request, id, step.topics);
+        Member self = toMemberRecord(request, id, step.topics);
         MemberReplacement.replace(step, group, old, self);
         GroupMember member = group.member(id).orElseThrow();
         boolean same = self.topics().equals(topics)
-                && ClassicRebalance.vote(group.members()).equals(protocol);
+                && ClassicRebalance.selectProtocol(group.members()).equals(protocol);
         if (group.state() == GroupState.STABLE && same) {
-            answer(step, ticket, group, member, Optional.of(old.id()));
+            respond(step, ticket, group, member, Optional.of(old.id()));
             return;
         }
-        generations.gather(step, group, request.protocolType());
+        rebalances.prepareRebalance(step, group, request.protocolType());
         park(step, ticket, member);
-        generations.beginWhenGathered(step, group);
+        rebalances.maybeCompleteJoin(step, group);
     }
 
-    private static void answer(Step step, long ticket, Group group, GroupMember member, Optional<String> formerId) {
-        ClassicRebalance.lives(step, group, member);
-        ClassicRebalance.isDue(step, group, member);
-        step.done(ticket, ClassicRebalance.joined(group, member, formerId));
+    private static void respond(Step step, long ticket, Group group, GroupMember member, Optional<String> formerId) {
+        ClassicRebalance.renewSession(step, group, member);
+        ClassicRebalance.startRebalanceTimer(step, group, member);
+        step.respond(ticket, ClassicRebalance.joinResponse(group, member, formerId));
     }
 
-    /** A waiting member is alive. A repeated request replaces the earlier one. */
+    /** Holds the request and suspends the member's timeouts. A repeated request replaces the earlier one. */
     private static void park(Step step, long ticket, GroupMember member) {
-        long before = member.presence.take();
-        if (before != MemberTimers.NOBODY) {
-            step.refuse(before, Fault.REBALANCE_IN_PROGRESS, "The member has sent a newer request");
+        long before = member.timers.takeWaitingTicket();
+        if (before != MemberTimers.NO_TICKET) {
+            step.reject(before, Fault.REBALANCE_IN_PROGRESS, "The member has sent a newer request");
         }
-        member.presence.waiting = ticket;
-        member.presence.sessionEndsMs = MemberTimers.NEVER;
-        member.presence.lateAtMs = MemberTimers.NEVER;
+        member.timers.waitingTicket = ticket;
+        member.timers.sessionEndsMs = MemberTimers.NEVER;
+        member.timers.rebalanceDeadlineMs = MemberTimers.NEVER;
     }
 
     /** The member as it describes itself. Its topics are known only if the protocol type is {@code consumer}. */
-    static Member self(JoinGroup request, String id, GroupTopics topics) {
+    static Member toMemberRecord(JoinGroup request, String id, GroupTopics topics) {
         List<String> subscribed = request.protocolType().equals(ConsumerGroup.PROTOCOL_TYPE)
                 ? ConsumerProtocol.subscription(request.protocols().getFirst().metadata(), topics)
                         .map(subscription -> subscription.topics().stream()
@@ -112,25 +112,25 @@ record ClassicDecisions(ClassicRebalance generations) {
         ClassicGroup head = ClassicRebalance.head(group);
         boolean checksProtocol =
                 request.generation() == head.epoch() && !head.protocol().isEmpty();
-        Optional<GroupRefusal> refusal = protocol(request, head.protocolType(), head.protocol())
+        Optional<GroupRejection> rejection = validateProtocol(request, head.protocolType(), head.protocol())
                 .filter(_ -> checksProtocol)
-                .or(() -> generation(head, member, request.generation()));
-        if (step.refuses(ticket, refusal)) {
+                .or(() -> validateGeneration(head, member, request.generation()));
+        if (step.rejects(ticket, rejection)) {
             return;
         }
         if (head.state() == GroupState.STABLE) {
             boolean staticLeader = head.leader().equals(member.id())
-                    && member.self().instance().isPresent();
+                    && member.metadata().instance().isPresent();
             if (staticLeader && hasOtherPartitions(group, step.topics)) {
-                step.refuse(ticket, Fault.REBALANCE_IN_PROGRESS, "There are new partitions to assign: rejoin");
+                step.reject(ticket, Fault.REBALANCE_IN_PROGRESS, "There are new partitions to assign: rejoin");
             } else {
-                ClassicRebalance.synced(step, ticket, group, member);
+                ClassicRebalance.completeSync(step, ticket, group, member);
             }
             return;
         }
         park(step, ticket, member);
         if (head.leader().equals(member.id())) {
-            generations.assign(step, group, request.assignments());
+            rebalances.assign(step, group, request.assignments());
         }
     }
 
@@ -161,35 +161,36 @@ record ClassicDecisions(ClassicRebalance generations) {
                         || assigned.contains(new TopicPartition(topic.id(), topic.partitions())));
     }
 
-    static Optional<GroupRefusal> protocol(SyncGroup request, String type, String protocol) {
+    static Optional<GroupRejection> validateProtocol(SyncGroup request, String type, String protocol) {
         return request.protocolType().orElse(type).equals(type)
                         && request.protocol().orElse(protocol).equals(protocol)
                 ? Optional.empty()
-                : MemberValidation.refusal(
+                : MemberValidation.rejection(
                         Fault.INCONSISTENT_GROUP_PROTOCOL,
                         "The group uses the assignor '" + protocol + "' of protocol type '" + type + "'");
     }
 
     /** Accepts only the current generation. During a rebalance, the caller must rejoin. */
-    private static Optional<GroupRefusal> generation(ClassicGroup head, GroupMember member, int generation) {
+    private static Optional<GroupRejection> validateGeneration(ClassicGroup head, GroupMember member, int generation) {
         if (!MemberValidation.isCurrent(head, member, generation)) {
-            return MemberValidation.refusal(
+            return MemberValidation.rejection(
                     Fault.ILLEGAL_GENERATION, "The generation is " + head.epoch() + ", not " + generation);
         }
         return head.state() == GroupState.PREPARING_REBALANCE
-                ? MemberValidation.refusal(Fault.REBALANCE_IN_PROGRESS, "The group is rebalancing: rejoin")
+                ? MemberValidation.rejection(Fault.REBALANCE_IN_PROGRESS, "The group is rebalancing: rejoin")
                 : Optional.empty();
     }
 
     void heartbeat(Step step, long ticket, ClassicHeartbeat request, Group group, GroupMember member) {
-        if (member.presence.waiting == MemberTimers.NOBODY) {
-            ClassicRebalance.lives(step, group, member);
+        if (member.timers.waitingTicket == MemberTimers.NO_TICKET) {
+            ClassicRebalance.renewSession(step, group, member);
         }
-        Optional<GroupRefusal> refusal = generation(ClassicRebalance.head(group), member, request.generation());
-        if (refusal.isPresent()) {
-            refusal.get().answer(step, ticket);
+        Optional<GroupRejection> rejection =
+                validateGeneration(ClassicRebalance.head(group), member, request.generation());
+        if (rejection.isPresent()) {
+            rejection.get().respond(step, ticket);
         } else {
-            step.done(ticket, new GroupAnswer.Beat());
+            step.respond(ticket, new GroupResponse.Acknowledged());
         }
     }
 }

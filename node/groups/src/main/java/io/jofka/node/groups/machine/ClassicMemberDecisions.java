@@ -2,14 +2,14 @@ package io.jofka.node.groups.machine;
 
 import io.jofka.api.fault.Fault;
 import io.jofka.node.groups.machine.ConsumerProtocol.Subscription;
-import io.jofka.node.groups.message.GroupAnswer;
-import io.jofka.node.groups.message.GroupAnswer.Joined;
-import io.jofka.node.groups.message.GroupAnswer.Synced;
 import io.jofka.node.groups.message.GroupRecord.ConsumerGroup;
-import io.jofka.node.groups.message.GroupRecord.Current;
+import io.jofka.node.groups.message.GroupRecord.CurrentAssignment;
 import io.jofka.node.groups.message.GroupRecord.Member;
 import io.jofka.node.groups.message.GroupRequest.ClassicHeartbeat;
 import io.jofka.node.groups.message.GroupRequest.SyncGroup;
+import io.jofka.node.groups.message.GroupResponse;
+import io.jofka.node.groups.message.GroupResponse.Joined;
+import io.jofka.node.groups.message.GroupResponse.Synced;
 import io.jofka.node.groups.message.GroupTopics;
 import io.jofka.node.shard.PartitionSet;
 import java.util.List;
@@ -27,14 +27,14 @@ record ClassicMemberDecisions(Assignments assignments) {
      */
     void join(Step step, long ticket, Group group, Member self, Optional<GroupMember> old) {
         Optional<Subscription> subscription = subscription(self, step.topics);
-        if (subscription.isEmpty() || AssignmentConversion.assignsForItself(self)) {
-            step.refuse(
+        if (subscription.isEmpty() || AssignmentConversion.usesStreamsAssignor(self)) {
+            step.reject(
                     ticket,
                     Fault.INCONSISTENT_GROUP_PROTOCOL,
                     "The coordinator assigns the partitions of this group, which the member does not support");
             return;
         }
-        Optional<Member> before = old.map(GroupMember::self);
+        Optional<Member> before = old.map(GroupMember::metadata);
         if (old.isPresent() && !old.get().id().equals(self.member())) {
             MemberReplacement.replace(step, group, old.get(), self);
         } else if (!before.equals(Optional.of(self))) {
@@ -46,11 +46,11 @@ record ClassicMemberDecisions(Assignments assignments) {
             assignments.rebalance(step, group);
         }
         GroupMember member = group.member(self.member()).orElseThrow();
-        Current current = assignments.reconcile(
+        CurrentAssignment current = assignments.reconcile(
                 step, group, member, Optional.of(subscription.get().owned()));
-        ClassicRebalance.lives(step, group, member);
-        ClassicRebalance.isDue(step, group, member);
-        step.done(
+        ClassicRebalance.renewSession(step, group, member);
+        ClassicRebalance.startRebalanceTimer(step, group, member);
+        step.respond(
                 ticket,
                 new Joined(
                         member.id(),
@@ -68,29 +68,29 @@ record ClassicMemberDecisions(Assignments assignments) {
     }
 
     private static String protocol(GroupMember member) {
-        return member.self().protocols().getFirst().name();
+        return member.metadata().protocols().getFirst().name();
     }
 
     void sync(Step step, long ticket, SyncGroup request, GroupMember member, Group group) {
-        Current current = member.current();
-        Optional<GroupRefusal> refusal = generation(group, current, request.generation())
-                .or(() -> ClassicDecisions.protocol(request, ConsumerGroup.PROTOCOL_TYPE, protocol(member)));
-        if (step.refuses(ticket, refusal)) {
+        CurrentAssignment current = member.current();
+        Optional<GroupRejection> rejection = validateGeneration(group, current, request.generation())
+                .or(() -> ClassicDecisions.validateProtocol(request, ConsumerGroup.PROTOCOL_TYPE, protocol(member)));
+        if (step.rejects(ticket, rejection)) {
             return;
         }
-        ClassicRebalance.lives(step, group, member);
+        ClassicRebalance.renewSession(step, group, member);
         if (current.epoch() < group.epoch() && current.revoking().isEmpty()) {
-            ClassicRebalance.isDue(step, group, member);
-            step.refuse(ticket, Fault.REBALANCE_IN_PROGRESS, "The group has a new assignment: rejoin");
+            ClassicRebalance.startRebalanceTimer(step, group, member);
+            step.reject(ticket, Fault.REBALANCE_IN_PROGRESS, "The group has a new assignment: rejoin");
             return;
         }
         if (current.revoking().isEmpty()) {
-            member.presence.lateAtMs = MemberTimers.NEVER;
+            member.timers.rebalanceDeadlineMs = MemberTimers.NEVER;
         }
-        short version = subscription(member.self(), step.topics)
+        short version = subscription(member.metadata(), step.topics)
                 .map(Subscription::version)
                 .orElse((short) 0);
-        step.done(
+        step.respond(
                 ticket,
                 new Synced(
                         ConsumerGroup.PROTOCOL_TYPE,
@@ -98,32 +98,32 @@ record ClassicMemberDecisions(Assignments assignments) {
                         ConsumerProtocol.write(version, current.assigned(), step.topics)));
     }
 
-    private static Optional<GroupRefusal> generation(Group group, Current current, int generation) {
+    private static Optional<GroupRejection> validateGeneration(Group group, CurrentAssignment current, int generation) {
         if (generation == current.epoch()) {
             return Optional.empty();
         }
         return generation > current.epoch() && generation < group.epoch()
                 // it had joined this generation when the coordinator took over the assignment
-                ? MemberValidation.refusal(
+                ? MemberValidation.rejection(
                         Fault.REBALANCE_IN_PROGRESS, "The coordinator now assigns the partitions: rejoin")
-                : MemberValidation.refusal(
+                : MemberValidation.rejection(
                         Fault.ILLEGAL_GENERATION, "The generation is " + current.epoch() + ", not " + generation);
     }
 
     void heartbeat(Step step, long ticket, ClassicHeartbeat request, Group group, GroupMember member) {
-        Current current = member.current();
-        if (step.refuses(ticket, generation(group, current, request.generation()))) {
+        CurrentAssignment current = member.current();
+        if (step.rejects(ticket, validateGeneration(group, current, request.generation()))) {
             return;
         }
-        ClassicRebalance.lives(step, group, member);
+        ClassicRebalance.renewSession(step, group, member);
         PartitionSet missing = member.target().minus(current.assigned());
-        if (current.epoch() == group.epoch() && missing.where(group::isFree).isEmpty()) {
-            step.done(ticket, new GroupAnswer.Beat());
+        if (current.epoch() == group.epoch() && missing.filter(group::isFree).isEmpty()) {
+            step.respond(ticket, new GroupResponse.Acknowledged());
             return;
         }
-        if (member.presence.lateAtMs == MemberTimers.NEVER) {
-            ClassicRebalance.isDue(step, group, member);
+        if (member.timers.rebalanceDeadlineMs == MemberTimers.NEVER) {
+            ClassicRebalance.startRebalanceTimer(step, group, member);
         }
-        step.refuse(ticket, Fault.REBALANCE_IN_PROGRESS, "The member has a new assignment: rejoin");
+        step.reject(ticket, Fault.REBALANCE_IN_PROGRESS, "The member has a new assignment: rejoin");
     }
 }

@@ -1,14 +1,14 @@
 package io.jofka.node.groups.machine;
 
 import io.jofka.api.fault.Fault;
-import io.jofka.node.groups.message.GroupAnswer;
 import io.jofka.node.groups.message.GroupRecord.ConsumerGroup;
 import io.jofka.node.groups.message.GroupRequest;
 import io.jofka.node.groups.message.GroupRequest.ClassicHeartbeat;
 import io.jofka.node.groups.message.GroupRequest.JoinGroup;
 import io.jofka.node.groups.message.GroupRequest.LeaveGroup;
-import io.jofka.node.groups.message.GroupRequest.Leaver;
+import io.jofka.node.groups.message.GroupRequest.LeavingMember;
 import io.jofka.node.groups.message.GroupRequest.SyncGroup;
+import io.jofka.node.groups.message.GroupResponse;
 import io.jofka.node.groups.message.GroupSettings;
 import io.jofka.node.groups.message.GroupType;
 import java.util.ArrayList;
@@ -23,98 +23,101 @@ import java.util.function.BiConsumer;
 record ClassicProtocol(
         GroupSettings settings, ClassicDecisions classic, ClassicMemberDecisions mixed, MemberDepartures departures) {
     void join(Step step, long ticket, JoinGroup request) {
-        if (step.refuses(ticket, problem(request))) {
+        if (step.rejects(ticket, problem(request))) {
             return;
         }
-        Group group = step.shard.obtain(request.group());
+        Group group = step.shard.getOrCreate(request.group());
         join(step, ticket, request, group);
-        step.shard.dropIfGone(group);
+        step.shard.removeIfUnused(group);
     }
 
-    private Optional<GroupRefusal> problem(JoinGroup request) {
+    private Optional<GroupRejection> problem(JoinGroup request) {
         if (request.group().isEmpty()) {
-            return MemberValidation.refusal(Fault.INVALID_GROUP_ID, "A group id must not be empty");
+            return MemberValidation.rejection(Fault.INVALID_GROUP_ID, "A group id must not be empty");
         }
-        return MemberValidation.sessionTimeout(settings, request.sessionTimeoutMs());
+        return MemberValidation.validateSessionTimeout(settings, request.sessionTimeoutMs());
     }
 
-    /** Why the caller cannot be in one group with the members. It learns this before it gets a member id. */
-    private static Optional<GroupRefusal> misfit(JoinGroup request, Group group, String id) {
+    /** Checks that the caller's protocols are compatible with the group, before it gets a member id. */
+    private static Optional<GroupRejection> validateProtocols(JoinGroup request, Group group, String id) {
         Fault fault = Fault.INCONSISTENT_GROUP_PROTOCOL;
         if (request.protocolType().isEmpty() || request.protocols().isEmpty()) {
-            return MemberValidation.refusal(fault, "A member needs a protocol type and an assignor");
+            return MemberValidation.rejection(fault, "A member needs a protocol type and an assignor");
         }
         if (group.members().isEmpty()) {
             return Optional.empty();
         }
-        String type = group.head().orElseThrow().protocolType();
+        String type = group.metadata().orElseThrow().protocolType();
         if (!type.equals(request.protocolType())) {
-            return MemberValidation.refusal(fault, "The members use the protocol type '" + type + "'");
+            return MemberValidation.rejection(fault, "The members use the protocol type '" + type + "'");
         }
-        return StreamsAssignments.refusal(group, fault)
-                .or(() -> isCoordinated(group) || sharesAssignor(request, group, id)
+        return StreamsAssignments.rejection(group, fault)
+                .or(() -> isServerAssigned(group) || sharesAssignor(request, group, id)
                         ? Optional.empty()
-                        : MemberValidation.refusal(fault, "The members have no common assignor"));
+                        : MemberValidation.rejection(fault, "The members have no common assignor"));
     }
 
     private static boolean sharesAssignor(JoinGroup request, Group group, String id) {
         return request.protocols().stream()
                 .anyMatch(protocol -> group.members().stream()
                         .allMatch(other -> other.id().equals(id)
-                                || ClassicRebalance.names(other.self()).contains(protocol.name())));
+                                || ClassicRebalance.protocolNames(other.metadata())
+                                        .contains(protocol.name())));
     }
 
     private void join(Step step, long ticket, JoinGroup request, Group group) {
         Optional<GroupMember> instance = request.instance().flatMap(group::instance);
         boolean isKnown = group.member(request.member()).isPresent();
-        Optional<GroupRefusal> refusal = group.exists() || request.member().isEmpty()
-                ? misfit(request, group, instance.map(GroupMember::id).orElse(request.member()))
+        Optional<GroupRejection> rejection = group.exists() || request.member().isEmpty()
+                ? validateProtocols(
+                        request, group, instance.map(GroupMember::id).orElse(request.member()))
                 : MemberValidation.unknown(request.member());
-        if (refusal.isEmpty() && request.member().isEmpty() && instance.isPresent()) {
-            enter(step, ticket, request, group, request.freshMember(), instance);
+        if (rejection.isEmpty() && request.member().isEmpty() && instance.isPresent()) {
+            dispatchJoin(step, ticket, request, group, request.freshMember(), instance);
             return;
         }
-        if (refusal.isEmpty() && !request.member().isEmpty()) {
-            refusal = MemberValidation.instance(group, request.member(), request.instance());
+        if (rejection.isEmpty() && !request.member().isEmpty()) {
+            rejection = MemberValidation.validateInstanceId(group, request.member(), request.instance());
         }
-        if (refusal.isEmpty() && !isKnown) {
-            refusal = request.member().isEmpty() || group.expected.containsKey(request.member())
-                    ? MemberReplacement.tooMany(group, settings)
+        if (rejection.isEmpty() && !isKnown) {
+            rejection = request.member().isEmpty() || group.pendingMembers.containsKey(request.member())
+                    ? MemberReplacement.validateGroupSize(group, settings)
                     : MemberValidation.unknown(request.member());
         }
-        if (step.refuses(ticket, refusal)) {
+        if (step.rejects(ticket, rejection)) {
             return;
         }
         if (request.member().isEmpty()
                 && request.idRequired()
                 && request.instance().isEmpty()) {
-            expect(step, ticket, request, group);
+            addPendingMember(step, ticket, request, group);
             return;
         }
-        group.expected.remove(request.member());
+        group.pendingMembers.remove(request.member());
         String id = request.member().isEmpty() ? request.freshMember() : request.member();
-        enter(step, ticket, request, group, id, group.member(id));
+        dispatchJoin(step, ticket, request, group, id, group.member(id));
     }
 
     /** Hands out a member id. If the client never returns with it, the id expires and nothing else is left. */
-    private void expect(Step step, long ticket, JoinGroup request, Group group) {
-        if (group.expected.size() >= settings.maxMembers()) {
-            step.refuse(ticket, Fault.GROUP_MAX_SIZE_REACHED, "Too many members are joining the group");
+    private void addPendingMember(Step step, long ticket, JoinGroup request, Group group) {
+        if (group.pendingMembers.size() >= settings.maxMembers()) {
+            step.reject(ticket, Fault.GROUP_MAX_SIZE_REACHED, "Too many members are joining the group");
             return;
         }
         long untilMs = step.nowMs + request.sessionTimeoutMs();
-        group.expected.put(request.freshMember(), untilMs);
-        step.shard.wake(group, untilMs);
-        step.refuse(ticket, Fault.MEMBER_ID_REQUIRED, "Rejoin with the member id '" + request.freshMember() + "'");
+        group.pendingMembers.put(request.freshMember(), untilMs);
+        step.shard.scheduleCheck(group, untilMs);
+        step.reject(ticket, Fault.MEMBER_ID_REQUIRED, "Rejoin with the member id '" + request.freshMember() + "'");
     }
 
-    private void enter(Step step, long ticket, JoinGroup request, Group group, String id, Optional<GroupMember> known) {
+    private void dispatchJoin(
+            Step step, long ticket, JoinGroup request, Group group, String id, Optional<GroupMember> known) {
 
         StreamsAssignments.end(step, group);
-        if (isCoordinated(group) && !group.members().isEmpty()) {
-            mixed.join(step, ticket, group, ClassicDecisions.self(request, id, step.topics), known);
+        if (isServerAssigned(group) && !group.members().isEmpty()) {
+            mixed.join(step, ticket, group, ClassicDecisions.toMemberRecord(request, id, step.topics), known);
         } else if (known.isPresent() && !known.get().id().equals(id)) {
-            classic.comeBack(step, ticket, request, group, known.get());
+            classic.rejoinStaticMember(step, ticket, request, group, known.get());
         } else {
             classic.join(step, ticket, request, group, id);
         }
@@ -122,7 +125,7 @@ record ClassicProtocol(
 
     void sync(Step step, long ticket, SyncGroup request) {
         member(step, ticket, request, request.member(), request.instance(), (group, member) -> {
-            if (isCoordinated(group)) {
+            if (isServerAssigned(group)) {
                 mixed.sync(step, ticket, request, member, group);
             } else {
                 classic.sync(step, ticket, request, group, member);
@@ -132,7 +135,7 @@ record ClassicProtocol(
 
     void heartbeat(Step step, long ticket, ClassicHeartbeat request) {
         member(step, ticket, request, request.member(), request.instance(), (group, member) -> {
-            if (isCoordinated(group)) {
+            if (isServerAssigned(group)) {
                 mixed.heartbeat(step, ticket, request, group, member);
             } else {
                 classic.heartbeat(step, ticket, request, group, member);
@@ -141,8 +144,8 @@ record ClassicProtocol(
     }
 
     /** Whether the coordinator assigns the partitions of the group. */
-    private static boolean isCoordinated(Group group) {
-        return group.head().orElse(null) instanceof ConsumerGroup;
+    private static boolean isServerAssigned(Group group) {
+        return group.metadata().orElse(null) instanceof ConsumerGroup;
     }
 
     /** Serves classic members of the group and rejects all other callers. */
@@ -154,10 +157,10 @@ record ClassicProtocol(
             Optional<String> instance,
             BiConsumer<Group, GroupMember> serve) {
         Optional<Group> group = step.shard.group(request.group());
-        group.map(found -> MemberValidation.member(found, GroupType.CLASSIC, id, instance))
+        group.map(found -> MemberValidation.validateMember(found, GroupType.CLASSIC, id, instance))
                 .orElseGet(() -> MemberValidation.unknown(id))
                 .ifPresentOrElse(
-                        refusal -> refusal.answer(step, ticket),
+                        rejection -> rejection.respond(step, ticket),
                         () -> serve.accept(
                                 group.orElseThrow(),
                                 group.orElseThrow().member(id).orElseThrow()));
@@ -167,29 +170,29 @@ record ClassicProtocol(
         Optional<Group> group = step.shard.group(request.group());
         List<Optional<Fault>> results = new ArrayList<>();
         boolean left = false;
-        for (Leaver leaver : request.members()) {
+        for (LeavingMember leaver : request.members()) {
             Optional<GroupMember> member = group.flatMap(found -> member(found, leaver));
-            Optional<GroupRefusal> refusal =
+            Optional<GroupRejection> rejection =
                     group.flatMap(found -> leaver.member().isEmpty()
                             ? Optional.empty()
-                            : MemberValidation.instance(found, leaver.member(), leaver.instance()));
-            boolean expected = group.isPresent() && group.get().expected.remove(leaver.member()) != null;
-            if (refusal.isEmpty() && member.isPresent()) {
+                            : MemberValidation.validateInstanceId(found, leaver.member(), leaver.instance()));
+            boolean expected = group.isPresent() && group.get().pendingMembers.remove(leaver.member()) != null;
+            if (rejection.isEmpty() && member.isPresent()) {
                 MemberReplacement.remove(step, group.orElseThrow(), member.get(), Fault.UNKNOWN_MEMBER_ID);
                 left = true;
             } else if (!expected) {
-                refusal = refusal.or(() -> MemberValidation.unknown(leaver.member()));
+                rejection = rejection.or(() -> MemberValidation.unknown(leaver.member()));
             }
-            results.add(refusal.map(GroupRefusal::fault));
+            results.add(rejection.map(GroupRejection::fault));
         }
         if (left) {
             departures.membersLeft(step, group.orElseThrow());
         }
-        group.ifPresent(step.shard::dropIfGone);
-        step.done(ticket, new GroupAnswer.Left(results));
+        group.ifPresent(step.shard::removeIfUnused);
+        step.respond(ticket, new GroupResponse.Left(results));
     }
 
-    private static Optional<GroupMember> member(Group group, Leaver leaver) {
+    private static Optional<GroupMember> member(Group group, LeavingMember leaver) {
         return leaver.member().isEmpty() ? leaver.instance().flatMap(group::instance) : group.member(leaver.member());
     }
 }

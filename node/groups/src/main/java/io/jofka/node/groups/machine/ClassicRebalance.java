@@ -1,14 +1,14 @@
 package io.jofka.node.groups.machine;
 
 import io.jofka.api.fault.Fault;
-import io.jofka.node.groups.message.GroupAnswer.Joined;
-import io.jofka.node.groups.message.GroupAnswer.JoinedMember;
-import io.jofka.node.groups.message.GroupAnswer.Synced;
 import io.jofka.node.groups.message.GroupRecord.ClassicGroup;
-import io.jofka.node.groups.message.GroupRecord.Current;
+import io.jofka.node.groups.message.GroupRecord.CurrentAssignment;
 import io.jofka.node.groups.message.GroupRecord.Member;
 import io.jofka.node.groups.message.GroupRequest.MemberAssignment;
 import io.jofka.node.groups.message.GroupRequest.Protocol;
+import io.jofka.node.groups.message.GroupResponse.Joined;
+import io.jofka.node.groups.message.GroupResponse.JoinedMember;
+import io.jofka.node.groups.message.GroupResponse.Synced;
 import io.jofka.node.groups.message.GroupSettings;
 import io.jofka.node.groups.message.GroupState;
 import io.jofka.node.groups.message.GroupTopics;
@@ -30,16 +30,16 @@ import java.util.TreeMap;
  */
 record ClassicRebalance(GroupSettings settings) {
     static ClassicGroup head(Group group) {
-        return (ClassicGroup) group.head().orElseThrow();
+        return (ClassicGroup) group.metadata().orElseThrow();
     }
 
     /** Starts a rebalance, unless one is already waiting for members. */
-    void gather(Step step, Group group, String protocolType) {
+    void prepareRebalance(Step step, Group group, String protocolType) {
         GroupState state = group.state();
         if (state == GroupState.PREPARING_REBALANCE) {
             return;
         }
-        dismiss(step, group, "The group is rebalancing again");
+        rejectWaitingRequests(step, group, "The group is rebalancing again");
         step.write(
                 state == GroupState.EMPTY
                         ? new ClassicGroup(
@@ -55,97 +55,97 @@ record ClassicRebalance(GroupSettings settings) {
                                         GroupState.PREPARING_REBALANCE,
                                         head(group).leader()));
         if (state == GroupState.EMPTY) {
-            group.gatherUntilMs = step.nowMs + 3L * settings.initialDelayMs();
-            group.gatheredByMs = step.nowMs + settings.initialDelayMs();
+            group.initialDelayLimitMs = step.nowMs + 3L * settings.initialDelayMs();
+            group.joinDeadlineMs = step.nowMs + settings.initialDelayMs();
         } else {
-            group.gatherUntilMs = MemberTimers.NEVER;
-            group.gatheredByMs = step.nowMs + slowest(group.members());
+            group.initialDelayLimitMs = MemberTimers.NEVER;
+            group.joinDeadlineMs = step.nowMs + maxRebalanceTimeoutMs(group.members());
         }
-        step.shard.wake(group, group.gatheredByMs);
+        step.shard.scheduleCheck(group, group.joinDeadlineMs);
     }
 
     /** Continues a rebalance that the previous coordinator started. */
-    void regather(Step step, Group group) {
-        group.gatheredByMs = step.nowMs + slowest(group.members());
-        step.shard.wake(group, group.gatheredByMs);
+    void resumeJoinPhase(Step step, Group group) {
+        group.joinDeadlineMs = step.nowMs + maxRebalanceTimeoutMs(group.members());
+        step.shard.scheduleCheck(group, group.joinDeadlineMs);
     }
 
     /** Rejects all waiting requests because of a rebalance. */
-    static void dismiss(Step step, Group group, String why) {
+    static void rejectWaitingRequests(Step step, Group group, String why) {
         for (GroupMember member : group.members()) {
-            if (member.presence.waiting != MemberTimers.NOBODY) {
-                step.refuse(member.presence.take(), Fault.REBALANCE_IN_PROGRESS, why);
-                lives(step, group, member);
+            if (member.timers.waitingTicket != MemberTimers.NO_TICKET) {
+                step.reject(member.timers.takeWaitingTicket(), Fault.REBALANCE_IN_PROGRESS, why);
+                renewSession(step, group, member);
             }
         }
     }
 
-    private static int slowest(Collection<GroupMember> members) {
+    private static int maxRebalanceTimeoutMs(Collection<GroupMember> members) {
         return members.stream()
-                .mapToInt(member -> member.self().rebalanceTimeoutMs())
+                .mapToInt(member -> member.metadata().rebalanceTimeoutMs())
                 .max()
                 .orElse(0);
     }
 
     /** Extends the initial delay because another member has joined. */
-    void prolong(Step step, Group group) {
-        if (group.gatherUntilMs != MemberTimers.NEVER) {
-            group.gatheredByMs = Math.min(step.nowMs + settings.initialDelayMs(), group.gatherUntilMs);
-            step.shard.wake(group, group.gatheredByMs);
+    void extendInitialDelay(Step step, Group group) {
+        if (group.initialDelayLimitMs != MemberTimers.NEVER) {
+            group.joinDeadlineMs = Math.min(step.nowMs + settings.initialDelayMs(), group.initialDelayLimitMs);
+            step.shard.scheduleCheck(group, group.joinDeadlineMs);
         }
     }
 
     /** Starts the next generation if all members have joined or the time to join is over. */
-    void beginWhenGathered(Step step, Group group) {
-        boolean waitsForMore = group.gatherUntilMs != MemberTimers.NEVER;
+    void maybeCompleteJoin(Step step, Group group) {
+        boolean waitsForMore = group.initialDelayLimitMs != MemberTimers.NEVER;
         boolean complete = !waitsForMore
-                && group.members().stream().allMatch(member -> member.presence.waiting != MemberTimers.NOBODY);
-        if (group.state() == GroupState.PREPARING_REBALANCE && (complete || group.gatheredByMs <= step.nowMs)) {
-            begin(step, group);
+                && group.members().stream().allMatch(member -> member.timers.waitingTicket != MemberTimers.NO_TICKET);
+        if (group.state() == GroupState.PREPARING_REBALANCE && (complete || group.joinDeadlineMs <= step.nowMs)) {
+            completeJoin(step, group);
         }
     }
 
-    private void begin(Step step, Group group) {
+    private void completeJoin(Step step, Group group) {
         for (GroupMember member : List.copyOf(group.members())) {
-            boolean missed = member.presence.waiting == MemberTimers.NOBODY;
-            if (missed && member.self().instance().isEmpty()) {
+            boolean missed = member.timers.waitingTicket == MemberTimers.NO_TICKET;
+            if (missed && member.metadata().instance().isEmpty()) {
                 MemberReplacement.remove(step, group, member, Fault.UNKNOWN_MEMBER_ID);
             }
         }
         if (group.members().isEmpty()) {
-            end(step, group);
+            transitionToEmpty(step, group);
             return;
         }
         Optional<GroupMember> leader = group.member(head(group).leader())
-                .filter(member -> member.presence.waiting != MemberTimers.NOBODY)
+                .filter(member -> member.timers.waitingTicket != MemberTimers.NO_TICKET)
                 .or(() -> group.members().stream()
-                        .filter(member -> member.presence.waiting != MemberTimers.NOBODY)
+                        .filter(member -> member.timers.waitingTicket != MemberTimers.NO_TICKET)
                         .findFirst());
         if (leader.isEmpty()) {
             // Only absent static members are left: wait until they return or their sessions expire.
-            group.gatheredByMs = step.nowMs + slowest(group.members());
-            step.shard.wake(group, group.gatheredByMs);
+            group.joinDeadlineMs = step.nowMs + maxRebalanceTimeoutMs(group.members());
+            step.shard.scheduleCheck(group, group.joinDeadlineMs);
             return;
         }
-        if (group.gatherUntilMs != MemberTimers.NEVER) {
+        if (group.initialDelayLimitMs != MemberTimers.NEVER) {
             group.initialTopics = OptionalLong.of(Subscriptions.hash(subscribed(group, step.topics)));
         }
-        group.gatheredByMs = MemberTimers.NEVER;
-        group.gatherUntilMs = MemberTimers.NEVER;
+        group.joinDeadlineMs = MemberTimers.NEVER;
+        group.initialDelayLimitMs = MemberTimers.NEVER;
         ClassicGroup head = new ClassicGroup(
                 group.id(),
                 GroupState.COMPLETING_REBALANCE,
                 group.epoch() + 1,
                 head(group).protocolType(),
-                vote(group.members()),
+                selectProtocol(group.members()),
                 leader.get().id(),
                 step.wallMs);
         step.write(head);
         for (GroupMember member : group.members()) {
-            if (member.presence.waiting != MemberTimers.NOBODY) {
-                step.done(member.presence.take(), joined(group, member, Optional.empty()));
-                lives(step, group, member);
-                isDue(step, group, member);
+            if (member.timers.waitingTicket != MemberTimers.NO_TICKET) {
+                step.respond(member.timers.takeWaitingTicket(), joinResponse(group, member, Optional.empty()));
+                renewSession(step, group, member);
+                startRebalanceTimer(step, group, member);
             }
         }
     }
@@ -153,30 +153,30 @@ record ClassicRebalance(GroupSettings settings) {
     /** The existing topics that members subscribe to. */
     static List<Topic> subscribed(Group group, GroupTopics topics) {
         return group.members().stream()
-                .flatMap(member -> member.self().topics().stream())
+                .flatMap(member -> member.metadata().topics().stream())
                 .distinct()
                 .flatMap(name -> topics.named(name).stream())
                 .toList();
     }
 
     /** The member must request its assignment within its rebalance timeout. */
-    static void isDue(Step step, Group group, GroupMember member) {
-        member.presence.lateAtMs = step.nowMs + member.self().rebalanceTimeoutMs();
-        step.shard.wake(group, member.presence.lateAtMs);
+    static void startRebalanceTimer(Step step, Group group, GroupMember member) {
+        member.timers.rebalanceDeadlineMs = step.nowMs + member.metadata().rebalanceTimeoutMs();
+        step.shard.scheduleCheck(group, member.timers.rebalanceDeadlineMs);
     }
 
-    static void lives(Step step, Group group, GroupMember member) {
-        member.presence.sessionEndsMs = step.nowMs + member.self().sessionTimeoutMs();
-        step.shard.wake(group, member.presence.sessionEndsMs);
+    static void renewSession(Step step, Group group, GroupMember member) {
+        member.timers.sessionEndsMs = step.nowMs + member.metadata().sessionTimeoutMs();
+        step.shard.scheduleCheck(group, member.timers.sessionEndsMs);
     }
 
     /** Among the assignors that all members support, the one that most members prefer. */
-    static String vote(Collection<GroupMember> members) {
+    static String selectProtocol(Collection<GroupMember> members) {
         Map<String, Integer> known = new HashMap<>();
-        members.forEach(member -> names(member.self()).forEach(name -> known.merge(name, 1, Integer::sum)));
+        members.forEach(member -> protocolNames(member.metadata()).forEach(name -> known.merge(name, 1, Integer::sum)));
         Map<String, Integer> votes = new TreeMap<>();
         for (GroupMember member : members) {
-            names(member.self()).stream()
+            protocolNames(member.metadata()).stream()
                     .filter(name -> known.getOrDefault(name, 0) == members.size())
                     .findFirst()
                     .ifPresent(name -> votes.merge(name, 1, Integer::sum));
@@ -187,7 +187,7 @@ record ClassicRebalance(GroupSettings settings) {
                 .orElse("");
     }
 
-    static List<String> names(Member member) {
+    static List<String> protocolNames(Member member) {
         return member.protocols().stream().map(Protocol::name).distinct().toList();
     }
 
@@ -196,7 +196,7 @@ record ClassicRebalance(GroupSettings settings) {
      *
      * @param formerId of a static member that returns to the same generation
      */
-    static Joined joined(Group group, GroupMember member, Optional<String> formerId) {
+    static Joined joinResponse(Group group, GroupMember member, Optional<String> formerId) {
         ClassicGroup head = head(group);
         boolean leads = head.leader().equals(member.id());
         return new Joined(
@@ -209,7 +209,9 @@ record ClassicRebalance(GroupSettings settings) {
                 leads
                         ? group.members().stream()
                                 .map(other -> new JoinedMember(
-                                        other.id(), other.self().instance(), metadata(other.self(), head.protocol())))
+                                        other.id(),
+                                        other.metadata().instance(),
+                                        metadata(other.metadata(), head.protocol())))
                                 .toList()
                         : List.of());
     }
@@ -230,7 +232,7 @@ record ClassicRebalance(GroupSettings settings) {
         assignments.forEach(part -> parts.put(part.member(), part.assignment()));
         ClassicGroup head = head(group);
         for (GroupMember member : group.members()) {
-            step.write(new Current(
+            step.write(new CurrentAssignment(
                     group.id(),
                     member.id(),
                     head.epoch(),
@@ -241,17 +243,17 @@ record ClassicRebalance(GroupSettings settings) {
         }
         step.write(head.with(GroupState.STABLE, head.leader()));
         for (GroupMember member : group.members()) {
-            if (member.presence.waiting != MemberTimers.NOBODY) {
-                synced(step, member.presence.take(), group, member);
+            if (member.timers.waitingTicket != MemberTimers.NO_TICKET) {
+                completeSync(step, member.timers.takeWaitingTicket(), group, member);
             }
         }
     }
 
-    static void synced(Step step, long ticket, Group group, GroupMember member) {
-        member.presence.lateAtMs = MemberTimers.NEVER;
-        lives(step, group, member);
+    static void completeSync(Step step, long ticket, Group group, GroupMember member) {
+        member.timers.rebalanceDeadlineMs = MemberTimers.NEVER;
+        renewSession(step, group, member);
         ClassicGroup head = head(group);
-        step.done(
+        step.respond(
                 ticket,
                 new Synced(
                         head.protocolType(), head.protocol(), member.current().assignment()));
@@ -260,16 +262,16 @@ record ClassicRebalance(GroupSettings settings) {
     /** Called after members left the group or were removed from it. */
     void membersLeft(Step step, Group group) {
         if (group.members().isEmpty()) {
-            end(step, group);
+            transitionToEmpty(step, group);
         } else {
-            gather(step, group, head(group).protocolType());
-            beginWhenGathered(step, group);
+            prepareRebalance(step, group, head(group).protocolType());
+            maybeCompleteJoin(step, group);
         }
     }
 
-    private static void end(Step step, Group group) {
-        group.gatheredByMs = MemberTimers.NEVER;
-        group.gatherUntilMs = MemberTimers.NEVER;
+    private static void transitionToEmpty(Step step, Group group) {
+        group.joinDeadlineMs = MemberTimers.NEVER;
+        group.initialDelayLimitMs = MemberTimers.NEVER;
         step.write(new ClassicGroup(
                 group.id(), GroupState.EMPTY, group.epoch() + 1, head(group).protocolType(), "", "", step.wallMs));
     }

@@ -1,11 +1,11 @@
 package io.jofka.node.groups.machine;
 
 import io.jofka.api.fault.Fault;
-import io.jofka.node.groups.message.GroupAnswer.ConsumerBeat;
 import io.jofka.node.groups.message.GroupRecord.ClassicGroup;
-import io.jofka.node.groups.message.GroupRecord.Current;
+import io.jofka.node.groups.message.GroupRecord.CurrentAssignment;
 import io.jofka.node.groups.message.GroupRecord.Member;
 import io.jofka.node.groups.message.GroupRequest.ConsumerHeartbeat;
+import io.jofka.node.groups.message.GroupResponse.ConsumerHeartbeatResult;
 import io.jofka.node.groups.message.GroupSettings;
 import io.jofka.node.groups.message.GroupType;
 import io.jofka.node.shard.PartitionSet;
@@ -18,7 +18,7 @@ record ConsumerDecisions(
     private static final int DEFAULT_REBALANCE_TIMEOUT_MS = 300_000;
 
     void heartbeat(Step step, long ticket, ConsumerHeartbeat request) {
-        if (step.refuses(ticket, problem(step, request))) {
+        if (step.rejects(ticket, problem(step, request))) {
             return;
         }
         if (request.epoch() == ConsumerHeartbeat.JOIN) {
@@ -26,119 +26,121 @@ record ConsumerDecisions(
             return;
         }
         Optional<Group> found = step.shard.group(request.group());
-        if (step.refuses(
-                ticket, MemberValidation.heartbeats(found, GroupType.CONSUMER, request.member(), request.instance()))) {
+        if (step.rejects(
+                ticket,
+                MemberValidation.validateHeartbeat(found, GroupType.CONSUMER, request.member(), request.instance()))) {
             return;
         }
         Group group = found.orElseThrow();
         GroupMember member = group.member(request.member()).orElseThrow();
         switch (request.epoch()) {
-            case ConsumerHeartbeat.LEAVE, ConsumerHeartbeat.LEAVE_FOR_A_WHILE ->
-                leave(step, ticket, request, group, member);
-            default -> live(step, ticket, request, group, member);
+            case ConsumerHeartbeat.LEAVE, ConsumerHeartbeat.STATIC_LEAVE -> leave(step, ticket, request, group, member);
+            default -> handleRegularHeartbeat(step, ticket, request, group, member);
         }
     }
 
-    private Optional<GroupRefusal> problem(Step step, ConsumerHeartbeat request) {
+    private Optional<GroupRejection> problem(Step step, ConsumerHeartbeat request) {
         if (request.group().isEmpty()) {
-            return MemberValidation.refusal(Fault.INVALID_GROUP_ID, "A group id must not be empty");
+            return MemberValidation.rejection(Fault.INVALID_GROUP_ID, "A group id must not be empty");
         }
-        if (request.member().isEmpty() || request.epoch() < ConsumerHeartbeat.LEAVE_FOR_A_WHILE) {
-            return MemberValidation.refusal(
+        if (request.member().isEmpty() || request.epoch() < ConsumerHeartbeat.STATIC_LEAVE) {
+            return MemberValidation.rejection(
                     Fault.INVALID_PARAMETER, "The member id is empty, or the member epoch is below -2");
         }
 
         int session = request.sessionTimeoutMs().orElse(settings.minSessionTimeoutMs());
-        Optional<GroupRefusal> timeout = MemberValidation.sessionTimeout(settings, session);
+        Optional<GroupRejection> timeout = MemberValidation.validateSessionTimeout(settings, session);
         if (timeout.isPresent()) {
             return timeout;
         }
         if (request.assignor().isPresent()
                 && Assignor.named(request.assignor().get()).isEmpty()) {
-            return MemberValidation.refusal(Fault.UNSUPPORTED_ASSIGNOR, "The assignor must be 'uniform' or 'range'");
+            return MemberValidation.rejection(Fault.UNSUPPORTED_ASSIGNOR, "The assignor must be 'uniform' or 'range'");
         }
         return request.pattern()
                 .filter(pattern -> !pattern.isEmpty())
-                .flatMap(pattern -> assignments.subscriptions.patterns.refusal(pattern, step.topics))
-                .map(problem -> new GroupRefusal(Fault.INVALID_REGULAR_EXPRESSION, problem));
+                .flatMap(pattern -> assignments.subscriptions.patterns.rejection(pattern, step.topics))
+                .map(problem -> new GroupRejection(Fault.INVALID_REGULAR_EXPRESSION, problem));
     }
 
     private void join(Step step, long ticket, ConsumerHeartbeat request) {
         if (request.topics().isEmpty() && request.pattern().isEmpty()) {
-            step.refuse(ticket, Fault.INVALID_PARAMETER, "To join, a member must subscribe to topics or a pattern");
+            step.reject(ticket, Fault.INVALID_PARAMETER, "To join, a member must subscribe to topics or a pattern");
             return;
         }
         Optional<Group> found = step.shard.group(request.group());
-        Optional<GroupRefusal> refusal = found.flatMap(group -> mayJoin(group, request));
+        Optional<GroupRejection> rejection = found.flatMap(group -> validateJoin(group, request));
         boolean assignedThemselves = found.isPresent()
                 && !found.get().members().isEmpty()
-                && found.get().head().orElse(null) instanceof ClassicGroup;
-        if (refusal.isEmpty() && assignedThemselves) {
-            refusal = AssignmentConversion.toConsumer(step, found.get());
+                && found.get().metadata().orElse(null) instanceof ClassicGroup;
+        if (rejection.isEmpty() && assignedThemselves) {
+            rejection = AssignmentConversion.toConsumer(step, found.get());
         }
-        if (step.refuses(ticket, refusal)) {
+        if (step.rejects(ticket, rejection)) {
             return;
         }
         found.ifPresent(group -> StreamsAssignments.end(step, group));
         Optional<GroupMember> old = found.flatMap(
                 group -> request.instance().flatMap(group::instance).or(() -> group.member(request.member())));
-        Optional<Member> before = old.map(GroupMember::self);
-        Member self = self(before, request);
-        MemberReplacement.enter(step, old, self);
+        Optional<Member> before = old.map(GroupMember::metadata);
+        Member self = toMemberRecord(before, request);
+        MemberReplacement.addOrReplace(step, old, self);
         Group group = step.shard.group(request.group()).orElseThrow();
         if (assignedThemselves || before.isEmpty() || hasOtherSubscription(before.get(), self)) {
             assignments.rebalance(step, group);
         }
         GroupMember member = group.member(request.member()).orElseThrow();
-        Current current = assignments.reconcile(step, group, member, Optional.of(PartitionSet.NONE));
-        member.presence.reported = PartitionSet.NONE;
-        answer(step, ticket, group, member, Optional.of(current.assigned()));
+        CurrentAssignment current = assignments.reconcile(step, group, member, Optional.of(PartitionSet.NONE));
+        member.timers.reported = PartitionSet.NONE;
+        respond(step, ticket, group, member, Optional.of(current.assigned()));
     }
 
-    private Optional<GroupRefusal> mayJoin(Group group, ConsumerHeartbeat request) {
+    private Optional<GroupRejection> validateJoin(Group group, ConsumerHeartbeat request) {
         Optional<GroupMember> sameInstance = request.instance().flatMap(group::instance);
         if (sameInstance.isPresent()
                 && !sameInstance.get().id().equals(request.member())
-                && sameInstance.get().self().type() == GroupType.CONSUMER
-                && !sameInstance.get().isAway()) {
-            return MemberValidation.refusal(
+                && sameInstance.get().metadata().type() == GroupType.CONSUMER
+                && !sameInstance.get().hasLeftTemporarily()) {
+            return MemberValidation.rejection(
                     Fault.UNRELEASED_INSTANCE_ID,
                     "Member '" + sameInstance.get().id() + "' uses this instance id and has not left");
         }
-        Optional<GroupRefusal> other = StreamsAssignments.refusal(group, Fault.GROUP_ID_NOT_FOUND);
+        Optional<GroupRejection> other = StreamsAssignments.rejection(group, Fault.GROUP_ID_NOT_FOUND);
         if (other.isPresent()) {
             return other;
         }
         boolean isNew = sameInstance.isEmpty() && group.member(request.member()).isEmpty();
-        return isNew ? MemberReplacement.tooMany(group, settings) : Optional.empty();
+        return isNew ? MemberReplacement.validateGroupSize(group, settings) : Optional.empty();
     }
 
-    private void live(Step step, long ticket, ConsumerHeartbeat request, Group group, GroupMember member) {
-        Optional<GroupRefusal> refusal = MemberValidation.fenced(member.current(), request.epoch(), request.owned())
-                .or(() -> matchesNothing(step, member.self(), request));
-        if (step.refuses(ticket, refusal)) {
+    private void handleRegularHeartbeat(
+            Step step, long ticket, ConsumerHeartbeat request, Group group, GroupMember member) {
+        Optional<GroupRejection> rejection = MemberValidation.validateHeartbeatEpoch(
+                        member.current(), request.epoch(), request.owned())
+                .or(() -> validateStoredPattern(step, member.metadata(), request));
+        if (step.rejects(ticket, rejection)) {
             return;
         }
-        Member before = member.self();
-        Member self = self(Optional.of(before), request);
+        Member before = member.metadata();
+        Member self = toMemberRecord(Optional.of(before), request);
         if (!self.equals(before)) {
             step.write(self);
         }
         if (hasOtherSubscription(before, self)) {
             assignments.rebalance(step, group);
         }
-        Current current = request.epoch() == member.current().epoch()
+        CurrentAssignment current = request.epoch() == member.current().epoch()
                 ? assignments.reconcile(step, group, member, request.owned())
-                : assignments.repeat(step, member, request.owned().orElseThrow());
-        request.owned().ifPresent(owned -> member.presence.reported = owned);
+                : assignments.assignmentForRetry(step, member, request.owned().orElseThrow());
+        request.owned().ifPresent(owned -> member.timers.reported = owned);
         if (isFull(request)) {
-            member.presence.told = null;
+            member.timers.lastSentAssignment = null;
         }
-        boolean news = member.presence.hasNews(current.assigned());
-        if (!news && request.waitMs() > 0 && current.epoch() == request.epoch()) {
+        boolean sendAssignment = member.timers.shouldSendAssignment(current.assigned());
+        if (!sendAssignment && request.waitMs() > 0 && current.epoch() == request.epoch()) {
             park(step, ticket, group, member, request.waitMs());
         } else {
-            answer(step, ticket, group, member, news ? Optional.of(current.assigned()) : Optional.empty());
+            respond(step, ticket, group, member, sendAssignment ? Optional.of(current.assigned()) : Optional.empty());
         }
     }
 
@@ -154,23 +156,23 @@ record ConsumerDecisions(
     }
 
     /** An earlier version accepted invalid patterns: the member must learn why it gets no partitions. */
-    private Optional<GroupRefusal> matchesNothing(Step step, Member self, ConsumerHeartbeat request) {
+    private Optional<GroupRejection> validateStoredPattern(Step step, Member self, ConsumerHeartbeat request) {
         return self.pattern().isEmpty() || request.pattern().isPresent()
                 ? Optional.empty()
                 : assignments
                         .subscriptions
                         .patterns
                         .problem(self.pattern(), step.topics)
-                        .map(problem -> new GroupRefusal(Fault.INVALID_REGULAR_EXPRESSION, problem));
+                        .map(problem -> new GroupRejection(Fault.INVALID_REGULAR_EXPRESSION, problem));
     }
 
     private void leave(Step step, long ticket, ConsumerHeartbeat request, Group group, GroupMember member) {
         departures.leave(step, group, member, request.epoch());
-        step.done(ticket, new ConsumerBeat(member.id(), request.epoch(), 0, Optional.empty()));
+        step.respond(ticket, new ConsumerHeartbeatResult(member.id(), request.epoch(), 0, Optional.empty()));
     }
 
     /** The member, updated with the fields that the request contains. */
-    private Member self(Optional<Member> known, ConsumerHeartbeat request) {
+    private Member toMemberRecord(Optional<Member> known, ConsumerHeartbeat request) {
         boolean joins = request.epoch() == ConsumerHeartbeat.JOIN;
         return new Member(
                 request.group(),
@@ -200,51 +202,57 @@ record ConsumerDecisions(
     }
 
     /** Called after every change: immediately answers waiting members that can advance or must revoke partitions. */
-    void tellWaiting(Step step, Group group) {
+    void notifyWaitingMembers(Step step, Group group) {
         for (GroupMember member : group.members()) {
-            if (member.presence.waiting != MemberTimers.NOBODY && member.self().type() == GroupType.CONSUMER) {
-                Current before = member.current();
-                Current current = assignments.reconcile(step, group, member, Optional.empty());
+            if (member.timers.waitingTicket != MemberTimers.NO_TICKET
+                    && member.metadata().type() == GroupType.CONSUMER) {
+                CurrentAssignment before = member.current();
+                CurrentAssignment current = assignments.reconcile(step, group, member, Optional.empty());
                 if (!current.equals(before)) {
-                    boolean news = member.presence.hasNews(current.assigned());
-                    long ticket = member.presence.take();
-                    answer(step, ticket, group, member, news ? Optional.of(current.assigned()) : Optional.empty());
+                    boolean sendAssignment = member.timers.shouldSendAssignment(current.assigned());
+                    long ticket = member.timers.takeWaitingTicket();
+                    respond(
+                            step,
+                            ticket,
+                            group,
+                            member,
+                            sendAssignment ? Optional.of(current.assigned()) : Optional.empty());
                 }
             }
         }
     }
 
     private void park(Step step, long ticket, Group group, GroupMember member, int waitMs) {
-        beat(step, group, member);
+        renewSession(step, group, member);
         int session = heartbeats.sessionMs(step, member);
-        member.presence.waiting = ticket;
-        member.presence.answerAtMs = step.nowMs + Math.min(waitMs, session);
-        member.presence.sessionEndsMs = member.presence.answerAtMs + session;
-        step.shard.wake(group, member.presence.nextMs());
+        member.timers.waitingTicket = ticket;
+        member.timers.responseAtMs = step.nowMs + Math.min(waitMs, session);
+        member.timers.sessionEndsMs = member.timers.responseAtMs + session;
+        step.shard.scheduleCheck(group, member.timers.nextMs());
     }
 
-    private void answer(Step step, long ticket, Group group, GroupMember member, Optional<PartitionSet> assignment) {
-        beat(step, group, member);
-        assignment.ifPresent(told -> member.presence.told = told);
-        step.done(
+    private void respond(Step step, long ticket, Group group, GroupMember member, Optional<PartitionSet> assignment) {
+        renewSession(step, group, member);
+        assignment.ifPresent(told -> member.timers.lastSentAssignment = told);
+        step.respond(
                 ticket,
-                new ConsumerBeat(
+                new ConsumerHeartbeatResult(
                         member.id(), member.current().epoch(), heartbeats.intervalMs(step, group, member), assignment));
     }
 
     /** Restarts the member's session, and answers an earlier request that still waits: nothing has changed. */
-    void beat(Step step, Group group, GroupMember member) {
-        long waiting = member.presence.take();
-        if (waiting != MemberTimers.NOBODY) {
-            step.done(
+    void renewSession(Step step, Group group, GroupMember member) {
+        long waiting = member.timers.takeWaitingTicket();
+        if (waiting != MemberTimers.NO_TICKET) {
+            step.respond(
                     waiting,
-                    new ConsumerBeat(
+                    new ConsumerHeartbeatResult(
                             member.id(),
                             member.current().epoch(),
                             heartbeats.intervalMs(step, group, member),
                             Optional.empty()));
         }
-        member.presence.sessionEndsMs = step.nowMs + heartbeats.sessionMs(step, member);
-        step.shard.wake(group, member.presence.nextMs());
+        member.timers.sessionEndsMs = step.nowMs + heartbeats.sessionMs(step, member);
+        step.shard.scheduleCheck(group, member.timers.nextMs());
     }
 }

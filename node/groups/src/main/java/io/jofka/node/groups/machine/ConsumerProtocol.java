@@ -75,7 +75,7 @@ final class ConsumerProtocol {
     /** Omits partitions of deleted topics. */
     static ImmutableBytes write(short version, PartitionSet partitions, GroupTopics topics) {
         Map<UUID, List<Integer>> byTopic = partitions
-                .where(partition -> topics.withId(partition.topicId()).isPresent())
+                .filter(partition -> topics.withId(partition.topicId()).isPresent())
                 .byTopic();
         int size = 2 + 4 + 4;
         for (Map.Entry<UUID, List<Integer>> entry : byTopic.entrySet()) {

@@ -1,21 +1,21 @@
 package io.jofka.node.groups.machine;
 
 import io.jofka.node.common.TopicPartition;
-import io.jofka.node.groups.message.GroupAnswer.EndpointTasks;
 import io.jofka.node.groups.message.GroupKey;
 import io.jofka.node.groups.message.GroupRecord;
 import io.jofka.node.groups.message.GroupRecord.ClassicGroup;
 import io.jofka.node.groups.message.GroupRecord.ConsumerGroup;
-import io.jofka.node.groups.message.GroupRecord.Current;
-import io.jofka.node.groups.message.GroupRecord.Gone;
-import io.jofka.node.groups.message.GroupRecord.Head;
+import io.jofka.node.groups.message.GroupRecord.CurrentAssignment;
+import io.jofka.node.groups.message.GroupRecord.GroupMetadata;
 import io.jofka.node.groups.message.GroupRecord.Member;
 import io.jofka.node.groups.message.GroupRecord.Offset;
 import io.jofka.node.groups.message.GroupRecord.Pending;
 import io.jofka.node.groups.message.GroupRecord.StreamsClient;
 import io.jofka.node.groups.message.GroupRecord.StreamsGroup;
 import io.jofka.node.groups.message.GroupRecord.Target;
+import io.jofka.node.groups.message.GroupRecord.Tombstone;
 import io.jofka.node.groups.message.GroupRecord.TopologyOf;
+import io.jofka.node.groups.message.GroupResponse.EndpointTasks;
 import io.jofka.node.groups.message.GroupState;
 import io.jofka.node.groups.streams.Task;
 import io.jofka.node.groups.streams.Topology;
@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
 /** The state of one group: its latest records and what follows from them. Only {@link #replay} changes the records. */
 final class Group {
     private final String id;
-    private @Nullable Head head;
+    private @Nullable GroupMetadata metadata;
     private @Nullable Topology topology;
     private final Map<String, GroupMember> members = new TreeMap<>();
     private final Map<String, String> instances = new HashMap<>();
@@ -48,9 +48,9 @@ final class Group {
     /**
      * Current and target assignments whose member record has not been replayed yet: compaction can change the order.
      */
-    private final Map<String, Current> looseCurrents = new TreeMap<>();
+    private final Map<String, CurrentAssignment> orphanedCurrents = new TreeMap<>();
 
-    private final Map<String, Target> looseTargets = new TreeMap<>();
+    private final Map<String, Target> orphanedTargets = new TreeMap<>();
     /** The member that owns a partition or still has to revoke it. */
     private final Map<TopicPartition, String> owners = new HashMap<>();
     /** Computed on demand; null after every change. */
@@ -64,13 +64,13 @@ final class Group {
     @Nullable
     List<EndpointTasks> endpoints;
     /** Classic groups: when the wait for members to join the next generation ends; otherwise never. */
-    long gatheredByMs = MemberTimers.NEVER;
+    long joinDeadlineMs = MemberTimers.NEVER;
     /** Classic groups: the latest end of the initial delay; never: there is none. */
-    long gatherUntilMs = MemberTimers.NEVER;
+    long initialDelayLimitMs = MemberTimers.NEVER;
     /** Classic groups: hash of the subscribed topics when the first members joined; empty: this coordinator does not know. */
     OptionalLong initialTopics = OptionalLong.empty();
     /** Member ids given to clients that must rejoin with them, and when each id expires. */
-    final Map<String, Long> expected = new TreeMap<>();
+    final Map<String, Long> pendingMembers = new TreeMap<>();
     /** When a change of members or topics last changed the target assignment. */
     long changedAtMs = Long.MIN_VALUE / 2;
 
@@ -82,8 +82,8 @@ final class Group {
         return id;
     }
 
-    Optional<Head> head() {
-        return Optional.ofNullable(head);
+    Optional<GroupMetadata> metadata() {
+        return Optional.ofNullable(metadata);
     }
 
     /** What the members of a streams group run. */
@@ -92,7 +92,7 @@ final class Group {
     }
 
     int epoch() {
-        return head == null ? 0 : head.epoch();
+        return metadata == null ? 0 : metadata.epoch();
     }
 
     Collection<GroupMember> members() {
@@ -125,7 +125,7 @@ final class Group {
      * of its members may still have the task in another role.
      */
     Predicate<TopicPartition> freeFor(GroupMember member, PartitionSet kept) {
-        Optional<String> process = member.self().streams().map(StreamsClient::process);
+        Optional<String> process = member.metadata().streams().map(StreamsClient::process);
         if (process.isEmpty()) {
             return this::isFree;
         }
@@ -133,7 +133,7 @@ final class Group {
         kept.forEach(task -> busy.add(Task.active(task)));
         for (GroupMember other : members.values()) {
             if (other != member
-                    && other.self().streams().map(StreamsClient::process).equals(process)) {
+                    && other.metadata().streams().map(StreamsClient::process).equals(process)) {
                 other.current().assigned().forEach(task -> busy.add(Task.active(task)));
                 other.current().revoking().forEach(task -> busy.add(Task.active(task)));
             }
@@ -146,16 +146,20 @@ final class Group {
     }
 
     boolean exists() {
-        return head != null || !members.isEmpty() || !offsets.isEmpty() || !pending.isEmpty() || !expected.isEmpty();
+        return metadata != null
+                || !members.isEmpty()
+                || !offsets.isEmpty()
+                || !pending.isEmpty()
+                || !pendingMembers.isEmpty();
     }
 
-    boolean isGone() {
-        return !exists() && topology == null && looseCurrents.isEmpty() && looseTargets.isEmpty();
+    boolean hasNoState() {
+        return !exists() && topology == null && orphanedCurrents.isEmpty() && orphanedTargets.isEmpty();
     }
 
     GroupState state() {
         if (state == null) {
-            state = switch (head) {
+            state = switch (metadata) {
                 case ClassicGroup classic -> classic.state();
                 case ConsumerGroup consumer -> state(consumer);
                 case StreamsGroup streams when members.isEmpty() || streams.ready() -> state(streams);
@@ -167,23 +171,23 @@ final class Group {
     }
 
     /** As in Kafka, a group is not shown as stable while a static member of the Kafka protocol is away. */
-    GroupState shownState() {
+    GroupState reportedState() {
         boolean waits = state() == GroupState.STABLE
-                && members.values().stream().anyMatch(member -> member.isAway() && !member.isRest());
+                && members.values().stream().anyMatch(member -> member.hasLeftTemporarily() && !member.isRest());
         return waits ? GroupState.RECONCILING : state();
     }
 
-    private GroupState state(Head coordinated) {
+    private GroupState state(GroupMetadata coordinated) {
         if (members.isEmpty()) {
             return GroupState.EMPTY;
         }
-        boolean settled = members.values().stream().allMatch(member -> isSettled(member, coordinated));
+        boolean settled = members.values().stream().allMatch(member -> isReconciled(member, coordinated));
         return settled ? GroupState.STABLE : GroupState.RECONCILING;
     }
 
-    private static boolean isSettled(GroupMember member, Head coordinated) {
-        Current current = member.current();
-        return member.isAway()
+    private static boolean isReconciled(GroupMember member, GroupMetadata coordinated) {
+        CurrentAssignment current = member.current();
+        return member.hasLeftTemporarily()
                 || (current.epoch() == coordinated.assignmentEpoch()
                         && current.revoking().isEmpty()
                         && current.assigned().equals(member.target()));
@@ -195,19 +199,20 @@ final class Group {
             endpoints = null;
         }
         switch (replayed) {
-            case Head newer -> head = newer;
+            case GroupMetadata newer -> metadata = newer;
             case TopologyOf newer -> topology = newer.topology();
             case Member member -> replay(member);
-            case Current current ->
-                member(current.member()).ifPresentOrElse(member -> replay(member, current), () -> keepLoose(current));
+            case CurrentAssignment current ->
+                member(current.member())
+                        .ifPresentOrElse(member -> replay(member, current), () -> keepOrphaned(current));
             case Target target ->
                 member(target.member())
                         .ifPresentOrElse(
-                                member -> member.retarget(target.partitions()),
-                                () -> looseTargets.put(target.member(), target));
+                                member -> member.setTarget(target.partitions()),
+                                () -> orphanedTargets.put(target.member(), target));
             case Offset offset -> offsets.put(offset.offset().partition(), offset);
             case Pending offset -> pending.putLast(offset.key(), offset);
-            case Gone(GroupKey key) -> remove(key);
+            case Tombstone(GroupKey key) -> remove(key);
         }
     }
 
@@ -216,49 +221,49 @@ final class Group {
         if (known == null) {
             GroupMember fresh = new GroupMember(newer);
             members.put(newer.member(), fresh);
-            Optional.ofNullable(looseCurrents.remove(newer.member())).ifPresent(current -> replay(fresh, current));
-            Optional.ofNullable(looseTargets.remove(newer.member()))
-                    .ifPresent(target -> fresh.retarget(target.partitions()));
+            Optional.ofNullable(orphanedCurrents.remove(newer.member())).ifPresent(current -> replay(fresh, current));
+            Optional.ofNullable(orphanedTargets.remove(newer.member()))
+                    .ifPresent(target -> fresh.setTarget(target.partitions()));
         } else {
-            known.self().instance().ifPresent(instance -> instances.remove(instance, newer.member()));
+            known.metadata().instance().ifPresent(instance -> instances.remove(instance, newer.member()));
             known.replay(newer);
         }
         newer.instance().ifPresent(instance -> instances.put(instance, newer.member()));
     }
 
-    private void replay(GroupMember member, Current newer) {
-        disown(member);
+    private void replay(GroupMember member, CurrentAssignment newer) {
+        releasePartitions(member);
         member.replay(newer);
         newer.assigned().forEach(partition -> owners.put(partition, member.id()));
         newer.revoking().forEach(partition -> owners.put(partition, member.id()));
     }
 
     /** An empty record is the same as none. */
-    private void keepLoose(Current current) {
-        if (current.equals(GroupMember.nothing(id, current.member()))) {
-            looseCurrents.remove(current.member());
+    private void keepOrphaned(CurrentAssignment current) {
+        if (current.equals(GroupMember.emptyAssignment(id, current.member()))) {
+            orphanedCurrents.remove(current.member());
         } else {
-            looseCurrents.put(current.member(), current);
+            orphanedCurrents.put(current.member(), current);
         }
     }
 
-    private void disown(GroupMember member) {
+    private void releasePartitions(GroupMember member) {
         member.current().assigned().forEach(partition -> owners.remove(partition, member.id()));
         member.current().revoking().forEach(partition -> owners.remove(partition, member.id()));
     }
 
     private void remove(GroupKey key) {
         switch (key) {
-            case GroupKey.OfGroup _ -> head = null;
+            case GroupKey.OfGroup _ -> metadata = null;
             case GroupKey.OfTopology _ -> topology = null;
             case GroupKey.OfMember of -> removeMember(of.member());
             case GroupKey.OfCurrent of -> {
-                looseCurrents.remove(of.member());
-                member(of.member()).ifPresent(member -> replay(member, GroupMember.nothing(id, member.id())));
+                orphanedCurrents.remove(of.member());
+                member(of.member()).ifPresent(member -> replay(member, GroupMember.emptyAssignment(id, member.id())));
             }
             case GroupKey.OfTarget of -> {
-                looseTargets.remove(of.member());
-                member(of.member()).ifPresent(member -> member.retarget(PartitionSet.NONE));
+                orphanedTargets.remove(of.member());
+                member(of.member()).ifPresent(member -> member.setTarget(PartitionSet.NONE));
             }
             case GroupKey.OfOffset of -> offsets.remove(of.partition());
             case GroupKey.OfPending of -> pending.remove(of);
@@ -270,30 +275,30 @@ final class Group {
         if (gone == null) {
             return;
         }
-        disown(gone);
-        gone.self().instance().ifPresent(instance -> instances.remove(instance, member));
-        keepLoose(gone.current());
+        releasePartitions(gone);
+        gone.metadata().instance().ifPresent(instance -> instances.remove(instance, member));
+        keepOrphaned(gone.current());
         if (!gone.target().isEmpty()) {
-            looseTargets.put(member, new Target(id, member, gone.target()));
+            orphanedTargets.put(member, new Target(id, member, gone.target()));
         }
     }
 
     /** The records that reproduce this state, without empty ones. */
     List<GroupRecord> records() {
         List<GroupRecord> all = new ArrayList<>();
-        head().ifPresent(all::add);
+        metadata().ifPresent(all::add);
         topology().ifPresent(known -> all.add(new TopologyOf(id, known)));
         for (GroupMember member : members.values()) {
-            all.add(member.self());
-            if (!member.current().equals(GroupMember.nothing(id, member.id()))) {
+            all.add(member.metadata());
+            if (!member.current().equals(GroupMember.emptyAssignment(id, member.id()))) {
                 all.add(member.current());
             }
             if (!member.target().isEmpty()) {
                 all.add(new Target(id, member.id(), member.target()));
             }
         }
-        all.addAll(looseCurrents.values());
-        all.addAll(looseTargets.values());
+        all.addAll(orphanedCurrents.values());
+        all.addAll(orphanedTargets.values());
         all.addAll(offsets.values());
         all.addAll(pending.values());
         return all;

@@ -3,19 +3,19 @@ package io.jofka.node.groups.machine;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.access.TopicScope;
 import io.jofka.node.common.TopicPartition;
-import io.jofka.node.groups.message.GroupAnswer;
-import io.jofka.node.groups.message.GroupAnswer.Description;
-import io.jofka.node.groups.message.GroupAnswer.Listed;
-import io.jofka.node.groups.message.GroupAnswer.MemberDescription;
 import io.jofka.node.groups.message.GroupKey;
 import io.jofka.node.groups.message.GroupRecord.ClassicGroup;
 import io.jofka.node.groups.message.GroupRecord.ConsumerGroup;
-import io.jofka.node.groups.message.GroupRecord.Head;
+import io.jofka.node.groups.message.GroupRecord.GroupMetadata;
 import io.jofka.node.groups.message.GroupRecord.StreamsGroup;
 import io.jofka.node.groups.message.GroupRequest.DeleteGroup;
 import io.jofka.node.groups.message.GroupRequest.DeleteOffsets;
 import io.jofka.node.groups.message.GroupRequest.ListGroups;
 import io.jofka.node.groups.message.GroupRequest.Protocol;
+import io.jofka.node.groups.message.GroupResponse;
+import io.jofka.node.groups.message.GroupResponse.Description;
+import io.jofka.node.groups.message.GroupResponse.Listed;
+import io.jofka.node.groups.message.GroupResponse.MemberDescription;
 import io.jofka.node.groups.message.GroupType;
 import io.jofka.node.groups.message.SubscriptionStart;
 import io.jofka.node.groups.streams.TaskAssignor;
@@ -29,11 +29,11 @@ import java.util.function.Predicate;
 /** Handles administrative requests: list, describe and delete groups, and delete offsets. */
 record GroupAdminDecisions(Assignments assignments) {
     void list(Step step, long ticket, ListGroups request) {
-        step.done(
+        step.respond(
                 ticket,
-                new GroupAnswer.Listing(step.shard.groups().stream()
+                new GroupResponse.Listing(step.shard.groups().stream()
                         .filter(Group::exists)
-                        .map(group -> new Listed(group.id(), type(group), group.shownState(), protocolType(group)))
+                        .map(group -> new Listed(group.id(), type(group), group.reportedState(), protocolType(group)))
                         .filter(listed ->
                                 request.states().isEmpty() || request.states().contains(listed.state()))
                         .filter(listed ->
@@ -42,7 +42,7 @@ record GroupAdminDecisions(Assignments assignments) {
     }
 
     static GroupType type(Group group) {
-        return switch (group.head().orElse(null)) {
+        return switch (group.metadata().orElse(null)) {
             case ConsumerGroup _ -> GroupType.CONSUMER;
             case StreamsGroup _ -> GroupType.STREAMS;
             case null, default -> GroupType.CLASSIC;
@@ -50,7 +50,7 @@ record GroupAdminDecisions(Assignments assignments) {
     }
 
     private static String protocolType(Group group) {
-        return group.head().map(Head::protocolType).orElse("");
+        return group.metadata().map(GroupMetadata::protocolType).orElse("");
     }
 
     void describe(Step step, long ticket, String id) {
@@ -60,20 +60,20 @@ record GroupAdminDecisions(Assignments assignments) {
             return;
         }
         Group group = found.get();
-        String protocol = switch (group.head().orElse(null)) {
+        String protocol = switch (group.metadata().orElse(null)) {
             case ClassicGroup classic -> classic.protocol();
             case ConsumerGroup _ -> assignments.assignorName(group);
             case StreamsGroup _ -> TaskAssignor.NAME;
             case null -> "";
         };
-        step.done(
+        step.respond(
                 ticket,
                 new Description(
                         id,
                         type(group),
-                        group.shownState(),
+                        group.reportedState(),
                         group.epoch(),
-                        group.head().map(Head::assignmentEpoch).orElse(0),
+                        group.metadata().map(GroupMetadata::assignmentEpoch).orElse(0),
                         protocolType(group),
                         protocol,
                         group.members().stream()
@@ -90,16 +90,16 @@ record GroupAdminDecisions(Assignments assignments) {
                         : Optional.empty();
         return new MemberDescription(
                 member.id(),
-                member.self().instance(),
-                member.self().rack(),
-                member.self().client(),
-                member.self().type(),
+                member.metadata().instance(),
+                member.metadata().rack(),
+                member.metadata().client(),
+                member.metadata().type(),
                 member.current().epoch(),
-                member.self().topics(),
-                TopicScope.expression(member.self().pattern()),
-                classic.orElseGet(() -> StreamsAssignments.partitions(step.topics, group, shownAssignment(member))),
+                member.metadata().topics(),
+                TopicScope.expression(member.metadata().pattern()),
+                classic.orElseGet(() -> StreamsAssignments.partitions(step.topics, group, reportedAssignment(member))),
                 classic.orElseGet(() -> StreamsAssignments.partitions(step.topics, group, member.target())),
-                member.self().protocols().stream()
+                member.metadata().protocols().stream()
                         .filter(known -> known.name().equals(protocol))
                         .map(Protocol::metadata)
                         .findFirst()
@@ -108,8 +108,8 @@ record GroupAdminDecisions(Assignments assignments) {
     }
 
     /** As in Kafka, consumers are shown with the partitions that they still have to revoke. */
-    private static PartitionSet shownAssignment(GroupMember member) {
-        return member.isRest() || member.self().type() == GroupType.STREAMS
+    private static PartitionSet reportedAssignment(GroupMember member) {
+        return member.isRest() || member.metadata().type() == GroupType.STREAMS
                 ? member.current().assigned()
                 : member.current().assigned().plus(member.current().revoking());
     }
@@ -119,17 +119,17 @@ record GroupAdminDecisions(Assignments assignments) {
         if (group.isEmpty()) {
             notFound(step, ticket, request.group());
         } else if (!group.get().members().isEmpty()) {
-            step.refuse(
+            step.reject(
                     ticket,
                     Fault.NON_EMPTY_GROUP,
                     "The group has " + group.get().members().size() + " members");
         } else {
-            group.get().expected.clear();
+            group.get().pendingMembers.clear();
             List.copyOf(group.get().offsets().values()).forEach(offset -> step.remove(offset.key()));
             group.get().pending().forEach(offset -> step.remove(offset.key()));
             group.get().topology().ifPresent(_ -> step.remove(new GroupKey.OfTopology(request.group())));
             step.remove(new GroupKey.OfGroup(request.group()));
-            step.done(ticket, new GroupAnswer.DeletedGroup());
+            step.respond(ticket, new GroupResponse.DeletedGroup());
         }
     }
 
@@ -144,7 +144,7 @@ record GroupAdminDecisions(Assignments assignments) {
                 && type(group) != GroupType.STREAMS
                 && !protocolType(group).equals(ConsumerGroup.PROTOCOL_TYPE);
         if (opaque) {
-            step.refuse(ticket, Fault.NON_EMPTY_GROUP, "The group has members whose subscriptions are unknown");
+            step.reject(ticket, Fault.NON_EMPTY_GROUP, "The group has members whose subscriptions are unknown");
             return;
         }
         Predicate<TopicPartition> inUse = assignments.inUse(step.topics, group);
@@ -152,7 +152,7 @@ record GroupAdminDecisions(Assignments assignments) {
         for (TopicPartition partition : request.partitions()) {
             boolean subscribed = inUse.test(partition);
             if (!subscribed) {
-                PendingOffsets.overtake(step, group.id(), partition);
+                PendingOffsets.discardSuperseded(step, group.id(), partition);
             }
             if (!subscribed && group.offsets().containsKey(partition)) {
                 step.remove(new GroupKey.OfOffset(group.id(), partition));
@@ -168,10 +168,10 @@ record GroupAdminDecisions(Assignments assignments) {
                 group,
                 request.partitions().stream().filter(inUse.negate()).toList());
         step.keepGroup(group.id());
-        step.done(ticket, new GroupAnswer.DeletedOffsets(results));
+        step.respond(ticket, new GroupResponse.DeletedOffsets(results));
     }
 
     private static void notFound(Step step, long ticket, String group) {
-        step.refuse(ticket, Fault.GROUP_ID_NOT_FOUND, "Group '" + group + "' does not exist");
+        step.reject(ticket, Fault.GROUP_ID_NOT_FOUND, "Group '" + group + "' does not exist");
     }
 }

@@ -1,6 +1,6 @@
 package io.jofka.node.groups.machine;
 
-import io.jofka.node.groups.machine.Step.Given;
+import io.jofka.node.groups.machine.Step.PendingReply;
 import io.jofka.node.groups.message.GroupRecord;
 import io.jofka.node.groups.message.GroupRequest;
 import io.jofka.node.groups.message.GroupRequest.ClassicHeartbeat;
@@ -52,7 +52,7 @@ public final class GroupMachine<T> implements ShardMachine<T, GroupRequest<?>, G
     private final OffsetExpiry expiry;
     private final OrphanedOffsets orphans = new OrphanedOffsets();
 
-    /** From before a loss of records: their positions may be past results that are lost, so they must join again. */
+    /** Members that joined before the log lost records. They must rejoin, because their positions may be ahead of the surviving data. */
     private final Set<GroupMember> outdatedMembers = new HashSet<>();
 
     /** Callers without an answer yet. Inside the machine, tickets are numbers. */
@@ -66,7 +66,7 @@ public final class GroupMachine<T> implements ShardMachine<T, GroupRequest<?>, G
         MemberDepartures departures = new MemberDepartures(assignments, generations);
         MemberHeartbeats heartbeats = new MemberHeartbeats(settings);
         this.consumers = new ConsumerDecisions(settings, assignments, departures, heartbeats);
-        this.streams = new StreamsDecisions(settings, assignments, departures, new StreamsAnswers(heartbeats));
+        this.streams = new StreamsDecisions(settings, assignments, departures, new StreamsResponses(heartbeats));
         this.classic = new ClassicProtocol(
                 settings, new ClassicDecisions(generations), new ClassicMemberDecisions(assignments), departures);
         this.sessions = new SessionExpiry(generations, departures, consumers);
@@ -92,10 +92,10 @@ public final class GroupMachine<T> implements ShardMachine<T, GroupRequest<?>, G
         orphans.start(now.ms());
         return step(now, topics, step -> {
             for (Group group : List.copyOf(shard.groups())) {
-                sessions.greet(step, group);
-                catchUp(step, group);
+                sessions.restartTimers(step, group);
+                rebalanceIfOutdated(step, group);
                 sessions.end(step, group, outdatedMembers);
-                shard.wake(group, SessionExpiry.nextMs(group));
+                shard.scheduleCheck(group, SessionExpiry.nextMs(group));
             }
             outdatedMembers.clear();
         });
@@ -130,10 +130,10 @@ public final class GroupMachine<T> implements ShardMachine<T, GroupRequest<?>, G
 
     @Override
     public Effects<T, GroupRecord> topicsChanged(ClockReading now, GroupTopics topics) {
-        return step(now, topics, step -> shard.groups().forEach(group -> catchUp(step, group)));
+        return step(now, topics, step -> shard.groups().forEach(group -> rebalanceIfOutdated(step, group)));
     }
 
-    private void catchUp(Step step, Group group) {
+    private void rebalanceIfOutdated(Step step, Group group) {
         if (assignments.isOutdated(step.topics, group)) {
             assignments.rebalance(step, group);
         }
@@ -149,9 +149,9 @@ public final class GroupMachine<T> implements ShardMachine<T, GroupRequest<?>, G
     public Effects<T, GroupRecord> elapsed(ClockReading now, GroupTopics topics) {
         return step(now, topics, step -> {
             orphans.removeIfDue(step);
-            for (Group group : shard.due(now.ms())) {
+            for (Group group : shard.pollDueGroups(now.ms())) {
                 sessions.elapsed(step, group);
-                shard.wake(group, SessionExpiry.nextMs(group));
+                shard.scheduleCheck(group, SessionExpiry.nextMs(group));
             }
             expiry.elapsed(step);
         });
@@ -168,10 +168,10 @@ public final class GroupMachine<T> implements ShardMachine<T, GroupRequest<?>, G
         Step step = new Step(now, topics, shard);
         decision.accept(step);
         for (String changed : List.copyOf(step.changed)) {
-            shard.group(changed).ifPresent(group -> consumers.tellWaiting(step, group));
+            shard.group(changed).ifPresent(group -> consumers.notifyWaitingMembers(step, group));
         }
-        List<Reply<T>> replies = new ArrayList<>(step.given.size());
-        for (Given given : step.given) {
+        List<Reply<T>> replies = new ArrayList<>(step.replies.size());
+        for (PendingReply given : step.replies) {
             T ticket = Objects.requireNonNull(tickets.remove(given.ticket()), "a ticket was answered twice");
             replies.add(new Reply<>(ticket, given.outcome()));
         }

@@ -1,7 +1,7 @@
 package io.jofka.node.groups.machine;
 
 import io.jofka.node.common.TopicPartition;
-import io.jofka.node.groups.message.GroupRecord.Current;
+import io.jofka.node.groups.message.GroupRecord.CurrentAssignment;
 import io.jofka.node.groups.message.GroupRecord.Member;
 import io.jofka.node.groups.message.GroupRequest;
 import io.jofka.node.shard.ImmutableBytes;
@@ -14,43 +14,43 @@ import java.util.Map;
  * lost. Changes by replayed records and through {@link MemberTimers}.
  */
 final class GroupMember {
-    private Member self;
-    private Current current;
+    private Member metadata;
+    private CurrentAssignment current;
     private PartitionSet target = PartitionSet.NONE;
     /** For each partition that the member owns or has to revoke, the epoch since which it has had it (KIP-1251). */
     private Map<TopicPartition, Integer> ownedSince = Map.of();
 
-    final MemberTimers presence = new MemberTimers();
+    final MemberTimers timers = new MemberTimers();
     /** Of a member of a streams group. */
     final RestoredTasks restored = new RestoredTasks();
 
     GroupMember(Member self) {
-        this.self = self;
-        this.current = nothing(self.group(), self.member());
+        this.metadata = self;
+        this.current = emptyAssignment(self.group(), self.member());
     }
 
-    static Current nothing(String group, String member) {
-        return new Current(group, member, 0, 0, PartitionSet.NONE, PartitionSet.NONE, ImmutableBytes.EMPTY);
+    static CurrentAssignment emptyAssignment(String group, String member) {
+        return new CurrentAssignment(group, member, 0, 0, PartitionSet.NONE, PartitionSet.NONE, ImmutableBytes.EMPTY);
     }
 
     String id() {
-        return self.member();
+        return metadata.member();
     }
 
-    Member self() {
-        return self;
+    Member metadata() {
+        return metadata;
     }
 
     void replay(Member record) {
-        self = record;
+        metadata = record;
     }
 
-    Current current() {
+    CurrentAssignment current() {
         return current;
     }
 
     /** Where compaction has removed the records in between, the member's partitions date from its previous epoch. */
-    void replay(Current record) {
+    void replay(CurrentAssignment record) {
         boolean follows = record.epoch() == current.epoch() || record.previousEpoch() == current.epoch();
         Map<TopicPartition, Integer> since = new HashMap<>();
         for (TopicPartition partition : record.assigned().plus(record.revoking())) {
@@ -66,19 +66,19 @@ final class GroupMember {
     }
 
     boolean isRest() {
-        return self.client().isRest();
+        return metadata.client().isRest();
     }
 
     /** Whether it is a static member that has left for a while. */
-    boolean isAway() {
-        return current.epoch() == GroupRequest.ConsumerHeartbeat.LEAVE_FOR_A_WHILE;
+    boolean hasLeftTemporarily() {
+        return current.epoch() == GroupRequest.ConsumerHeartbeat.STATIC_LEAVE;
     }
 
     PartitionSet target() {
         return target;
     }
 
-    void retarget(PartitionSet partitions) {
+    void setTarget(PartitionSet partitions) {
         target = partitions;
     }
 }

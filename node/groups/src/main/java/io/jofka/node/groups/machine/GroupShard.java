@@ -21,20 +21,20 @@ final class GroupShard {
             one.atMs != other.atMs ? Long.compare(one.atMs, other.atMs) : one.group.compareTo(other.group));
 
     void replay(GroupRecord replayed) {
-        Group group = obtain(replayed.group());
+        Group group = getOrCreate(replayed.group());
         int before = group.members().size();
         group.replay(replayed);
         members += group.members().size() - before;
-        dropIfGone(group);
+        removeIfUnused(group);
     }
 
     /** Returns the group, which is created if unknown; the caller must give it state or drop it. */
-    Group obtain(String id) {
+    Group getOrCreate(String id) {
         return groups.computeIfAbsent(id, Group::new);
     }
 
-    void dropIfGone(Group group) {
-        if (group.isGone()) {
+    void removeIfUnused(Group group) {
+        if (group.hasNoState()) {
             groups.remove(group.id());
         }
     }
@@ -58,7 +58,7 @@ final class GroupShard {
     }
 
     /** Schedules a check of the group for this time or earlier. */
-    void wake(Group group, long atMs) {
+    void scheduleCheck(Group group, long atMs) {
         if (atMs < group.wakeAtMs) {
             group.wakeAtMs = atMs;
             alarms.add(new Alarm(atMs, group.id()));
@@ -72,7 +72,7 @@ final class GroupShard {
     }
 
     /** Returns the groups that are due and clears their alarms. */
-    List<Group> due(long nowMs) {
+    List<Group> pollDueGroups(long nowMs) {
         List<Group> due = new ArrayList<>();
         while (deadlineMs() <= nowMs) {
             Group group = groups.get(alarms.remove().group);

@@ -10,7 +10,7 @@ record MemberHeartbeats(GroupSettings settings) {
     /** Heartbeat interval of quiet groups per member of the shard, within limits. */
     private static final long MEMBER_SHARE_MS = 5;
 
-    /** What to store for a timeout that a member chose: never the default, which stands for the group's setting. */
+    /** Adds 1 ms to a requested timeout that equals the default, because a stored default means "use the group's setting". */
     int chosenSessionMs(int chosenMs) {
         return chosenMs == settings.consumerSessionTimeoutMs() && chosenMs < Integer.MAX_VALUE
                 ? chosenMs + 1
@@ -19,9 +19,9 @@ record MemberHeartbeats(GroupSettings settings) {
 
     /** A member with the default timeout did not choose its own, so the group's setting applies. */
     int sessionMs(Step step, GroupMember member) {
-        int own = member.self().sessionTimeoutMs();
-        String group = member.self().group();
-        OptionalInt set = member.self().type() == GroupType.STREAMS
+        int own = member.metadata().sessionTimeoutMs();
+        String group = member.metadata().group();
+        OptionalInt set = member.metadata().type() == GroupType.STREAMS
                 ? step.topics.streams(group).sessionTimeoutMs()
                 : step.topics.sessionTimeoutMs(group);
         return own == settings.consumerSessionTimeoutMs() ? set.orElse(own) : own;
@@ -35,7 +35,7 @@ record MemberHeartbeats(GroupSettings settings) {
     int intervalMs(Step step, Group group, GroupMember member) {
         int quietMs = settings.quietHeartbeatMs();
         boolean busy = group.state() == GroupState.RECONCILING || step.nowMs - group.changedAtMs < 2L * quietMs;
-        OptionalInt set = member.self().type() == GroupType.STREAMS
+        OptionalInt set = member.metadata().type() == GroupType.STREAMS
                 ? step.topics.streams(group.id()).heartbeatMs()
                 : step.topics.heartbeatMs(group.id());
         int restMs = set.isPresent()

@@ -2,8 +2,6 @@ package io.jofka.node.groups.machine;
 
 import io.jofka.api.fault.Fault;
 import io.jofka.node.common.TopicPartition;
-import io.jofka.node.groups.message.GroupAnswer;
-import io.jofka.node.groups.message.GroupAnswer.CommittedOffset;
 import io.jofka.node.groups.message.GroupRecord.Offset;
 import io.jofka.node.groups.message.GroupRecord.StreamsGroup;
 import io.jofka.node.groups.message.GroupRequest.CommitInTransaction;
@@ -12,6 +10,8 @@ import io.jofka.node.groups.message.GroupRequest.EndTransaction;
 import io.jofka.node.groups.message.GroupRequest.FetchOffsets;
 import io.jofka.node.groups.message.GroupRequest.NewOffset;
 import io.jofka.node.groups.message.GroupRequest.WhilePending;
+import io.jofka.node.groups.message.GroupResponse;
+import io.jofka.node.groups.message.GroupResponse.CommittedOffset;
 import io.jofka.node.groups.message.GroupSettings;
 import io.jofka.node.groups.message.GroupType;
 import io.jofka.node.groups.message.SubscriptionStart;
@@ -39,7 +39,7 @@ final class OffsetDecisions {
     }
 
     void commit(Step step, long ticket, CommitInTransaction request) {
-        if (!step.refuses(ticket, pending.refusal(request))) {
+        if (!step.rejects(ticket, pending.rejection(request))) {
             commit(step, ticket, request.commit(), Optional.of(request));
         }
     }
@@ -50,11 +50,11 @@ final class OffsetDecisions {
 
     private void commit(Step step, long ticket, CommitOffsets request, Optional<CommitInTransaction> transaction) {
         if (request.group().isEmpty() && transaction.isPresent()) {
-            step.refuse(ticket, Fault.INVALID_GROUP_ID, "A group id must not be empty");
+            step.reject(ticket, Fault.INVALID_GROUP_ID, "A group id must not be empty");
             return;
         }
         Optional<Group> group = step.shard.group(request.group());
-        if (step.refuses(ticket, MemberValidation.commits(group, request, transaction.isPresent()))) {
+        if (step.rejects(ticket, MemberValidation.validateCommit(group, request, transaction.isPresent()))) {
             return;
         }
         Optional<GroupMember> sender = group.flatMap(found -> found.member(request.member()));
@@ -64,16 +64,17 @@ final class OffsetDecisions {
         // only REST members get a result for each partition
         if (sender.filter(GroupMember::isRest).isEmpty()
                 && !request.offsets().stream().map(NewOffset::partition).allMatch(mayCommit)) {
-            step.refuse(
+            step.reject(
                     ticket,
                     Fault.STALE_MEMBER_EPOCH,
                     "The member has not owned all of these partitions since epoch " + request.epoch());
             return;
         }
-        Optional<GroupMember> classic = sender.filter(member -> member.self().type() == GroupType.CLASSIC);
+        Optional<GroupMember> classic =
+                sender.filter(member -> member.metadata().type() == GroupType.CLASSIC);
         // in the classic protocol, a commit counts as a heartbeat; a member with a waiting request is alive anyway
-        classic.filter(member -> member.presence.waiting == MemberTimers.NOBODY)
-                .ifPresent(member -> ClassicRebalance.lives(step, group.orElseThrow(), member));
+        classic.filter(member -> member.timers.waitingTicket == MemberTimers.NO_TICKET)
+                .ifPresent(member -> ClassicRebalance.renewSession(step, group.orElseThrow(), member));
         List<Optional<Fault>> results = new ArrayList<>();
         for (NewOffset offset : request.offsets()) {
             Optional<Fault> fault =
@@ -85,15 +86,15 @@ final class OffsetDecisions {
                             && !group.orElseThrow().isFreeFor(request.member(), offset.partition()));
             if (fault.isEmpty() && !(forwardOnly && isBehind(step, request.group(), offset))) {
                 transaction.ifPresentOrElse(
-                        open -> PendingOffsets.keep(step, open, offset), () -> keep(step, request, offset));
+                        open -> PendingOffsets.store(step, open, offset), () -> storeOffset(step, request, offset));
             }
             results.add(fault);
         }
-        step.done(ticket, new GroupAnswer.Committed(results));
+        step.respond(ticket, new GroupResponse.Committed(results));
     }
 
-    private static void keep(Step step, CommitOffsets request, NewOffset offset) {
-        PendingOffsets.overtake(step, request.group(), offset.partition());
+    private static void storeOffset(Step step, CommitOffsets request, NewOffset offset) {
+        PendingOffsets.discardSuperseded(step, request.group(), offset.partition());
         step.write(new Offset(request.group(), offset, step.wallMs, expiry(step.wallMs, request.retentionMs())));
     }
 
@@ -116,7 +117,7 @@ final class OffsetDecisions {
         }
         boolean isOlder = MemberValidation.commitsByPartition(member, epoch);
         Predicate<TopicPartition> owned = partition -> member.hasOwnedSince(epoch, partition);
-        if (group.head().orElse(null) instanceof StreamsGroup) {
+        if (group.metadata().orElse(null) instanceof StreamsGroup) {
             return partition -> StreamsAssignments.task(step.topics, group, partition)
                     .map(owned::test)
                     .orElse(!isOlder);
@@ -151,29 +152,29 @@ final class OffsetDecisions {
 
     void fetch(Step step, long ticket, FetchOffsets request) {
         Optional<Group> group = step.shard.group(request.group());
-        if (step.refuses(ticket, MemberValidation.fetches(group, request))) {
+        if (step.rejects(ticket, MemberValidation.validateFetch(group, request))) {
             return;
         }
         PartitionSet unstable =
                 group.map(found -> PendingOffsets.unstable(found, request)).orElse(PartitionSet.NONE);
         if (!unstable.isEmpty() && request.whilePending() == WhilePending.REFUSE) {
-            step.refuse(
+            step.reject(
                     ticket,
                     Fault.UNSTABLE_OFFSET_COMMIT,
                     "A transaction that commits offsets of the group has not ended yet");
             return;
         }
-        step.done(
+        step.respond(
                 ticket,
-                new GroupAnswer.Offsets(
+                new GroupResponse.Offsets(
                         group.stream()
-                                .flatMap(found -> wanted(found, request).stream())
+                                .flatMap(found -> requestedOffsets(found, request).stream())
                                 .map(offset -> new CommittedOffset(offset.offset(), offset.committedAtMs()))
                                 .toList(),
                         unstable));
     }
 
-    private static Collection<Offset> wanted(Group group, FetchOffsets request) {
+    private static Collection<Offset> requestedOffsets(Group group, FetchOffsets request) {
         return request.partitions()
                 .<Collection<Offset>>map(partitions -> partitions.stream()
                         .map(partition -> group.offsets().get(partition))

@@ -3,7 +3,7 @@ package io.jofka.node.groups.machine;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.groups.message.GroupKey;
 import io.jofka.node.groups.message.GroupRecord.ConsumerGroup;
-import io.jofka.node.groups.message.GroupRecord.Head;
+import io.jofka.node.groups.message.GroupRecord.GroupMetadata;
 import io.jofka.node.groups.message.GroupRecord.Offset;
 import io.jofka.node.groups.message.GroupSettings;
 import io.jofka.node.groups.message.LastTopics;
@@ -47,16 +47,16 @@ final class OffsetExpiry {
                 nextMs = step.nowMs + SOON_MS;
                 return;
             }
-            forget(step, group);
+            deleteExpired(step, group);
         }
         nextMs = step.nowMs + INTERVAL_MS;
     }
 
-    private void forget(Step step, Group group) {
+    private void deleteExpired(Step step, Group group) {
         // setting the wall clock forward must not expire anything; keeping offsets too long does no harm
         long nowMs = Math.min(step.nowMs, step.wallMs);
         long oldest = nowMs - settings.offsetRetentionMs();
-        long emptySinceMs = group.head().map(Head::emptySinceMs).orElse(0L);
+        long emptySinceMs = group.metadata().map(GroupMetadata::emptySinceMs).orElse(0L);
         Predicate<TopicPartition> inUse = inUse(step, group);
         for (Offset offset : List.copyOf(group.offsets().values())) {
             TopicPartition partition = offset.offset().partition();
@@ -79,7 +79,7 @@ final class OffsetExpiry {
                 && group.offsets().isEmpty()
                 && group.pending().isEmpty()
                 && emptySinceMs < nowMs - INTERVAL_MS;
-        if (isOver && group.head().isPresent()) {
+        if (isOver && group.metadata().isPresent()) {
             group.topology().ifPresent(_ -> step.remove(new GroupKey.OfTopology(group.id())));
             step.remove(new GroupKey.OfGroup(group.id()));
         }
@@ -91,7 +91,7 @@ final class OffsetExpiry {
                         .filter(topic -> inUse.test(new TopicPartition(topic.id(), 0)))
                         .isPresent()
                 || group.members().stream()
-                        .map(GroupMember::self)
+                        .map(GroupMember::metadata)
                         .anyMatch(member -> name.equals(SubscriptionStart.PATTERN)
                                 ? !member.pattern().isEmpty()
                                 : member.topics().contains(name));
@@ -102,7 +102,7 @@ final class OffsetExpiry {
         if (group.members().isEmpty()) {
             return _ -> false;
         }
-        if (!group.head().map(Head::protocolType).orElse("").equals(ConsumerGroup.PROTOCOL_TYPE)) {
+        if (!group.metadata().map(GroupMetadata::protocolType).orElse("").equals(ConsumerGroup.PROTOCOL_TYPE)) {
             return _ -> true;
         }
         return assignments.inUse(step.topics, group);

@@ -6,7 +6,7 @@ import java.util.Set;
 
 /** Pending offsets from before a loss of records. The end of their transaction may be lost, and their groups would wait for it for ever. */
 final class OrphanedOffsets {
-    /** Time for the ends of transactions that have waited for this coordinator. */
+    /** How long delayed commits and aborts may take to arrive before the pending offsets are removed. */
     private static final int GRACE_MS = 15_000;
 
     private final Set<GroupRecord.Pending> suspects = new HashSet<>();

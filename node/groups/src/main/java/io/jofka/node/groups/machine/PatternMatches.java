@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /** Finds the topics that match an expression. Results are cached, so that only new topics have to be matched. */
 final class PatternMatches {
     /** Maximum number of cached topics of all expressions; above it, the least recently used expression is dropped. */
-    private static final long MAX_REMEMBERED = 2_000_000;
+    private static final long MAX_CACHED_TOPICS = 2_000_000;
 
     /** @param problem why the expression is invalid and matches nothing; empty: it is valid */
     private record Match(Optional<String> problem, List<Topic> topics) {
@@ -27,15 +27,15 @@ final class PatternMatches {
         }
     }
 
-    private final Map<String, Match> remembered = new LinkedHashMap<>(16, 0.75f, true);
+    private final Map<String, Match> cache = new LinkedHashMap<>(16, 0.75f, true);
     private long size;
     private @Nullable GroupTopics seen;
     private Set<String> names = Set.of();
 
     /** Why a member cannot subscribe with the expression; empty: it can. */
-    Optional<String> refusal(String expression, GroupTopics topics) {
-        see(topics);
-        if (!remembered.containsKey(expression)) {
+    Optional<String> rejection(String expression, GroupTopics topics) {
+        refreshCache(topics);
+        if (!cache.containsKey(expression)) {
             try {
                 Optional<String> tooMuch =
                         TopicPattern.of(TopicScope.expression(expression)).problem(topics.all());
@@ -43,7 +43,7 @@ final class PatternMatches {
                     return tooMuch;
                 }
             } catch (PatternSyntaxException e) {
-                return Optional.of(why(e));
+                return Optional.of(errorMessage(e));
             }
         }
         return problem(expression, topics);
@@ -51,11 +51,11 @@ final class PatternMatches {
 
     /** Why the expression of a member is invalid and matches nothing; empty: it is valid. */
     Optional<String> problem(String expression, GroupTopics topics) {
-        see(topics);
+        refreshCache(topics);
         return match(expression, topics).problem();
     }
 
-    private static String why(PatternSyntaxException e) {
+    private static String errorMessage(PatternSyntaxException e) {
         return "The pattern is not valid: " + e.getDescription();
     }
 
@@ -64,20 +64,20 @@ final class PatternMatches {
      * matches nothing: a log may contain one that an earlier version accepted.
      */
     List<Topic> of(String expression, GroupTopics topics) {
-        see(topics);
+        refreshCache(topics);
         return match(expression, topics).topics();
     }
 
     private Match match(String expression, GroupTopics topics) {
-        Match known = remembered.get(expression);
+        Match known = cache.get(expression);
         if (known != null) {
             return known;
         }
         Match found = matching(expression, visible(topics), topics);
-        remembered.put(expression, found);
+        cache.put(expression, found);
         size += found.size();
-        Iterator<Match> oldest = remembered.values().iterator();
-        while (size > MAX_REMEMBERED && remembered.size() > 1) {
+        Iterator<Match> oldest = cache.values().iterator();
+        while (size > MAX_CACHED_TOPICS && cache.size() > 1) {
             size -= oldest.next().size();
             oldest.remove();
         }
@@ -93,11 +93,11 @@ final class PatternMatches {
                     Optional.empty(),
                     TopicScope.of(expression)
                             .map(scope -> found.stream()
-                                    .filter(topic -> scope.shows(topics.acls(), topic.name()))
+                                    .filter(topic -> scope.canDescribe(topics.acls(), topic.name()))
                                     .toList())
                             .orElse(found));
         } catch (PatternSyntaxException e) {
-            return new Match(Optional.of(why(e)), List.of());
+            return new Match(Optional.of(errorMessage(e)), List.of());
         }
     }
 
@@ -107,12 +107,12 @@ final class PatternMatches {
 
     @SuppressWarnings(
             "ReferenceEquality") // another view means other topics; comparing them would cost more than it saves
-    private void see(GroupTopics topics) {
+    private void refreshCache(GroupTopics topics) {
         if (topics == seen) {
             return;
         }
         if (seen != null && seen.acls() != topics.acls()) {
-            remembered.keySet().removeIf(expression -> TopicScope.of(expression).isPresent());
+            cache.keySet().removeIf(expression -> TopicScope.of(expression).isPresent());
         }
         seen = topics;
         Set<String> before = names;
@@ -124,8 +124,8 @@ final class PatternMatches {
                 fresh.add(topic);
             }
         }
-        remembered.replaceAll((expression, match) -> next(expression, match, fresh, topics));
-        size = remembered.values().stream().mapToLong(Match::size).sum();
+        cache.replaceAll((expression, match) -> next(expression, match, fresh, topics));
+        size = cache.values().stream().mapToLong(Match::size).sum();
     }
 
     private static Match next(String expression, Match match, List<Topic> fresh, GroupTopics topics) {

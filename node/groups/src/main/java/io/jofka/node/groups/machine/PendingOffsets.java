@@ -2,7 +2,6 @@ package io.jofka.node.groups.machine;
 
 import io.jofka.api.fault.Fault;
 import io.jofka.node.common.TopicPartition;
-import io.jofka.node.groups.message.GroupAnswer;
 import io.jofka.node.groups.message.GroupKey;
 import io.jofka.node.groups.message.GroupRecord.Offset;
 import io.jofka.node.groups.message.GroupRecord.Pending;
@@ -11,6 +10,7 @@ import io.jofka.node.groups.message.GroupRequest.EndTransaction;
 import io.jofka.node.groups.message.GroupRequest.FetchOffsets;
 import io.jofka.node.groups.message.GroupRequest.NewOffset;
 import io.jofka.node.groups.message.GroupRequest.WhilePending;
+import io.jofka.node.groups.message.GroupResponse;
 import io.jofka.node.shard.PartitionSet;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -23,31 +23,31 @@ import java.util.UUID;
 
 /** Offsets in transactions: pending until the end of the transaction, then committed or forgotten. */
 final class PendingOffsets {
-    /** More producers than can have a request on its way. */
-    private static final int REMEMBERED = 20_000;
+    /** Exceeds the number of producers that can have a request in flight. */
+    private static final int MAX_TRACKED_PRODUCERS = 20_000;
 
-    private static final TopicPartition NOWHERE = new TopicPartition(new UUID(0, 0), 0);
+    private static final TopicPartition NO_PARTITION = new TopicPartition(new UUID(0, 0), 0);
 
     /** The newest ended transaction of each producer id: later requests in its name are too late. */
     private final Map<Long, Long> ended = new LinkedHashMap<>(16, 0.75f, true) {
         @Override
         protected boolean removeEldestEntry(Map.Entry<Long, Long> eldest) {
-            return size() > REMEMBERED;
+            return size() > MAX_TRACKED_PRODUCERS;
         }
     };
 
-    Optional<GroupRefusal> refusal(CommitInTransaction request) {
+    Optional<GroupRejection> rejection(CommitInTransaction request) {
         return ended.getOrDefault(request.producerId(), -1L) >= request.transaction()
-                ? Optional.of(new GroupRefusal(Fault.INVALID_TXN_STATE, "The transaction has ended"))
+                ? Optional.of(new GroupRejection(Fault.INVALID_TXN_STATE, "The transaction has ended"))
                 : Optional.empty();
     }
 
-    static void keep(Step step, CommitInTransaction request, NewOffset offset) {
+    static void store(Step step, CommitInTransaction request, NewOffset offset) {
         step.write(new Pending(request.group(), request.producerId(), request.transaction(), offset));
     }
 
     /** A later commit or deletion outside of a transaction wins, whatever becomes of the transaction. */
-    static void overtake(Step step, String group, TopicPartition partition) {
+    static void discardSuperseded(Step step, String group, TopicPartition partition) {
         step.shard
                 .group(group)
                 .ifPresent(found -> found.pending().stream()
@@ -73,12 +73,12 @@ final class PendingOffsets {
             dropEarlier(step, all, decided);
         }
         if (decided.isEmpty()) {
-            // only an append shows that no later coordinator has offsets of the transaction
-            step.remove(new GroupKey.OfPending(request.group(), request.producerId(), NOWHERE));
+            // append a dummy tombstone: its commit proves that no newer coordinator holds offsets of this transaction
+            step.remove(new GroupKey.OfPending(request.group(), request.producerId(), NO_PARTITION));
         } else {
             step.keepGroup(request.group());
         }
-        step.done(ticket, new GroupAnswer.Beat());
+        step.respond(ticket, new GroupResponse.Acknowledged());
     }
 
     /** As in Kafka, the offset that was sent last wins, in whichever order the transactions commit. */
@@ -101,6 +101,9 @@ final class PendingOffsets {
         }
         PartitionSet pending = PartitionSet.of(
                 group.pending().stream().map(one -> one.offset().partition()).toList());
-        return request.partitions().map(PartitionSet::of).map(pending::and).orElse(pending);
+        return request.partitions()
+                .map(PartitionSet::of)
+                .map(pending::intersect)
+                .orElse(pending);
     }
 }

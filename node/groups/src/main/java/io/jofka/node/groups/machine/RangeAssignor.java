@@ -20,7 +20,7 @@ final class RangeAssignor implements Assignor {
     @Override
     public Map<String, PartitionSet> assign(List<Candidate> candidates) {
         List<Candidate> ordered = candidates.stream()
-                .sorted(Comparator.comparing(Candidate::place).thenComparing(Candidate::member))
+                .sorted(Comparator.comparing(Candidate::sortKey).thenComparing(Candidate::member))
                 .toList();
         Map<UUID, Topic> topics = new TreeMap<>();
         ordered.forEach(candidate -> topics.putAll(candidate.topics()));

@@ -21,7 +21,7 @@ final class RestoredTasks {
     }
 
     /** Active tasks of which there is a copy that is at most this many records behind; empty: nothing was reported. */
-    Optional<PartitionSet> complete(long recoveryLag) {
+    Optional<PartitionSet> caughtUpTasks(long recoveryLag) {
         return reported
                 ? Optional.of(PartitionSet.of(ends.entrySet().stream()
                         .filter(end -> offsets.containsKey(end.getKey())

@@ -7,19 +7,19 @@ import java.util.List;
 import java.util.Set;
 
 /** Removes members whose session or rebalance timeout has expired, and ends waits. */
-record SessionExpiry(ClassicRebalance generations, MemberDepartures departures, ConsumerDecisions consumers) {
+record SessionExpiry(ClassicRebalance rebalances, MemberDepartures departures, ConsumerDecisions consumers) {
     /** Restarts all timeouts, since a new coordinator has not heard from any member yet. */
-    void greet(Step step, Group group) {
+    void restartTimers(Step step, Group group) {
         GroupState state = group.state();
         for (GroupMember member : group.members()) {
-            ClassicRebalance.lives(step, group, member);
+            ClassicRebalance.renewSession(step, group, member);
             if (state == GroupState.COMPLETING_REBALANCE
                     || !member.current().revoking().isEmpty()) {
-                ClassicRebalance.isDue(step, group, member);
+                ClassicRebalance.startRebalanceTimer(step, group, member);
             }
         }
         if (state == GroupState.PREPARING_REBALANCE) {
-            generations.regather(step, group);
+            rebalances.resumeJoinPhase(step, group);
         }
     }
 
@@ -28,7 +28,7 @@ record SessionExpiry(ClassicRebalance generations, MemberDepartures departures, 
         List<GroupMember> ended =
                 group.members().stream().filter(members::contains).toList();
         if (!ended.isEmpty()) {
-            ended.forEach(member -> member.presence.sessionEndsMs = step.nowMs);
+            ended.forEach(member -> member.timers.sessionEndsMs = step.nowMs);
             elapsed(step, group);
         }
     }
@@ -37,31 +37,31 @@ record SessionExpiry(ClassicRebalance generations, MemberDepartures departures, 
     void elapsed(Step step, Group group) {
         boolean left = false;
         for (GroupMember member : List.copyOf(group.members())) {
-            MemberTimers presence = member.presence;
-            if (presence.sessionEndsMs <= step.nowMs || presence.lateAtMs <= step.nowMs) {
+            MemberTimers timers = member.timers;
+            if (timers.sessionEndsMs <= step.nowMs || timers.rebalanceDeadlineMs <= step.nowMs) {
                 MemberReplacement.remove(step, group, member, Fault.UNKNOWN_MEMBER_ID);
                 left = true;
-            } else if (presence.answerAtMs <= step.nowMs) {
-                consumers.beat(step, group, member);
+            } else if (timers.responseAtMs <= step.nowMs) {
+                consumers.renewSession(step, group, member);
             }
         }
         if (left) {
             departures.membersLeft(step, group);
         }
-        if (group.head().orElse(null) instanceof ClassicGroup) {
-            generations.beginWhenGathered(step, group);
+        if (group.metadata().orElse(null) instanceof ClassicGroup) {
+            rebalances.maybeCompleteJoin(step, group);
         }
-        group.expected.values().removeIf(untilMs -> untilMs <= step.nowMs);
-        step.shard.dropIfGone(group);
+        group.pendingMembers.values().removeIf(untilMs -> untilMs <= step.nowMs);
+        step.shard.removeIfUnused(group);
     }
 
     /** The next time at which {@link #elapsed} has something to do. */
     static long nextMs(Group group) {
-        long next = group.gatheredByMs;
+        long next = group.joinDeadlineMs;
         for (GroupMember member : group.members()) {
-            next = Math.min(next, member.presence.nextMs());
+            next = Math.min(next, member.timers.nextMs());
         }
-        for (long untilMs : group.expected.values()) {
+        for (long untilMs : group.pendingMembers.values()) {
             next = Math.min(next, untilMs);
         }
         return next;

@@ -3,9 +3,9 @@ package io.jofka.node.groups.machine;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.common.Invariant;
 import io.jofka.node.common.Outcome;
-import io.jofka.node.groups.message.GroupAnswer;
 import io.jofka.node.groups.message.GroupKey;
 import io.jofka.node.groups.message.GroupRecord;
+import io.jofka.node.groups.message.GroupResponse;
 import io.jofka.node.groups.message.GroupState;
 import io.jofka.node.groups.message.GroupTopics;
 import io.jofka.node.shard.ClockReading;
@@ -17,7 +17,7 @@ import java.util.TreeSet;
 
 /** One step of the machine: its input, and what it has decided so far. */
 final class Step {
-    record Given(long ticket, Outcome<?> outcome) {}
+    record PendingReply(long ticket, Outcome<?> outcome) {}
 
     /** For deadlines. */
     final long nowMs;
@@ -27,7 +27,7 @@ final class Step {
     final GroupTopics topics;
     final GroupShard shard;
     final List<GroupRecord> records = new ArrayList<>();
-    final List<Given> given = new ArrayList<>();
+    final List<PendingReply> replies = new ArrayList<>();
     /** Groups with changes other than committed offsets. */
     final Set<String> changed = new TreeSet<>();
 
@@ -40,7 +40,7 @@ final class Step {
 
     /** Applies the record immediately; it is durable once it is committed. */
     void write(GroupRecord decided) {
-        if (decided instanceof GroupRecord.Head next) {
+        if (decided instanceof GroupRecord.GroupMetadata next) {
             int epoch = shard.group(next.group()).map(Group::epoch).orElse(0);
             // a difference, because an epoch may overflow
             Invariant.check(next.epoch() - epoch >= 0, "the group epoch went back from %s: %s", epoch, next);
@@ -53,7 +53,7 @@ final class Step {
     }
 
     void remove(GroupKey key) {
-        write(new GroupRecord.Gone(key));
+        write(new GroupRecord.Tombstone(key));
     }
 
     /** Keeps a group that has lost its last offset, until it is deleted or expires. */
@@ -63,17 +63,17 @@ final class Step {
         }
     }
 
-    void done(long ticket, GroupAnswer answer) {
-        given.add(new Given(ticket, new Outcome.Ok<>(answer)));
+    void respond(long ticket, GroupResponse response) {
+        replies.add(new PendingReply(ticket, new Outcome.Ok<>(response)));
     }
 
-    void refuse(long ticket, Fault fault, String detail) {
-        given.add(new Given(ticket, new Outcome.Refused<>(fault, detail)));
+    void reject(long ticket, Fault fault, String detail) {
+        replies.add(new PendingReply(ticket, new Outcome.Rejected<>(fault, detail)));
     }
 
     /** Answers with the refusal, if there is one, and returns whether it did. */
-    boolean refuses(long ticket, Optional<GroupRefusal> refusal) {
-        refusal.ifPresent(reason -> reason.answer(this, ticket));
-        return refusal.isPresent();
+    boolean rejects(long ticket, Optional<GroupRejection> rejection) {
+        rejection.ifPresent(reason -> reason.respond(this, ticket));
+        return rejection.isPresent();
     }
 }

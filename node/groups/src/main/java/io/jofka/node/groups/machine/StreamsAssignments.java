@@ -35,16 +35,16 @@ final class StreamsAssignments {
     private StreamsAssignments() {}
 
     /** Why a member of another protocol cannot join: the group is a streams group with members. */
-    static Optional<GroupRefusal> refusal(Group group, Fault fault) {
-        return group.head().orElse(null) instanceof StreamsGroup
+    static Optional<GroupRejection> rejection(Group group, Fault fault) {
+        return group.metadata().orElse(null) instanceof StreamsGroup
                         && !group.members().isEmpty()
-                ? MemberValidation.refusal(fault, "Group '" + group.id() + "' is a streams group")
+                ? MemberValidation.rejection(fault, "Group '" + group.id() + "' is a streams group")
                 : Optional.empty();
     }
 
     /** Makes a streams group without members a group that only stores offsets, for members of another protocol. */
     static void end(Step step, Group group) {
-        if (group.head().orElse(null) instanceof StreamsGroup head) {
+        if (group.metadata().orElse(null) instanceof StreamsGroup head) {
             step.remove(new GroupKey.OfTopology(group.id()));
             step.write(new ClassicGroup(group.id(), GroupState.EMPTY, head.epoch(), "", "", "", head.emptySinceMs()));
         }
@@ -70,7 +70,7 @@ final class StreamsAssignments {
         step.write(new StreamsGroup(
                 group.id(), group.epoch() + 1, plan.isReady(), topicsHash(step.topics, group), step.wallMs));
         for (GroupMember member : group.members()) {
-            MemberReplacement.retarget(step, group, member, assigned.getOrDefault(member.id(), PartitionSet.NONE));
+            MemberReplacement.updateTarget(step, group, member, assigned.getOrDefault(member.id(), PartitionSet.NONE));
         }
         group.changedAtMs = step.nowMs;
     }
@@ -78,10 +78,10 @@ final class StreamsAssignments {
     private static Worker worker(GroupMember member, StreamsSettings settings) {
         return new Worker(
                 member.id(),
-                member.self().instance().orElse(member.id()),
-                member.self().streams().map(StreamsClient::process).orElse(member.id()),
+                member.metadata().instance().orElse(member.id()),
+                member.metadata().streams().map(StreamsClient::process).orElse(member.id()),
                 member.target(),
-                member.restored.complete(settings.recoveryLag()));
+                member.restored.caughtUpTasks(settings.recoveryLag()));
     }
 
     static long topicsHash(GroupTopics topics, Group group) {
@@ -117,8 +117,8 @@ final class StreamsAssignments {
 
     /** In a streams group, the partitions that active tasks read; in other groups, assignments consist of partitions. */
     static PartitionSet partitions(GroupTopics topics, Group group, PartitionSet assigned) {
-        return group.head().orElse(null) instanceof StreamsGroup
-                ? read(topics, group, assigned.where(task -> Task.role(task) == Role.ACTIVE))
+        return group.metadata().orElse(null) instanceof StreamsGroup
+                ? read(topics, group, assigned.filter(task -> Task.role(task) == Role.ACTIVE))
                 : assigned;
     }
 

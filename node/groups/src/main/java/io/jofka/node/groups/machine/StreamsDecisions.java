@@ -1,12 +1,9 @@
 package io.jofka.node.groups.machine;
 
 import io.jofka.api.fault.Fault;
-import io.jofka.node.groups.message.GroupAnswer.StreamsBeat;
-import io.jofka.node.groups.message.GroupAnswer.StreamsDescription;
-import io.jofka.node.groups.message.GroupAnswer.StreamsMemberDescription;
 import io.jofka.node.groups.message.GroupRecord.ClassicGroup;
 import io.jofka.node.groups.message.GroupRecord.ConsumerGroup;
-import io.jofka.node.groups.message.GroupRecord.Current;
+import io.jofka.node.groups.message.GroupRecord.CurrentAssignment;
 import io.jofka.node.groups.message.GroupRecord.Member;
 import io.jofka.node.groups.message.GroupRecord.StreamsClient;
 import io.jofka.node.groups.message.GroupRecord.StreamsGroup;
@@ -15,6 +12,9 @@ import io.jofka.node.groups.message.GroupRequest.ConsumerHeartbeat;
 import io.jofka.node.groups.message.GroupRequest.DescribeStreams;
 import io.jofka.node.groups.message.GroupRequest.StreamsHeartbeat;
 import io.jofka.node.groups.message.GroupRequest.TaskLists;
+import io.jofka.node.groups.message.GroupResponse.StreamsDescription;
+import io.jofka.node.groups.message.GroupResponse.StreamsHeartbeatResult;
+import io.jofka.node.groups.message.GroupResponse.StreamsMemberDescription;
 import io.jofka.node.groups.message.GroupSettings;
 import io.jofka.node.groups.message.GroupType;
 import io.jofka.node.groups.streams.Task;
@@ -26,10 +26,10 @@ import java.util.Optional;
 
 /** Handles the streams protocol (KIP-1071): instances of Kafka Streams join, get their tasks and leave by heartbeats. */
 record StreamsDecisions(
-        GroupSettings settings, Assignments assignments, MemberDepartures departures, StreamsAnswers answers) {
+        GroupSettings settings, Assignments assignments, MemberDepartures departures, StreamsResponses responses) {
 
     void heartbeat(Step step, long ticket, StreamsHeartbeat request) {
-        if (step.refuses(ticket, problem(request))) {
+        if (step.rejects(ticket, problem(request))) {
             return;
         }
         if (request.epoch() == ConsumerHeartbeat.JOIN) {
@@ -37,26 +37,26 @@ record StreamsDecisions(
             return;
         }
         Optional<Group> found = step.shard.group(request.group());
-        if (step.refuses(
-                ticket, MemberValidation.heartbeats(found, GroupType.STREAMS, request.member(), request.instance()))) {
+        if (step.rejects(
+                ticket,
+                MemberValidation.validateHeartbeat(found, GroupType.STREAMS, request.member(), request.instance()))) {
             return;
         }
         Group group = found.orElseThrow();
         GroupMember member = group.member(request.member()).orElseThrow();
         switch (request.epoch()) {
-            case ConsumerHeartbeat.LEAVE, ConsumerHeartbeat.LEAVE_FOR_A_WHILE ->
-                leave(step, ticket, request, group, member);
-            default -> live(step, ticket, request, group, member);
+            case ConsumerHeartbeat.LEAVE, ConsumerHeartbeat.STATIC_LEAVE -> leave(step, ticket, request, group, member);
+            default -> handleRegularHeartbeat(step, ticket, request, group, member);
         }
     }
 
-    private static Optional<GroupRefusal> problem(StreamsHeartbeat request) {
+    private static Optional<GroupRejection> problem(StreamsHeartbeat request) {
 
         boolean joins = request.epoch() == ConsumerHeartbeat.JOIN;
         String problem = "";
-        if (request.member().isEmpty() || request.epoch() < ConsumerHeartbeat.LEAVE_FOR_A_WHILE) {
+        if (request.member().isEmpty() || request.epoch() < ConsumerHeartbeat.STATIC_LEAVE) {
             problem = "The member id is empty, or the member epoch is below -2";
-        } else if (request.epoch() == ConsumerHeartbeat.LEAVE_FOR_A_WHILE
+        } else if (request.epoch() == ConsumerHeartbeat.STATIC_LEAVE
                 && request.instance().isEmpty()) {
             problem = "Only a member with an instance id can leave with epoch -2";
         } else if (joins && request.rebalanceTimeoutMs().isEmpty()) {
@@ -68,7 +68,7 @@ record StreamsDecisions(
         } else if (joins && !request.owned().orElse(TaskLists.NONE).equals(TaskLists.NONE)) {
             problem = "A member that joins must not have tasks";
         }
-        return problem.isEmpty() ? Optional.empty() : MemberValidation.refusal(Fault.INVALID_PARAMETER, problem);
+        return problem.isEmpty() ? Optional.empty() : MemberValidation.rejection(Fault.INVALID_PARAMETER, problem);
     }
 
     private void join(Step step, long ticket, StreamsHeartbeat request) {
@@ -78,14 +78,14 @@ record StreamsDecisions(
         Topology topology = request.topology().orElseThrow();
         Optional<Topology> known = found.flatMap(Group::topology);
         boolean alone = known.isEmpty() || found.get().members().size() - (old.isPresent() ? 1 : 0) == 0;
-        Optional<GroupRefusal> refusal = found.flatMap(group -> mayJoin(group, old, request));
+        Optional<GroupRejection> rejection = found.flatMap(group -> validateJoin(group, old, request));
         boolean stale = known.isPresent() && topology.epoch() < known.get().epoch();
-        if (refusal.isEmpty() && !alone && !stale && !known.equals(Optional.of(topology))) {
-            refusal = MemberValidation.refusal(
+        if (rejection.isEmpty() && !alone && !stale && !known.equals(Optional.of(topology))) {
+            rejection = MemberValidation.rejection(
                     Fault.INVALID_PARAMETER,
                     "The topology differs from that of the other members. Stop them before you start a new version");
         }
-        if (step.refuses(ticket, refusal)) {
+        if (step.rejects(ticket, rejection)) {
             return;
         }
         boolean changed = alone && !known.equals(Optional.of(topology));
@@ -94,9 +94,9 @@ record StreamsDecisions(
             // its tasks are those of the old topology, or their state is elsewhere
             MemberReplacement.remove(step, found.orElseThrow(), old.get(), Fault.UNKNOWN_MEMBER_ID);
         }
-        Optional<Member> before = goesOn.map(GroupMember::self);
-        Member self = self(before, request);
-        MemberReplacement.enter(step, goesOn, self);
+        Optional<Member> before = goesOn.map(GroupMember::metadata);
+        Member self = toMemberRecord(before, request);
+        MemberReplacement.addOrReplace(step, goesOn, self);
         Group group = step.shard.group(request.group()).orElseThrow();
         if (alone) {
             group.stoppedBy = null;
@@ -104,7 +104,7 @@ record StreamsDecisions(
         if (changed) {
             step.write(new TopologyOf(group.id(), topology));
         }
-        if (!(group.head().orElse(null) instanceof StreamsGroup)) {
+        if (!(group.metadata().orElse(null) instanceof StreamsGroup)) {
             step.write(new StreamsGroup(group.id(), group.epoch(), false, 0, step.wallMs));
         }
         GroupMember member = group.member(request.member()).orElseThrow();
@@ -113,78 +113,80 @@ record StreamsDecisions(
             assignments.rebalance(step, group);
         }
         assignments.reconcile(step, group, member, Optional.of(PartitionSet.NONE));
-        member.presence.reported = PartitionSet.NONE;
-        member.presence.told = null;
-        answers.answer(step, ticket, group, member, request);
+        member.timers.reported = PartitionSet.NONE;
+        member.timers.lastSentAssignment = null;
+        responses.respond(step, ticket, group, member, request);
     }
 
     private static boolean isInSameProcess(GroupMember member, StreamsHeartbeat request) {
-        return member.self()
+        return member.metadata()
                 .streams()
                 .map(StreamsClient::process)
                 .equals(request.streams().map(StreamsClient::process));
     }
 
-    private Optional<GroupRefusal> mayJoin(Group group, Optional<GroupMember> old, StreamsHeartbeat request) {
-        boolean other = group.head().orElse(null) instanceof ClassicGroup
-                || group.head().orElse(null) instanceof ConsumerGroup;
+    private Optional<GroupRejection> validateJoin(Group group, Optional<GroupMember> old, StreamsHeartbeat request) {
+        boolean other = group.metadata().orElse(null) instanceof ClassicGroup
+                || group.metadata().orElse(null) instanceof ConsumerGroup;
         if (other && !group.members().isEmpty()) {
-            return MemberValidation.refusal(
+            return MemberValidation.rejection(
                     Fault.GROUP_ID_NOT_FOUND, "Group '" + group.id() + "' has members of another protocol");
         }
         boolean unreleased = old.isPresent()
                 && !old.get().id().equals(request.member())
-                && !old.get().isAway();
+                && !old.get().hasLeftTemporarily();
         if (unreleased) {
-            return MemberValidation.refusal(
+            return MemberValidation.rejection(
                     Fault.UNRELEASED_INSTANCE_ID,
                     "Member '" + old.get().id() + "' uses this instance id and has not left");
         }
-        return old.isEmpty() ? MemberReplacement.tooMany(group, settings) : Optional.empty();
+        return old.isEmpty() ? MemberReplacement.validateGroupSize(group, settings) : Optional.empty();
     }
 
-    private void live(Step step, long ticket, StreamsHeartbeat request, Group group, GroupMember member) {
+    private void handleRegularHeartbeat(
+            Step step, long ticket, StreamsHeartbeat request, Group group, GroupMember member) {
         Topology topology = group.topology().orElse(Topology.NONE);
-        Current current = member.current();
+        CurrentAssignment current = member.current();
         Optional<PartitionSet> owned = request.owned()
                 .flatMap(tasks ->
                         TaskNames.read(topology, tasks, current.assigned().plus(current.revoking())));
-        Optional<GroupRefusal> refusal = request.owned().isPresent() && owned.isEmpty()
-                ? MemberValidation.refusal(Fault.INVALID_PARAMETER, "The topology has no such tasks")
+        Optional<GroupRejection> rejection = request.owned().isPresent() && owned.isEmpty()
+                ? MemberValidation.rejection(Fault.INVALID_PARAMETER, "The topology has no such tasks")
                 // after a lost answer, a member repeats its tasks, unless it has none
-                : MemberValidation.fenced(current, request.epoch(), owned.or(() -> Optional.of(PartitionSet.NONE)));
-        if (step.refuses(ticket, refusal)) {
+                : MemberValidation.validateHeartbeatEpoch(
+                        current, request.epoch(), owned.or(() -> Optional.of(PartitionSet.NONE)));
+        if (step.rejects(ticket, rejection)) {
             return;
         }
-        Member self = self(Optional.of(member.self()), request);
-        if (!self.equals(member.self())) {
+        Member self = toMemberRecord(Optional.of(member.metadata()), request);
+        if (!self.equals(member.metadata())) {
             step.write(self);
         }
         member.restored.report(topology, request.offsets(), request.endOffsets());
         if (request.shutdown()) {
             group.stoppedBy = member.id();
         }
-        if (isWarm(step, member)) {
+        if (hasCaughtUpWarmup(step, member)) {
             assignments.rebalance(step, group);
         }
         if (request.epoch() == current.epoch()) {
             assignments.reconcile(step, group, member, owned);
         } else {
-            assignments.repeat(step, member, owned.orElse(PartitionSet.NONE));
+            assignments.assignmentForRetry(step, member, owned.orElse(PartitionSet.NONE));
         }
-        owned.ifPresent(tasks -> member.presence.reported = tasks);
-        answers.answer(step, ticket, group, member, request);
+        owned.ifPresent(tasks -> member.timers.reported = tasks);
+        responses.respond(step, ticket, group, member, request);
     }
 
     /** Whether the member has copied a task that it is to take over. */
-    private static boolean isWarm(Step step, GroupMember member) {
-        PartitionSet warming = member.target().where(task -> Task.role(task) == Role.WARMUP);
+    private static boolean hasCaughtUpWarmup(Step step, GroupMember member) {
+        PartitionSet warming = member.target().filter(task -> Task.role(task) == Role.WARMUP);
         if (warming.isEmpty()) {
             return false;
         }
-        long lag = step.topics.streams(member.self().group()).recoveryLag();
-        PartitionSet complete = member.restored.complete(lag).orElse(PartitionSet.NONE);
-        return !warming.where(task -> complete.contains(Task.active(task))).isEmpty();
+        long lag = step.topics.streams(member.metadata().group()).recoveryLag();
+        PartitionSet complete = member.restored.caughtUpTasks(lag).orElse(PartitionSet.NONE);
+        return !warming.filter(task -> complete.contains(Task.active(task))).isEmpty();
     }
 
     private void leave(Step step, long ticket, StreamsHeartbeat request, Group group, GroupMember member) {
@@ -192,9 +194,9 @@ record StreamsDecisions(
             group.stoppedBy = request.member();
         }
         departures.leave(step, group, member, request.epoch());
-        step.done(
+        step.respond(
                 ticket,
-                new StreamsBeat(
+                new StreamsHeartbeatResult(
                         request.member(),
                         request.epoch(),
                         0,
@@ -208,7 +210,7 @@ record StreamsDecisions(
     }
 
     /** The member, updated with the fields that the request contains. */
-    private Member self(Optional<Member> known, StreamsHeartbeat request) {
+    private Member toMemberRecord(Optional<Member> known, StreamsHeartbeat request) {
         Optional<StreamsClient> streams = request.streams()
                 .or(() -> known.flatMap(Member::streams))
                 .map(client -> new StreamsClient(
@@ -233,29 +235,30 @@ record StreamsDecisions(
     }
 
     void describe(Step step, long ticket, DescribeStreams request) {
-        Optional<Group> found =
-                step.shard.group(request.group()).filter(group -> group.head().orElse(null) instanceof StreamsGroup);
+        Optional<Group> found = step.shard
+                .group(request.group())
+                .filter(group -> group.metadata().orElse(null) instanceof StreamsGroup);
         if (found.isEmpty()) {
-            step.refuse(ticket, Fault.GROUP_ID_NOT_FOUND, "Group '" + request.group() + "' is not a streams group");
+            step.reject(ticket, Fault.GROUP_ID_NOT_FOUND, "Group '" + request.group() + "' is not a streams group");
             return;
         }
         Group group = found.get();
         Topology topology = group.topology().orElse(Topology.NONE);
-        step.done(
+        step.respond(
                 ticket,
                 new StreamsDescription(
                         group.id(),
-                        group.shownState(),
+                        group.reportedState(),
                         group.epoch(),
                         topology,
                         group.members().stream()
                                 .map(member -> new StreamsMemberDescription(
                                         member.id(),
-                                        member.self().instance(),
-                                        member.self().rack(),
-                                        member.self().client(),
+                                        member.metadata().instance(),
+                                        member.metadata().rack(),
+                                        member.metadata().client(),
                                         member.current().epoch(),
-                                        member.self().streams().orElseThrow(),
+                                        member.metadata().streams().orElseThrow(),
                                         TaskNames.of(topology, member.current().assigned()),
                                         TaskNames.of(topology, member.target())))
                                 .toList()));

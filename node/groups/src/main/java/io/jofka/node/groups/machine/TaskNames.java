@@ -29,7 +29,7 @@ final class TaskNames {
 
     private static List<TaskIds> ids(Topology topology, PartitionSet tasks, Role role) {
         Map<Integer, List<Integer>> found = new TreeMap<>();
-        for (TopicPartition task : tasks.where(one -> Task.role(one) == role)) {
+        for (TopicPartition task : tasks.filter(one -> Task.role(one) == role)) {
             found.computeIfAbsent(Task.subtopology(task), _ -> new ArrayList<>())
                     .add(task.partition());
         }

@@ -25,7 +25,7 @@ final class UncommittedTopics {
         }
         Set<String> names = stored(group);
         List<String> uncommitted = Stream.concat(
-                        member.self().topics().stream().flatMap(name -> step.topics.named(name).stream()),
+                        member.metadata().topics().stream().flatMap(name -> step.topics.named(name).stream()),
                         member.target().toList().stream().flatMap(one -> step.topics.withId(one.topicId()).stream()))
                 .distinct()
                 .filter(topic -> IntStream.range(0, topic.partitions())

@@ -17,10 +17,10 @@ final class UniformAssignor implements Assignor {
         AssignmentBalancer loads = new AssignmentBalancer(candidates);
         loads.topics().forEach(topic -> {
             for (int partition = 0; partition < topic.partitions(); partition++) {
-                loads.giveIfFree(new TopicPartition(topic.id(), partition));
+                loads.assignIfFree(new TopicPartition(topic.id(), partition));
             }
         });
-        while (loads.levelOnce()) {
+        while (loads.balanceOnce()) {
             // Ends because every move lowers the sum of the squares of the loads.
         }
         Map<String, PartitionSet> assigned = new HashMap<>();

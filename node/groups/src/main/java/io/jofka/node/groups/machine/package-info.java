@@ -4,7 +4,7 @@
  * topic.
  *
  * <p>Between nodes, {@link io.jofka.node.groups.message.RequestCodec} encodes requests and {@link
- * io.jofka.node.groups.message.AnswerCodec} encodes outcomes.
+ * io.jofka.node.groups.message.ResponseCodec} encodes outcomes.
  */
 @NullMarked
 package io.jofka.node.groups.machine;

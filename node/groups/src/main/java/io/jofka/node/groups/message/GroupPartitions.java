@@ -19,7 +19,7 @@ public final class GroupPartitions {
      */
     public static PartitionSet of(
             ClusterImage image,
-            List<GroupAnswer.MemberDescription> members,
+            List<GroupResponse.MemberDescription> members,
             List<String> lastTopics,
             Collection<TopicPartition> committed) {
         Stream<TopicImage> subscribed = Stream.concat(

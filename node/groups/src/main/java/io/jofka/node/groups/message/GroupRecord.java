@@ -22,10 +22,10 @@ public sealed interface GroupRecord {
     }
 
     /** A tombstone: deletes the entry. */
-    record Gone(GroupKey key) implements GroupRecord {}
+    record Tombstone(GroupKey key) implements GroupRecord {}
 
     /** The state of a group as a whole; a group without it only stores offsets. */
-    sealed interface Head extends GroupRecord {
+    sealed interface GroupMetadata extends GroupRecord {
         /** The generation or group epoch. */
         int epoch();
 
@@ -60,7 +60,7 @@ public sealed interface GroupRecord {
             String protocol,
             String leader,
             long emptySinceMs)
-            implements Head {
+            implements GroupMetadata {
         /** The same generation with another state or leader. */
         public ClassicGroup with(GroupState next, String leads) {
             return new ClassicGroup(group, next, epoch, protocolType, protocol, leads, emptySinceMs);
@@ -73,7 +73,7 @@ public sealed interface GroupRecord {
      * @param topicsHash hash of the ids and partition counts of all subscribed topics; a change starts a new epoch
      */
     record ConsumerGroup(String group, int epoch, int assignmentEpoch, long topicsHash, long emptySinceMs)
-            implements Head {
+            implements GroupMetadata {
         public static final String PROTOCOL_TYPE = "consumer";
 
         @Override
@@ -88,7 +88,8 @@ public sealed interface GroupRecord {
      * @param ready whether all topics of the application exist and fit together
      * @param topicsHash hash of the ids and partition counts of these topics, and of the number of standby replicas
      */
-    record StreamsGroup(String group, int epoch, boolean ready, long topicsHash, long emptySinceMs) implements Head {
+    record StreamsGroup(String group, int epoch, boolean ready, long topicsHash, long emptySinceMs)
+            implements GroupMetadata {
         public static final String PROTOCOL_TYPE = "streams";
 
         @Override
@@ -163,7 +164,7 @@ public sealed interface GroupRecord {
      * @param revoking partitions that it must revoke before another member can get them
      * @param assignment what the leader of a classic group assigned to it
      */
-    record Current(
+    record CurrentAssignment(
             String group,
             String member,
             int epoch,

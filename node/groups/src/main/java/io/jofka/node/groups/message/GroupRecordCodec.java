@@ -2,13 +2,13 @@ package io.jofka.node.groups.message;
 
 import io.jofka.node.groups.message.GroupRecord.ClassicGroup;
 import io.jofka.node.groups.message.GroupRecord.ConsumerGroup;
-import io.jofka.node.groups.message.GroupRecord.Current;
-import io.jofka.node.groups.message.GroupRecord.Gone;
+import io.jofka.node.groups.message.GroupRecord.CurrentAssignment;
 import io.jofka.node.groups.message.GroupRecord.Member;
 import io.jofka.node.groups.message.GroupRecord.Offset;
 import io.jofka.node.groups.message.GroupRecord.Pending;
 import io.jofka.node.groups.message.GroupRecord.StreamsGroup;
 import io.jofka.node.groups.message.GroupRecord.Target;
+import io.jofka.node.groups.message.GroupRecord.Tombstone;
 import io.jofka.node.groups.message.GroupRecord.TopologyOf;
 import io.jofka.node.groups.streams.Topology;
 import io.jofka.node.shard.BytesIn;
@@ -54,7 +54,7 @@ public final class GroupRecordCodec {
     public static byte @Nullable [] value(GroupRecord stored) {
         BytesOut out = new BytesOut().raw(VERSION);
         switch (stored) {
-            case Gone _ -> {
+            case Tombstone _ -> {
                 return null;
             }
             case ClassicGroup group ->
@@ -79,7 +79,7 @@ public final class GroupRecordCodec {
                         .number(group.emptySinceMs());
             case TopologyOf topology -> topology.topology().write(out);
             case Member member -> member(out, member);
-            case Current current ->
+            case CurrentAssignment current ->
                 out.number(current.epoch())
                         .number(current.previousEpoch())
                         .partitions(current.assigned())
@@ -111,7 +111,7 @@ public final class GroupRecordCodec {
     public static GroupRecord record(byte[] key, byte @Nullable [] value) {
         GroupKey parsed = key(versioned(key));
         if (value == null) {
-            return new Gone(parsed);
+            return new Tombstone(parsed);
         }
         BytesIn in = versioned(value);
         return switch (parsed) {
@@ -119,7 +119,7 @@ public final class GroupRecordCodec {
             case GroupKey.OfTopology of -> new TopologyOf(of.group(), Topology.read(in));
             case GroupKey.OfMember of -> member(of, in);
             case GroupKey.OfCurrent of ->
-                new Current(
+                new CurrentAssignment(
                         of.group(),
                         of.member(),
                         in.integer(),

@@ -17,7 +17,7 @@ import java.util.Set;
  *
  * @param <A> the answer if the request is not rejected
  */
-public sealed interface GroupRequest<A extends GroupAnswer> {
+public sealed interface GroupRequest<A extends GroupResponse> {
     /**
      * The group id, which determines the coordinator; empty for {@link ListGroups}, which goes to every coordinator.
      */
@@ -64,14 +64,14 @@ public sealed interface GroupRequest<A extends GroupAnswer> {
             Optional<PartitionSet> owned,
             int waitMs,
             Client client)
-            implements GroupRequest<GroupAnswer.ConsumerBeat> {
+            implements GroupRequest<GroupResponse.ConsumerHeartbeatResult> {
         public static final int JOIN = 0;
         public static final int LEAVE = -1;
-        public static final int LEAVE_FOR_A_WHILE = -2;
+        public static final int STATIC_LEAVE = -2;
     }
 
     /** Requests about streams groups (KIP-1071). */
-    sealed interface Streams<A extends GroupAnswer> extends GroupRequest<A> {}
+    sealed interface Streams<A extends GroupResponse> extends GroupRequest<A> {}
 
     /** Tasks of one subtopology. */
     record TaskIds(String subtopology, List<Integer> partitions) {}
@@ -110,10 +110,10 @@ public sealed interface GroupRequest<A extends GroupAnswer> {
             Optional<List<TaskOffset>> endOffsets,
             boolean shutdown,
             Client client)
-            implements Streams<GroupAnswer.StreamsBeat> {}
+            implements Streams<GroupResponse.StreamsHeartbeatResult> {}
 
     /** Describes a streams group with its topology and tasks. */
-    record DescribeStreams(String group) implements Streams<GroupAnswer.StreamsDescription> {}
+    record DescribeStreams(String group) implements Streams<GroupResponse.StreamsDescription> {}
 
     /** An assignor that a classic member supports, with its metadata, which only clients can read. */
     record Protocol(String name, ImmutableBytes metadata) {}
@@ -139,7 +139,7 @@ public sealed interface GroupRequest<A extends GroupAnswer> {
             String protocolType,
             List<Protocol> protocols,
             Client client)
-            implements GroupRequest<GroupAnswer.Joined> {}
+            implements GroupRequest<GroupResponse.Joined> {}
 
     /** What the leader of a classic generation assigns to a member. */
     record MemberAssignment(String member, ImmutableBytes assignment) {}
@@ -160,18 +160,18 @@ public sealed interface GroupRequest<A extends GroupAnswer> {
             Optional<String> protocolType,
             Optional<String> protocol,
             List<MemberAssignment> assignments)
-            implements GroupRequest<GroupAnswer.Synced> {}
+            implements GroupRequest<GroupResponse.Synced> {}
 
     record ClassicHeartbeat(String group, String member, int generation, Optional<String> instance)
-            implements GroupRequest<GroupAnswer.Beat> {}
+            implements GroupRequest<GroupResponse.Acknowledged> {}
 
     /**
      * Members of any protocol leave. A static member may be identified by its instance id alone, with an empty member
      * id.
      */
-    record LeaveGroup(String group, List<Leaver> members) implements GroupRequest<GroupAnswer.Left> {}
+    record LeaveGroup(String group, List<LeavingMember> members) implements GroupRequest<GroupResponse.Left> {}
 
-    record Leaver(String member, Optional<String> instance) {}
+    record LeavingMember(String member, Optional<String> instance) {}
 
     /**
      * Commits offsets. Each partition gets its own result.
@@ -190,7 +190,7 @@ public sealed interface GroupRequest<A extends GroupAnswer> {
             List<NewOffset> offsets,
             boolean forwardOnly,
             OptionalLong retentionMs)
-            implements GroupRequest<GroupAnswer.Committed> {
+            implements GroupRequest<GroupResponse.Committed> {
         public CommitOffsets(
                 String group,
                 String member,
@@ -217,7 +217,7 @@ public sealed interface GroupRequest<A extends GroupAnswer> {
      *     ones reject the request. Empty: not checked
      */
     record CommitInTransaction(CommitOffsets commit, long producerId, long transaction, OptionalInt coordinatorEpoch)
-            implements GroupRequest<GroupAnswer.Committed> {
+            implements GroupRequest<GroupResponse.Committed> {
         public CommitInTransaction(CommitOffsets commit, long producerId, long transaction) {
             this(commit, producerId, transaction, OptionalInt.empty());
         }
@@ -230,7 +230,7 @@ public sealed interface GroupRequest<A extends GroupAnswer> {
 
     /** Ends a transaction: its offsets are committed, or forgotten. */
     record EndTransaction(String group, long producerId, long transaction, boolean commit)
-            implements GroupRequest<GroupAnswer.Beat> {}
+            implements GroupRequest<GroupResponse.Acknowledged> {}
 
     /** @param leaderEpoch of the last consumed record; empty: unknown */
     record NewOffset(TopicPartition partition, long offset, OptionalInt leaderEpoch, String metadata) {}
@@ -247,7 +247,7 @@ public sealed interface GroupRequest<A extends GroupAnswer> {
             int epoch,
             Optional<List<TopicPartition>> partitions,
             WhilePending whilePending)
-            implements GroupRequest<GroupAnswer.Offsets> {
+            implements GroupRequest<GroupResponse.Offsets> {
         public FetchOffsets(
                 String group, Optional<String> member, int epoch, Optional<List<TopicPartition>> partitions) {
             this(group, member, epoch, partitions, WhilePending.IGNORE);
@@ -266,13 +266,13 @@ public sealed interface GroupRequest<A extends GroupAnswer> {
 
     /** Deletes offsets of partitions that no member subscribes to. */
     record DeleteOffsets(String group, List<TopicPartition> partitions)
-            implements GroupRequest<GroupAnswer.DeletedOffsets> {}
+            implements GroupRequest<GroupResponse.DeletedOffsets> {}
 
     /** Describes a group and its members. */
-    record DescribeGroup(String group) implements GroupRequest<GroupAnswer.Description> {}
+    record DescribeGroup(String group) implements GroupRequest<GroupResponse.Description> {}
 
     /** Lists the groups of one shard; an empty set matches any state or type. */
-    record ListGroups(Set<GroupState> states, Set<GroupType> types) implements GroupRequest<GroupAnswer.Listing> {
+    record ListGroups(Set<GroupState> states, Set<GroupType> types) implements GroupRequest<GroupResponse.Listing> {
         @Override
         public String group() {
             return "";
@@ -280,5 +280,5 @@ public sealed interface GroupRequest<A extends GroupAnswer> {
     }
 
     /** Deletes a group without members, and its offsets. */
-    record DeleteGroup(String group) implements GroupRequest<GroupAnswer.DeletedGroup> {}
+    record DeleteGroup(String group) implements GroupRequest<GroupResponse.DeletedGroup> {}
 }

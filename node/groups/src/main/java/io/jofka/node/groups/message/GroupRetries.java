@@ -29,9 +29,9 @@ public final class GroupRetries implements RetryRule<Outcome<?>> {
     public Optional<Outcome<?>> after(Outcome<?> outcome, boolean timeLeft) {
         if (retries.mayHaveExecuted()
                 && request instanceof DeleteGroup
-                && outcome instanceof Outcome.Refused<?> refused
-                && refused.fault() == Fault.GROUP_ID_NOT_FOUND) {
-            return Optional.of(new Outcome.Ok<>(new GroupAnswer.DeletedGroup()));
+                && outcome instanceof Outcome.Rejected<?> rejected
+                && rejected.fault() == Fault.GROUP_ID_NOT_FOUND) {
+            return Optional.of(new Outcome.Ok<>(new GroupResponse.DeletedGroup()));
         }
         return retries.after(outcome, timeLeft && !mayBeOvertaken());
     }

@@ -29,7 +29,7 @@ public interface GroupTopics extends Topics {
         return OptionalInt.empty();
     }
 
-    /** Above the epochs that coordinators have forgotten in a loss of records, so that no cursor from that time becomes valid again. */
+    /** A lower bound for new group epochs. It exceeds all epochs in lost records, so that old cursors stay invalid. */
     default int minEpoch() {
         return 0;
     }

@@ -25,8 +25,8 @@ public final class LastTopics {
     }
 
     /** The names in the answer to {@link #request}, sorted. */
-    public static List<String> of(GroupAnswer.Offsets answer) {
-        return answer.offsets().stream()
+    public static List<String> of(GroupResponse.Offsets response) {
+        return response.offsets().stream()
                 .flatMap(one -> SubscriptionStart.of(one.offset()).stream())
                 .flatMap(entry -> of(entry).stream())
                 .toList();

@@ -12,7 +12,7 @@ import io.jofka.node.groups.message.GroupRequest.EndTransaction;
 import io.jofka.node.groups.message.GroupRequest.FetchOffsets;
 import io.jofka.node.groups.message.GroupRequest.JoinGroup;
 import io.jofka.node.groups.message.GroupRequest.LeaveGroup;
-import io.jofka.node.groups.message.GroupRequest.Leaver;
+import io.jofka.node.groups.message.GroupRequest.LeavingMember;
 import io.jofka.node.groups.message.GroupRequest.ListGroups;
 import io.jofka.node.groups.message.GroupRequest.MemberAssignment;
 import io.jofka.node.groups.message.GroupRequest.StreamsHeartbeat;
@@ -115,7 +115,7 @@ public final class RequestCodec {
                         in.optionalText(),
                         in.list(from -> new MemberAssignment(from.text(), from.bytes())));
             case 4 -> new ClassicHeartbeat(in.text(), in.text(), in.integer(), in.optionalText());
-            case 5 -> new LeaveGroup(in.text(), in.list(from -> new Leaver(from.text(), from.optionalText())));
+            case 5 -> new LeaveGroup(in.text(), in.list(from -> new LeavingMember(from.text(), from.optionalText())));
             case 6 -> commit(in);
             case 7 ->
                 new FetchOffsets(

@@ -1,14 +1,14 @@
 package io.jofka.node.groups.message;
 
-import io.jofka.node.groups.message.GroupAnswer.EndpointTasks;
-import io.jofka.node.groups.message.GroupAnswer.Notice;
-import io.jofka.node.groups.message.GroupAnswer.StreamsBeat;
-import io.jofka.node.groups.message.GroupAnswer.StreamsDescription;
-import io.jofka.node.groups.message.GroupAnswer.StreamsMemberDescription;
 import io.jofka.node.groups.message.GroupRequest.StreamsHeartbeat;
 import io.jofka.node.groups.message.GroupRequest.TaskIds;
 import io.jofka.node.groups.message.GroupRequest.TaskLists;
 import io.jofka.node.groups.message.GroupRequest.TaskOffset;
+import io.jofka.node.groups.message.GroupResponse.EndpointTasks;
+import io.jofka.node.groups.message.GroupResponse.Notice;
+import io.jofka.node.groups.message.GroupResponse.StreamsDescription;
+import io.jofka.node.groups.message.GroupResponse.StreamsHeartbeatResult;
+import io.jofka.node.groups.message.GroupResponse.StreamsMemberDescription;
 import io.jofka.node.groups.streams.Topology;
 import io.jofka.node.groups.streams.Topology.InternalTopic;
 import io.jofka.node.shard.BytesIn;
@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 
-/** The parts of {@link RequestCodec} and {@link AnswerCodec} for streams groups. */
+/** The parts of {@link RequestCodec} and {@link ResponseCodec} for streams groups. */
 final class StreamsCodec {
     private StreamsCodec() {}
 
@@ -93,7 +93,7 @@ final class StreamsCodec {
                 SharedFields.client(in));
     }
 
-    static void write(BytesOut out, StreamsBeat a) {
+    static void write(BytesOut out, StreamsHeartbeatResult a) {
         out.text(a.member()).number(a.epoch()).number(a.heartbeatMs());
         optional(out, a.tasks(), StreamsCodec::tasks)
                 .list(a.notices(), (to, one) -> to.number(one.code()).text(one.detail()))
@@ -110,8 +110,8 @@ final class StreamsCodec {
                 (to, one) -> to.text(one.endpoint()).partitions(one.active()).partitions(one.standby()));
     }
 
-    static StreamsBeat beat(BytesIn in) {
-        return new StreamsBeat(
+    static StreamsHeartbeatResult beat(BytesIn in) {
+        return new StreamsHeartbeatResult(
                 in.text(),
                 in.integer(),
                 in.integer(),

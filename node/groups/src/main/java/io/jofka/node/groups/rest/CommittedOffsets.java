@@ -35,7 +35,7 @@ public final class CommittedOffsets {
                 .orElseThrow(() -> ProblemException.at(
                         Fault.UNKNOWN_TOPIC_OR_PARTITION,
                         POINTER + index,
-                        "Topic '" + Parameters.shown(topic) + "' has no partition " + partition + "."));
+                        "Topic '" + Parameters.abbreviate(topic) + "' has no partition " + partition + "."));
     }
 
     /** Whether the topic with this id is deleted, although another may have its name. Throws a problem if that cannot be told. May block. */
@@ -48,7 +48,7 @@ public final class CommittedOffsets {
         if (!exists(images, topic, id) && !catchUp(images)) {
             throw new ProblemException(
                     Fault.NOT_CONTROLLER,
-                    "No controller says whether topic '" + Parameters.shown(topic) + "' was deleted.");
+                    "No controller says whether topic '" + Parameters.abbreviate(topic) + "' was deleted.");
         }
         return !exists(images, topic, id);
     }

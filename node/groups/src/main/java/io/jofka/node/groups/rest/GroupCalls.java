@@ -7,10 +7,10 @@ import io.jofka.node.common.Outcome;
 import io.jofka.node.common.Timeouts;
 import io.jofka.node.coordinator.ShardLocation;
 import io.jofka.node.groups.coordinator.ConsumerGroups;
-import io.jofka.node.groups.message.GroupAnswer;
-import io.jofka.node.groups.message.GroupAnswer.Listed;
 import io.jofka.node.groups.message.GroupRequest;
 import io.jofka.node.groups.message.GroupRequest.ListGroups;
+import io.jofka.node.groups.message.GroupResponse;
+import io.jofka.node.groups.message.GroupResponse.Listed;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
@@ -24,19 +24,19 @@ public record GroupCalls(ConsumerGroups groups) {
     public static final int MAX_NAME = 249;
 
     /** Long enough for a coordinator to fail and its successor to start. */
-    public static final int PATIENCE_MS = 10_000;
+    public static final int RETRY_TIMEOUT_MS = 10_000;
 
     private static final int SLACK_MS = 5_000;
 
     /** The groups of all coordinators. */
     public List<Listed> list(ListGroups request) {
-        return valueOrThrow(await(groups.list(request, PATIENCE_MS), 0)).groups();
+        return valueOrThrow(await(groups.list(request, RETRY_TIMEOUT_MS), 0)).groups();
     }
 
     /** The node that currently coordinates the group, or empty if there is none. */
     public OptionalInt coordinator(String group) {
         try {
-            return groups.coordinator(group, PATIENCE_MS).get(PATIENCE_MS + SLACK_MS, TimeUnit.MILLISECONDS)
+            return groups.coordinator(group, RETRY_TIMEOUT_MS).get(RETRY_TIMEOUT_MS + SLACK_MS, TimeUnit.MILLISECONDS)
                             instanceof ShardLocation.At(int node)
                     ? OptionalInt.of(node)
                     : OptionalInt.empty();
@@ -56,36 +56,36 @@ public record GroupCalls(ConsumerGroups groups) {
     }
 
     /** Returns the answer, or throws a rejection as a problem. */
-    public <A extends GroupAnswer> A ask(GroupRequest<A> request) {
+    public <A extends GroupResponse> A ask(GroupRequest<A> request) {
         return valueOrThrow(outcome(request));
     }
 
-    public <A extends GroupAnswer> Outcome<A> outcome(GroupRequest<A> request) {
-        return await(begin(request, 0), 0);
+    public <A extends GroupResponse> Outcome<A> outcome(GroupRequest<A> request) {
+        return await(sendAsync(request, 0), 0);
     }
 
     /**
      * Sends the request without waiting for the answer. {@code waitMs} is how long the coordinator may hold the
      * request.
      */
-    public <A extends GroupAnswer> CompletableFuture<Outcome<A>> begin(GroupRequest<A> request, int waitMs) {
-        return groups.ask(request, waitMs + PATIENCE_MS);
+    public <A extends GroupResponse> CompletableFuture<Outcome<A>> sendAsync(GroupRequest<A> request, int waitMs) {
+        return groups.ask(request, waitMs + RETRY_TIMEOUT_MS);
     }
 
     /** Adds the full stop that details from the state machines lack. */
-    public static String sentence(String detail) {
+    public static String withFullStop(String detail) {
         return detail.isEmpty() || detail.endsWith(".") ? detail : detail + ".";
     }
 
-    /** Waits for the outcome of {@link #begin}; pass the same {@code waitMs}. */
-    public static <A> Outcome<A> await(CompletableFuture<Outcome<A>> answer, int waitMs) {
+    /** Waits for the outcome of {@link #sendAsync}; pass the same {@code waitMs}. */
+    public static <A> Outcome<A> await(CompletableFuture<Outcome<A>> response, int waitMs) {
         try {
-            return Timeouts.get(answer, (long) waitMs + PATIENCE_MS + SLACK_MS);
+            return Timeouts.get(response, (long) waitMs + RETRY_TIMEOUT_MS + SLACK_MS);
         } catch (TimeoutException late) {
-            return new Outcome.Refused<>(Fault.OUTCOME_UNKNOWN, "The coordinator did not respond in time.");
+            return new Outcome.Rejected<>(Fault.OUTCOME_UNKNOWN, "The coordinator did not respond in time.");
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
-            return new Outcome.Refused<>(Fault.SHUTTING_DOWN, "The node is shutting down.");
+            return new Outcome.Rejected<>(Fault.SHUTTING_DOWN, "The node is shutting down.");
         } catch (ExecutionException bug) {
             throw new IllegalStateException("a coordinator request must return an outcome", bug.getCause());
         }

@@ -2,11 +2,11 @@ package io.jofka.node.groups.rest;
 
 import io.jofka.api.model.GroupLag;
 import io.jofka.api.model.PartitionLag;
-import io.jofka.node.broker.ReplicaDescriptions.Led;
+import io.jofka.node.broker.ReplicaDescriptions.LeaderDescription;
 import io.jofka.node.common.TopicPartition;
-import io.jofka.node.groups.message.GroupAnswer.MemberDescription;
 import io.jofka.node.groups.message.GroupPartitions;
 import io.jofka.node.groups.message.GroupRequest.DescribeGroup;
+import io.jofka.node.groups.message.GroupResponse.MemberDescription;
 import io.jofka.node.groups.message.LastTopics;
 import io.jofka.node.metadata.OffsetGaps;
 import io.jofka.node.metadata.TopicImage;
@@ -76,7 +76,7 @@ record GroupLags(Platform platform, GroupCalls groups, GroupOffsets offsets) {
 
     private List<Row> rows(
             PartitionSet partitions, Map<TopicPartition, Long> committed, Map<TopicPartition, String> members) {
-        List<Optional<Led>> led = platform.partitions().replicas().led(partitions.toList());
+        List<Optional<LeaderDescription>> led = platform.partitions().replicas().describeLeaders(partitions.toList());
         List<Row> rows = new ArrayList<>();
         for (int i = 0; i < led.size(); i++) {
             TopicPartition partition = partitions.toList().get(i);
@@ -120,8 +120,8 @@ record GroupLags(Platform platform, GroupCalls groups, GroupOffsets offsets) {
         Map<TopicPartition, Long> ages = new HashMap<>();
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             List<CompletableFuture<OptionalLong>> pending = behind.stream()
-                    .map(row ->
-                            CompletableFuture.supplyAsync(() -> times.from(row.partition(), row.position()), threads))
+                    .map(row -> CompletableFuture.supplyAsync(
+                            () -> times.firstTimestampFrom(row.partition(), row.position()), threads))
                     .toList();
             for (int i = 0; i < pending.size(); i++) {
                 OptionalLong written = pending.get(i).join();

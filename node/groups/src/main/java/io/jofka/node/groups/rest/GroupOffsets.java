@@ -8,12 +8,12 @@ import io.jofka.node.access.AclOperation;
 import io.jofka.node.access.ResourceType;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.controller.MetadataImages;
-import io.jofka.node.groups.message.GroupAnswer;
-import io.jofka.node.groups.message.GroupAnswer.CommittedOffset;
 import io.jofka.node.groups.message.GroupRequest.DeleteOffsets;
 import io.jofka.node.groups.message.GroupRequest.DescribeGroup;
 import io.jofka.node.groups.message.GroupRequest.FetchOffsets;
 import io.jofka.node.groups.message.GroupRequest.WhilePending;
+import io.jofka.node.groups.message.GroupResponse;
+import io.jofka.node.groups.message.GroupResponse.CommittedOffset;
 import io.jofka.node.groups.message.LastTopics;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.rest.CallerAccess;
@@ -34,8 +34,8 @@ record GroupOffsets(GroupCalls groups, GroupViews views, MetadataImages images) 
         return fetch(group).offsets();
     }
 
-    private GroupAnswer.Offsets fetch(String group) {
-        GroupAnswer.Offsets found =
+    private GroupResponse.Offsets fetch(String group) {
+        GroupResponse.Offsets found =
                 groups.ask(new FetchOffsets(group, Optional.empty(), -1, Optional.empty(), WhilePending.REPORT));
         if (found.offsets().isEmpty() && found.unstable().isEmpty()) {
             var _ = groups.ask(new DescribeGroup(group));
@@ -44,11 +44,11 @@ record GroupOffsets(GroupCalls groups, GroupViews views, MetadataImages images) 
     }
 
     GroupOffsetPage page(String group, Paging paging) {
-        GroupAnswer.Offsets found = fetch(group);
+        GroupResponse.Offsets found = fetch(group);
         GroupOffsetPage page = GroupViews.page(paging, views.offsets(found.offsets()));
         List<TopicPartitions> pending = PartitionNames.of(images.current(), found.unstable()).entrySet().stream()
                 .map(one -> new TopicPartitions(one.getKey(), one.getValue()))
-                .filter(one -> CallerAccess.current().shows(AclOperation.DESCRIBE, ResourceType.TOPIC, one.topic()))
+                .filter(one -> CallerAccess.current().isVisible(AclOperation.DESCRIBE, ResourceType.TOPIC, one.topic()))
                 .toList();
         return new GroupOffsetPage(
                 page.items(), page.nextPageToken(), page.total(), pending.isEmpty() ? null : pending);
@@ -83,7 +83,7 @@ record GroupOffsets(GroupCalls groups, GroupViews views, MetadataImages images) 
                     deleted.stream().map(entry -> entry.offset().partition()).toList();
             List<Optional<Fault>> results =
                     groups.ask(new DeleteOffsets(group, partitions)).results();
-            refuse(partitions, results);
+            reject(partitions, results);
         }
         if (!dryRun) {
             forgetUncommitted(group, topics);
@@ -95,7 +95,7 @@ record GroupOffsets(GroupCalls groups, GroupViews views, MetadataImages images) 
     private void forgetUncommitted(String group, Set<String> topics) {
         List<TopicPartition> partitions = LastTopics.of(groups.ask(LastTopics.request(group))).stream()
                 .filter(name -> topics.isEmpty() || topics.contains(name))
-                .filter(name -> CallerAccess.current().shows(AclOperation.READ, ResourceType.TOPIC, name))
+                .filter(name -> CallerAccess.current().isVisible(AclOperation.READ, ResourceType.TOPIC, name))
                 .flatMap(name -> images.current().topic(name).stream())
                 .map(topic -> new TopicPartition(topic.id(), 0))
                 .toList();
@@ -109,7 +109,7 @@ record GroupOffsets(GroupCalls groups, GroupViews views, MetadataImages images) 
     }
 
     /** Throws a problem that lists the partitions whose offsets were not deleted. The other offsets stay deleted. */
-    private void refuse(List<TopicPartition> partitions, List<Optional<Fault>> results) {
+    private void reject(List<TopicPartition> partitions, List<Optional<Fault>> results) {
         List<String> failed = new ArrayList<>();
         Fault first = Fault.INTERNAL;
         for (int i = 0; i < results.size(); i++) {
@@ -121,7 +121,7 @@ record GroupOffsets(GroupCalls groups, GroupViews views, MetadataImages images) 
         }
         if (!failed.isEmpty()) {
             throw new ProblemException(
-                    first, "These offsets were not deleted: " + Parameters.shown(String.join(", ", failed)) + ".");
+                    first, "These offsets were not deleted: " + Parameters.abbreviate(String.join(", ", failed)) + ".");
         }
     }
 }

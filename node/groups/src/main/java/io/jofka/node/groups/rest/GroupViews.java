@@ -10,12 +10,12 @@ import io.jofka.node.access.AclOperation;
 import io.jofka.node.access.ResourceType;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.controller.MetadataImages;
-import io.jofka.node.groups.message.GroupAnswer.CommittedOffset;
-import io.jofka.node.groups.message.GroupAnswer.Description;
-import io.jofka.node.groups.message.GroupAnswer.Listed;
-import io.jofka.node.groups.message.GroupAnswer.MemberDescription;
-import io.jofka.node.groups.message.GroupAnswer.Offsets;
 import io.jofka.node.groups.message.GroupRequest.NewOffset;
+import io.jofka.node.groups.message.GroupResponse.CommittedOffset;
+import io.jofka.node.groups.message.GroupResponse.Description;
+import io.jofka.node.groups.message.GroupResponse.Listed;
+import io.jofka.node.groups.message.GroupResponse.MemberDescription;
+import io.jofka.node.groups.message.GroupResponse.Offsets;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.rest.ApiNames;
 import io.jofka.node.rest.CallerAccess;
@@ -38,9 +38,9 @@ public record GroupViews(MetadataImages images) {
 
     /** @param description empty if the group was deleted after it was listed */
     static Group group(
-            Listed listed, Optional<Description> description, OptionalInt coordinator, @Nullable GroupFigures figures) {
+            Listed listed, Optional<Description> description, OptionalInt coordinator, @Nullable GroupFigures stats) {
         return description
-                .map(found -> group(found, coordinator, figures))
+                .map(found -> group(found, coordinator, stats))
                 .orElseGet(() -> new Group(
                         listed.group(),
                         ApiNames.of(listed.type()),
@@ -50,10 +50,10 @@ public record GroupViews(MetadataImages images) {
                         null,
                         null,
                         null,
-                        figures));
+                        stats));
     }
 
-    static Group group(Description group, OptionalInt coordinator, @Nullable GroupFigures figures) {
+    static Group group(Description group, OptionalInt coordinator, @Nullable GroupFigures stats) {
         return new Group(
                 group.group(),
                 ApiNames.of(group.type()),
@@ -63,7 +63,7 @@ public record GroupViews(MetadataImages images) {
                 group.epoch(),
                 nullIfEmpty(group.protocol()),
                 group.members().size(),
-                figures);
+                stats);
     }
 
     Member member(MemberDescription member) {
@@ -94,7 +94,7 @@ public record GroupViews(MetadataImages images) {
 
     /** Whether the caller may know of a topic. */
     public static boolean isVisible(String topic) {
-        return CallerAccess.current().shows(AclOperation.DESCRIBE, ResourceType.TOPIC, topic);
+        return CallerAccess.current().isVisible(AclOperation.DESCRIBE, ResourceType.TOPIC, topic);
     }
 
     /** Sorted by topic and partition, without offsets of deleted topics. */

@@ -10,12 +10,12 @@ import io.jofka.api.model.MemberPage;
 import io.jofka.node.access.AclOperation;
 import io.jofka.node.access.ResourceType;
 import io.jofka.node.common.Outcome;
-import io.jofka.node.groups.message.GroupAnswer.Description;
-import io.jofka.node.groups.message.GroupAnswer.Listed;
-import io.jofka.node.groups.message.GroupAnswer.MemberDescription;
 import io.jofka.node.groups.message.GroupRequest.DeleteGroup;
 import io.jofka.node.groups.message.GroupRequest.DescribeGroup;
 import io.jofka.node.groups.message.GroupRequest.ListGroups;
+import io.jofka.node.groups.message.GroupResponse.Description;
+import io.jofka.node.groups.message.GroupResponse.Listed;
+import io.jofka.node.groups.message.GroupResponse.MemberDescription;
 import io.jofka.node.groups.message.GroupState;
 import io.jofka.node.rest.ApiNames;
 import io.jofka.node.rest.CallerAccess;
@@ -54,7 +54,7 @@ public final class GroupsResource {
     private final GroupViews views;
     private final GroupOffsets offsets;
     private final GroupLags lags;
-    private final ClusterMetrics figures;
+    private final ClusterMetrics metrics;
 
     @Inject
     GroupsResource(Platform platform, GroupCalls groups) {
@@ -62,7 +62,7 @@ public final class GroupsResource {
         this.views = new GroupViews(platform.images());
         this.offsets = new GroupOffsets(groups, views, platform.images());
         this.lags = new GroupLags(platform, groups, offsets);
-        this.figures = platform.stats();
+        this.metrics = platform.stats();
     }
 
     @GET
@@ -83,7 +83,7 @@ public final class GroupsResource {
                 .filter(group -> !group.group().isEmpty())
                 .filter(group ->
                         group.group().startsWith(prefix) && group.group().contains(part))
-                .filter(group -> access.lists(ResourceType.GROUP, group.group(), complete))
+                .filter(group -> access.includeInList(ResourceType.GROUP, group.group(), complete))
                 .sorted(Comparator.comparing(Listed::group))
                 .toList();
         Paging.Slice<Listed> slice = paging.byText(all, Listed::group);
@@ -108,7 +108,7 @@ public final class GroupsResource {
     /** Adds the member count to each group, requested from all coordinators in parallel. */
     private List<Group> described(List<Listed> listed, boolean withFigures) {
         List<CompletableFuture<Outcome<Description>>> pending = listed.stream()
-                .map(group -> groups.begin(new DescribeGroup(group.group()), 0))
+                .map(group -> groups.sendAsync(new DescribeGroup(group.group()), 0))
                 .toList();
         List<Group> described = new ArrayList<>();
         for (int i = 0; i < pending.size(); i++) {
@@ -121,7 +121,7 @@ public final class GroupsResource {
                     group,
                     description,
                     groups.coordinator(group.group()),
-                    withFigures ? figures.group(group.group()) : null));
+                    withFigures ? metrics.group(group.group()) : null));
         }
         return described;
     }
@@ -158,7 +158,7 @@ public final class GroupsResource {
     @Path("/{group}/lag/history")
     public LagHistory lagHistory(@PathParam("group") String name) {
         Description group = groups.ask(new DescribeGroup(name));
-        return new LagHistory(group.group(), figures.lags(name));
+        return new LagHistory(group.group(), metrics.lags(name));
     }
 
     @GET
@@ -184,6 +184,6 @@ public final class GroupsResource {
                 .map(views::member)
                 .orElseThrow(() -> new ProblemException(
                         Fault.UNKNOWN_MEMBER_ID,
-                        "Group '" + name + "' has no member '" + Parameters.shown(member) + "'."));
+                        "Group '" + name + "' has no member '" + Parameters.abbreviate(member) + "'."));
     }
 }

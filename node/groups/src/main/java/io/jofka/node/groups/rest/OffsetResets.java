@@ -15,12 +15,12 @@ import io.jofka.node.common.Clock;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.controller.MetadataImages;
-import io.jofka.node.groups.message.GroupAnswer.Description;
 import io.jofka.node.groups.message.GroupPartitions;
 import io.jofka.node.groups.message.GroupRequest.CommitOffsets;
 import io.jofka.node.groups.message.GroupRequest.DescribeGroup;
 import io.jofka.node.groups.message.GroupRequest.FetchOffsets;
 import io.jofka.node.groups.message.GroupRequest.NewOffset;
+import io.jofka.node.groups.message.GroupResponse.Description;
 import io.jofka.node.groups.message.LastTopics;
 import io.jofka.node.metadata.OffsetGaps;
 import io.jofka.node.metadata.TopicImage;
@@ -94,9 +94,9 @@ record OffsetResets(GroupCalls groups, MetadataImages images, OffsetService offs
                 }
                 yield true;
             }
-            case Outcome.Refused<Description>(Fault fault, String detail, String _) -> {
+            case Outcome.Rejected<Description>(Fault fault, String detail, String _) -> {
                 if (fault != Fault.GROUP_ID_NOT_FOUND) {
-                    throw new ProblemException(fault, GroupCalls.sentence(detail));
+                    throw new ProblemException(fault, GroupCalls.withFullStop(detail));
                 }
                 yield false;
             }
@@ -132,7 +132,7 @@ record OffsetResets(GroupCalls groups, MetadataImages images, OffsetService offs
                 only(wanted.partitions(), partitions(group, committed, wanted.topics()));
         OffsetSpec to = wanted.to() == null
                 ? new OffsetSpec.Earliest()
-                : parse(wanted.to()).among(offsets, partitions, Isolation.READ_UNCOMMITTED);
+                : parse(wanted.to()).disambiguate(offsets, partitions, Isolation.READ_UNCOMMITTED);
         Long shift = wanted.shiftBy();
         if (shift == null) {
             moves.addAll(ParallelLookups.map(
@@ -149,7 +149,9 @@ record OffsetResets(GroupCalls groups, MetadataImages images, OffsetService offs
     /** As for the lag, a partition without a commit counts from its start. */
     private long position(Map<TopicPartition, Long> committed, TopicPartition partition) {
         Long offset = committed.get(partition);
-        return offset == null ? new OffsetSpec.Earliest().within(offsets, partition, Isolation.READ_COMMITTED) : offset;
+        return offset == null
+                ? new OffsetSpec.Earliest().resolveClamped(offsets, partition, Isolation.READ_COMMITTED)
+                : offset;
     }
 
     private OffsetSpec parse(String to) {
@@ -168,7 +170,7 @@ record OffsetResets(GroupCalls groups, MetadataImages images, OffsetService offs
                 .orElseThrow(() -> ProblemException.at(
                         Fault.UNKNOWN_TOPIC_OR_PARTITION,
                         pointer,
-                        "Topic '" + Parameters.shown(at.topic()) + "' has no partition " + at.partition() + "."));
+                        "Topic '" + Parameters.abbreviate(at.topic()) + "' has no partition " + at.partition() + "."));
     }
 
     /** All partitions of the topics, by default of all that the group reads. */
@@ -189,7 +191,7 @@ record OffsetResets(GroupCalls groups, MetadataImages images, OffsetService offs
                     .orElseThrow(() -> ProblemException.at(
                             Fault.UNKNOWN_TOPIC_OR_PARTITION,
                             pointer,
-                            "Topic '" + Parameters.shown(name) + "' does not exist."));
+                            "Topic '" + Parameters.abbreviate(name) + "' does not exist."));
             topic.partitions().forEach(one -> partitions.add(new TopicPartition(topic.id(), one.partition())));
         }
         return partitions;
@@ -221,10 +223,10 @@ record OffsetResets(GroupCalls groups, MetadataImages images, OffsetService offs
                 .map(TopicImage::name)
                 .orElse("");
         long position = position(committed, partition);
-        long offset = to.within(offsets, partition, Isolation.READ_UNCOMMITTED);
+        long offset = to.resolveClamped(offsets, partition, Isolation.READ_UNCOMMITTED);
         if (!(to instanceof OffsetSpec.At) && offset > position) {
             // Only an offset may skip the records of an open transaction. A group that has read past them stays there.
-            offset = Math.max(position, to.within(offsets, partition, Isolation.READ_COMMITTED));
+            offset = Math.max(position, to.resolveClamped(offsets, partition, Isolation.READ_COMMITTED));
         }
         return new Move(topic, partition, committed.getOrDefault(partition, -1L), position, offset);
     }
@@ -233,11 +235,11 @@ record OffsetResets(GroupCalls groups, MetadataImages images, OffsetService offs
         List<NewOffset> wanted = moves.stream()
                 .map(move -> new NewOffset(move.partition(), move.to(), OptionalInt.empty(), ""))
                 .toList();
-        Outcome<io.jofka.node.groups.message.GroupAnswer.Committed> outcome =
+        Outcome<io.jofka.node.groups.message.GroupResponse.Committed> outcome =
                 groups.outcome(new CommitOffsets(group, "", -1, Optional.empty(), wanted, false));
-        if (outcome instanceof Outcome.Refused<?>(Fault fault, String detail, String _)
+        if (outcome instanceof Outcome.Rejected<?>(Fault fault, String detail, String _)
                 && fault == Fault.UNKNOWN_MEMBER_ID) {
-            throw new ProblemException(Fault.NON_EMPTY_GROUP, GroupCalls.sentence(detail));
+            throw new ProblemException(Fault.NON_EMPTY_GROUP, GroupCalls.withFullStop(detail));
         }
         valueOrThrow(outcome).results().stream()
                 .flatMap(Optional::stream)

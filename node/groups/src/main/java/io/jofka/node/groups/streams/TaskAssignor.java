@@ -1,8 +1,8 @@
 package io.jofka.node.groups.streams;
 
 import io.jofka.node.common.TopicPartition;
-import io.jofka.node.groups.streams.Shares.Owner;
 import io.jofka.node.groups.streams.Task.Role;
+import io.jofka.node.groups.streams.WeightedDistribution.Owner;
 import io.jofka.node.shard.PartitionSet;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -73,9 +73,9 @@ public final class TaskAssignor {
         Map<String, PartitionSet> assigned = new HashMap<>();
         assignor.processes.forEach((process, members) -> {
             List<Owner> active = members(members);
-            Shares.distribute(actives.getOrDefault(process, List.of()), active);
+            WeightedDistribution.distribute(actives.getOrDefault(process, List.of()), active);
             List<Owner> standby = members(members);
-            Shares.distribute(assignor.copies.getOrDefault(process, List.of()), standby);
+            WeightedDistribution.distribute(assignor.copies.getOrDefault(process, List.of()), standby);
             for (int i = 0; i < members.size(); i++) {
                 assigned.put(
                         members.get(i).member(),
@@ -100,7 +100,7 @@ public final class TaskAssignor {
                     .forEach(task -> (Task.role(task) == Role.ACTIVE ? active : copied).add(Task.active(task))));
             owners.add(new Owner(process, members.size(), active::contains, copied::contains));
         });
-        Shares.distribute(all, owners);
+        WeightedDistribution.distribute(all, owners);
         Map<String, List<TopicPartition>> byProcess = new HashMap<>();
         for (Owner owner : owners) {
             byProcess.put(owner.name, owner.tasks);

@@ -41,15 +41,15 @@ public record TopicPlan(Optional<Problem> problem, List<InternalTopic> missing, 
                                 !internal.contains(name) && topics.named(name).isEmpty())
                         .forEach(missing::add));
         if (!missing.isEmpty()) {
-            return refused(Reason.MISSING_SOURCE_TOPICS, "Missing source topics: " + String.join(", ", missing));
+            return rejected(Reason.MISSING_SOURCE_TOPICS, "Missing source topics: " + String.join(", ", missing));
         }
         PartitionCounts counts = new PartitionCounts(topology, topics);
         return counts.problem()
-                .map(detail -> refused(Reason.INCORRECTLY_PARTITIONED_TOPICS, detail))
+                .map(detail -> rejected(Reason.INCORRECTLY_PARTITIONED_TOPICS, detail))
                 .orElseGet(() -> checked(topology, topics, counts));
     }
 
-    private static TopicPlan refused(Reason reason, String detail) {
+    private static TopicPlan rejected(Reason reason, String detail) {
         return new TopicPlan(Optional.of(new Problem(reason, detail)), List.of(), List.of());
     }
 
@@ -70,7 +70,7 @@ public record TopicPlan(Optional<Problem> problem, List<InternalTopic> missing, 
             if (found.isEmpty()) {
                 missing.add(topic);
             } else if (found.getAsInt() != topic.partitions()) {
-                return refused(
+                return rejected(
                         Reason.INCORRECTLY_PARTITIONED_TOPICS,
                         "Topic " + topic.name() + " has " + found.getAsInt() + " partitions, but the topology needs "
                                 + topic.partitions());

@@ -60,7 +60,7 @@ final class AssignorTest {
     private static List<Candidate> again(List<Candidate> candidates, Map<String, PartitionSet> had) {
         return candidates.stream()
                 .map(one -> new Candidate(
-                        one.member(), one.place(), one.topics(), had.getOrDefault(one.member(), PartitionSet.NONE)))
+                        one.member(), one.sortKey(), one.topics(), had.getOrDefault(one.member(), PartitionSet.NONE)))
                 .toList();
     }
 
@@ -95,7 +95,7 @@ final class AssignorTest {
             for (Candidate rich : candidates) {
                 for (Candidate poor : candidates) {
                     PartitionSet gives = uniform.getOrDefault(rich.member(), PartitionSet.NONE)
-                            .where(partition -> poor.topics().containsKey(partition.topicId()));
+                            .filter(partition -> poor.topics().containsKey(partition.topicId()));
                     int difference = uniform.getOrDefault(rich.member(), PartitionSet.NONE)
                                     .size()
                             - uniform.getOrDefault(poor.member(), PartitionSet.NONE)
@@ -115,7 +115,7 @@ final class AssignorTest {
             subscribed.putAll(candidate.topics());
             PartitionSet part = assigned.getOrDefault(candidate.member(), PartitionSet.NONE);
             given.addAll(part.toList());
-            assertThat(part.where(p -> !candidate.topics().containsKey(p.topicId())), is(PartitionSet.NONE));
+            assertThat(part.filter(p -> !candidate.topics().containsKey(p.topicId())), is(PartitionSet.NONE));
         }
         subscribed.values().forEach(topic -> {
             for (int i = 0; i < topic.partitions(); i++) {

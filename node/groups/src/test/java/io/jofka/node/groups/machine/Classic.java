@@ -1,16 +1,16 @@
 package io.jofka.node.groups.machine;
 
 import io.jofka.api.fault.Fault;
-import io.jofka.node.groups.message.GroupAnswer.Joined;
-import io.jofka.node.groups.message.GroupAnswer.JoinedMember;
 import io.jofka.node.groups.message.GroupRequest.ClassicHeartbeat;
 import io.jofka.node.groups.message.GroupRequest.Client;
 import io.jofka.node.groups.message.GroupRequest.JoinGroup;
 import io.jofka.node.groups.message.GroupRequest.LeaveGroup;
-import io.jofka.node.groups.message.GroupRequest.Leaver;
+import io.jofka.node.groups.message.GroupRequest.LeavingMember;
 import io.jofka.node.groups.message.GroupRequest.MemberAssignment;
 import io.jofka.node.groups.message.GroupRequest.Protocol;
 import io.jofka.node.groups.message.GroupRequest.SyncGroup;
+import io.jofka.node.groups.message.GroupResponse.Joined;
+import io.jofka.node.groups.message.GroupResponse.JoinedMember;
 import io.jofka.node.shard.ImmutableBytes;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -57,7 +57,7 @@ final class Classic {
     int join() {
         int ticket = coordinator.send(joinRequest());
         if (id.isEmpty() && instance.isEmpty()) {
-            if (coordinator.refusal(ticket, joinRequest()) != Fault.MEMBER_ID_REQUIRED) {
+            if (coordinator.rejection(ticket, joinRequest()) != Fault.MEMBER_ID_REQUIRED) {
                 return ticket;
             }
             id = fresh;
@@ -67,7 +67,7 @@ final class Classic {
     }
 
     Joined joined(int ticket) {
-        Joined joined = coordinator.answer(ticket, joinRequest());
+        Joined joined = coordinator.response(ticket, joinRequest());
         id = joined.member();
         generation = joined.generation();
         return joined;
@@ -93,7 +93,7 @@ final class Classic {
     }
 
     String synced(int ticket) {
-        return text(coordinator.answer(ticket, syncRequest(List.of())).assignment());
+        return text(coordinator.response(ticket, syncRequest(List.of())).assignment());
     }
 
     ClassicHeartbeat beat() {
@@ -101,6 +101,6 @@ final class Classic {
     }
 
     LeaveGroup leave() {
-        return new LeaveGroup("g", List.of(new Leaver(id, instance)));
+        return new LeaveGroup("g", List.of(new LeavingMember(id, instance)));
     }
 }

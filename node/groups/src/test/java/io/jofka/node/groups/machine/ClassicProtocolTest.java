@@ -8,11 +8,11 @@ import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.lessThanOrEqualTo;
 
 import io.jofka.api.fault.Fault;
-import io.jofka.node.groups.message.GroupAnswer.Beat;
-import io.jofka.node.groups.message.GroupAnswer.Joined;
 import io.jofka.node.groups.message.GroupRequest.DescribeGroup;
 import io.jofka.node.groups.message.GroupRequest.LeaveGroup;
-import io.jofka.node.groups.message.GroupRequest.Leaver;
+import io.jofka.node.groups.message.GroupRequest.LeavingMember;
+import io.jofka.node.groups.message.GroupResponse.Acknowledged;
+import io.jofka.node.groups.message.GroupResponse.Joined;
 import io.jofka.node.groups.message.GroupState;
 import java.util.ArrayList;
 import java.util.List;
@@ -87,13 +87,13 @@ final class ClassicProtocolTest {
     void whoJoinsLaterCallsTheOthersTogetherByTheirHeartbeats() {
         together(a, b);
         int late = c.join();
-        assertThat(coordinator.refusal(a.beat()), is(Fault.REBALANCE_IN_PROGRESS));
+        assertThat(coordinator.rejection(a.beat()), is(Fault.REBALANCE_IN_PROGRESS));
         int again = a.join();
         assertThat(coordinator.isAnswered(again), is(false));
         int all = b.join();
         share(List.of(again, all, late), a, b, c);
         assertThat(a.generation, is(2));
-        assertThat(coordinator.ask(a.beat()), is(new Beat()));
+        assertThat(coordinator.ask(a.beat()), is(new Acknowledged()));
     }
 
     @Test
@@ -113,7 +113,7 @@ final class ClassicProtocolTest {
     void aJoinThatIsRepeatedWhileItWaitsTakesTheFirstOnesPlace() {
         int first = a.join();
         int again = a.join();
-        assertThat(coordinator.refusal(first, a.joinRequest()), is(Fault.REBALANCE_IN_PROGRESS));
+        assertThat(coordinator.rejection(first, a.joinRequest()), is(Fault.REBALANCE_IN_PROGRESS));
         coordinator.pass(200);
         share(List.of(again), a);
     }
@@ -155,9 +155,9 @@ final class ClassicProtocolTest {
         b.joined(second);
         int waits = b.sync(List.of());
         coordinator.pass(2_100);
-        assertThat(coordinator.refusal(waits, b.syncRequest(List.of())), is(Fault.REBALANCE_IN_PROGRESS));
+        assertThat(coordinator.rejection(waits, b.syncRequest(List.of())), is(Fault.REBALANCE_IN_PROGRESS));
         share(List.of(b.join()), b);
-        assertThat(coordinator.refusal(a.beat()), is(Fault.UNKNOWN_MEMBER_ID));
+        assertThat(coordinator.rejection(a.beat()), is(Fault.UNKNOWN_MEMBER_ID));
     }
 
     @Test
@@ -170,7 +170,7 @@ final class ClassicProtocolTest {
             coordinator.send(b.beat());
         }
         share(List.of(again, late), a, c);
-        assertThat(coordinator.refusal(b.beat()), is(Fault.UNKNOWN_MEMBER_ID));
+        assertThat(coordinator.rejection(b.beat()), is(Fault.UNKNOWN_MEMBER_ID));
     }
 
     @Test
@@ -187,7 +187,7 @@ final class ClassicProtocolTest {
         together(a);
         coordinator.ask(a.leave());
         assertThat(state(), is(GroupState.EMPTY));
-        assertThat(coordinator.refusal(a.beat()), is(Fault.UNKNOWN_MEMBER_ID));
+        assertThat(coordinator.rejection(a.beat()), is(Fault.UNKNOWN_MEMBER_ID));
         b.type = "other work";
         together(b);
         assertThat(b.generation, is(3));
@@ -195,19 +195,19 @@ final class ClassicProtocolTest {
 
     @Test
     void anExpectedMemberMayLeaveAndIsUnknownThenAsIsOneThatTookTooLong() {
-        assertThat(coordinator.refusal(a.joinRequest()), is(Fault.MEMBER_ID_REQUIRED));
+        assertThat(coordinator.rejection(a.joinRequest()), is(Fault.MEMBER_ID_REQUIRED));
         assertThat(
                 coordinator
-                        .ask(new LeaveGroup("g", List.of(new Leaver("a", Optional.empty()))))
+                        .ask(new LeaveGroup("g", List.of(new LeavingMember("a", Optional.empty()))))
                         .results(),
                 contains(Optional.empty()));
         a.id = "a";
-        assertThat(coordinator.refusal(a.joinRequest()), is(Fault.UNKNOWN_MEMBER_ID));
-        assertThat(coordinator.refusal(b.joinRequest()), is(Fault.MEMBER_ID_REQUIRED));
+        assertThat(coordinator.rejection(a.joinRequest()), is(Fault.UNKNOWN_MEMBER_ID));
+        assertThat(coordinator.rejection(b.joinRequest()), is(Fault.MEMBER_ID_REQUIRED));
         coordinator.pass(10_001);
         b.id = "b";
-        assertThat(coordinator.refusal(b.joinRequest()), is(Fault.UNKNOWN_MEMBER_ID));
-        assertThat(coordinator.refusal(new DescribeGroup("g")), is(Fault.GROUP_ID_NOT_FOUND));
+        assertThat(coordinator.rejection(b.joinRequest()), is(Fault.UNKNOWN_MEMBER_ID));
+        assertThat(coordinator.rejection(new DescribeGroup("g")), is(Fault.GROUP_ID_NOT_FOUND));
     }
 
     @Test
@@ -220,25 +220,26 @@ final class ClassicProtocolTest {
         assertThat(a.joined(first).protocol(), is("old"));
         b.joined(second);
         c.protocols = Classic.protocols("new");
-        assertThat("before it gets an id", coordinator.refusal(c.joinRequest()), is(Fault.INCONSISTENT_GROUP_PROTOCOL));
+        assertThat(
+                "before it gets an id", coordinator.rejection(c.joinRequest()), is(Fault.INCONSISTENT_GROUP_PROTOCOL));
         c.protocols = a.protocols;
         c.type = "other";
-        assertThat(coordinator.refusal(c.joinRequest()), is(Fault.INCONSISTENT_GROUP_PROTOCOL));
+        assertThat(coordinator.rejection(c.joinRequest()), is(Fault.INCONSISTENT_GROUP_PROTOCOL));
         c.type = a.type;
         c.protocols = List.of();
-        assertThat(coordinator.refusal(c.joinRequest()), is(Fault.INCONSISTENT_GROUP_PROTOCOL));
+        assertThat(coordinator.rejection(c.joinRequest()), is(Fault.INCONSISTENT_GROUP_PROTOCOL));
     }
 
     @Test
     void aSessionTimeoutOutOfBoundsAndOneMemberTooManyAreRefused() {
         a.sessionMs = 999;
-        assertThat(coordinator.refusal(a.joinRequest()), is(Fault.INVALID_SESSION_TIMEOUT));
+        assertThat(coordinator.rejection(a.joinRequest()), is(Fault.INVALID_SESSION_TIMEOUT));
         a.sessionMs = 60_001;
-        assertThat(coordinator.refusal(a.joinRequest()), is(Fault.INVALID_SESSION_TIMEOUT));
+        assertThat(coordinator.rejection(a.joinRequest()), is(Fault.INVALID_SESSION_TIMEOUT));
         for (int i = 0; i < 5; i++) {
             new Classic(coordinator, "m" + i, Optional.empty()).join();
         }
-        assertThat(coordinator.refusal(b.joinRequest()), is(Fault.GROUP_MAX_SIZE_REACHED));
+        assertThat(coordinator.rejection(b.joinRequest()), is(Fault.GROUP_MAX_SIZE_REACHED));
     }
 
     @Test
@@ -246,9 +247,9 @@ final class ClassicProtocolTest {
         together(a, b);
         assertThat(b.joined(b.join()).generation(), is(1));
         assertThat(b.synced(b.sync(List.of())), is("part of b in 1"));
-        assertThat(coordinator.ask(a.beat()), is(new Beat()));
+        assertThat(coordinator.ask(a.beat()), is(new Acknowledged()));
         int again = a.join();
-        assertThat(coordinator.refusal(b.beat()), is(Fault.REBALANCE_IN_PROGRESS));
+        assertThat(coordinator.rejection(b.beat()), is(Fault.REBALANCE_IN_PROGRESS));
         share(List.of(again, b.join()), a, b);
         assertThat(a.generation, is(2));
     }
@@ -257,24 +258,24 @@ final class ClassicProtocolTest {
     void whoAsksForAnAssignmentOfAnotherKindOrGenerationIsRefused() {
         together(a);
         a.type = "other";
-        assertThat(coordinator.refusal(a.syncRequest(List.of())), is(Fault.INCONSISTENT_GROUP_PROTOCOL));
+        assertThat(coordinator.rejection(a.syncRequest(List.of())), is(Fault.INCONSISTENT_GROUP_PROTOCOL));
         a.type = "work";
         a.generation = 2;
-        assertThat(coordinator.refusal(a.syncRequest(List.of())), is(Fault.ILLEGAL_GENERATION));
-        assertThat(coordinator.refusal(a.beat()), is(Fault.ILLEGAL_GENERATION));
+        assertThat(coordinator.rejection(a.syncRequest(List.of())), is(Fault.ILLEGAL_GENERATION));
+        assertThat(coordinator.rejection(a.beat()), is(Fault.ILLEGAL_GENERATION));
     }
 
     @Test
     void theGroupGoesOnWhereItWasWhenItsCoordinatorMoves() {
         together(a, b);
         coordinator.move();
-        assertThat(coordinator.ask(a.beat()), is(new Beat()));
+        assertThat(coordinator.ask(a.beat()), is(new Acknowledged()));
         assertThat(a.synced(a.sync(List.of())), is("part of a in 1"));
         int late = c.join();
         coordinator.move();
         assertThat(
                 "the call to come together is not forgotten",
-                coordinator.refusal(a.beat()),
+                coordinator.rejection(a.beat()),
                 is(Fault.REBALANCE_IN_PROGRESS));
         assertThat(coordinator.isAnswered(late), is(false));
         share(List.of(a.join(), b.join(), c.join()), a, b, c);

@@ -1,9 +1,9 @@
 package io.jofka.node.groups.machine;
 
 import io.jofka.api.fault.Fault;
-import io.jofka.node.groups.message.GroupAnswer.ConsumerBeat;
 import io.jofka.node.groups.message.GroupRequest.Client;
 import io.jofka.node.groups.message.GroupRequest.ConsumerHeartbeat;
+import io.jofka.node.groups.message.GroupResponse.ConsumerHeartbeatResult;
 import io.jofka.node.shard.PartitionSet;
 import java.util.List;
 import java.util.Optional;
@@ -74,9 +74,9 @@ final class Consumer {
         return this;
     }
 
-    void take(ConsumerBeat answer) {
-        epoch = answer.epoch();
-        answer.assignment().ifPresent(assignment -> owned = assignment);
+    void take(ConsumerHeartbeatResult response) {
+        epoch = response.epoch();
+        response.assignment().ifPresent(assignment -> owned = assignment);
     }
 
     void leave(int how) {
@@ -84,11 +84,11 @@ final class Consumer {
         owned = PartitionSet.NONE;
     }
 
-    Fault refused() {
-        return coordinator.refusal(request(epoch, 0));
+    Fault rejected() {
+        return coordinator.rejection(request(epoch, 0));
     }
 
-    Fault refusedToJoin() {
-        return coordinator.refusal(request(ConsumerHeartbeat.JOIN, 0));
+    Fault rejectedToJoin() {
+        return coordinator.rejection(request(ConsumerHeartbeat.JOIN, 0));
     }
 }

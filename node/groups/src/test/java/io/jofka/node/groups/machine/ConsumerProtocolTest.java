@@ -8,9 +8,9 @@ import static org.hamcrest.Matchers.hasSize;
 import static org.hamcrest.Matchers.is;
 
 import io.jofka.api.fault.Fault;
-import io.jofka.node.groups.message.GroupAnswer.ConsumerBeat;
 import io.jofka.node.groups.message.GroupRequest.ConsumerHeartbeat;
 import io.jofka.node.groups.message.GroupRequest.DescribeGroup;
+import io.jofka.node.groups.message.GroupResponse.ConsumerHeartbeatResult;
 import io.jofka.node.groups.message.GroupState;
 import io.jofka.node.shard.PartitionSet;
 import io.jofka.node.shard.Topics;
@@ -78,7 +78,7 @@ final class ConsumerProtocolTest {
         b.leave(ConsumerHeartbeat.LEAVE);
         a.beat();
         assertThat(a.owned.size(), is(12));
-        assertThat(b.refused(), is(Fault.UNKNOWN_MEMBER_ID));
+        assertThat(b.rejected(), is(Fault.UNKNOWN_MEMBER_ID));
     }
 
     /** Such as a REST client that waits for records and then handles them. */
@@ -109,7 +109,7 @@ final class ConsumerProtocolTest {
         coordinator.pass(6_000);
         a.beat();
         assertThat(a.owned.size(), is(12));
-        assertThat(b.refused(), is(Fault.UNKNOWN_MEMBER_ID));
+        assertThat(b.rejected(), is(Fault.UNKNOWN_MEMBER_ID));
     }
 
     @Test
@@ -123,7 +123,7 @@ final class ConsumerProtocolTest {
         }
         b.beat();
         assertThat(b.owned.size(), is(12));
-        assertThat(a.refused(), is(Fault.UNKNOWN_MEMBER_ID));
+        assertThat(a.rejected(), is(Fault.UNKNOWN_MEMBER_ID));
     }
 
     @Test
@@ -135,9 +135,9 @@ final class ConsumerProtocolTest {
         coordinator.ask(a.request(a.epoch, 0));
         a.beat();
         assertThat(a.epoch, greaterThan(before));
-        assertThat(coordinator.refusal(a.request(a.epoch + 1, 0)), is(Fault.FENCED_MEMBER_EPOCH));
+        assertThat(coordinator.rejection(a.request(a.epoch + 1, 0)), is(Fault.FENCED_MEMBER_EPOCH));
         a.owned = PartitionSet.of(partition("orders", 0), partition("orders", 11));
-        assertThat(coordinator.refusal(a.request(before, 0)), is(Fault.FENCED_MEMBER_EPOCH));
+        assertThat(coordinator.rejection(a.request(before, 0)), is(Fault.FENCED_MEMBER_EPOCH));
     }
 
     @Test
@@ -170,13 +170,13 @@ final class ConsumerProtocolTest {
         Consumer b = member("b").join();
         settle(a, b);
         PartitionSet had = a.owned;
-        assertThat(instance("a2", "one").refusedToJoin(), is(Fault.UNRELEASED_INSTANCE_ID));
-        a.leave(ConsumerHeartbeat.LEAVE_FOR_A_WHILE);
+        assertThat(instance("a2", "one").rejectedToJoin(), is(Fault.UNRELEASED_INSTANCE_ID));
+        a.leave(ConsumerHeartbeat.STATIC_LEAVE);
         int epoch = b.beat().epoch;
         Consumer again = instance("a2", "one").join();
         assertThat(again.owned, is(had));
         assertThat("nobody else was disturbed", b.beat().epoch, is(epoch));
-        assertThat(a.refused(), is(Fault.FENCED_INSTANCE_ID));
+        assertThat(a.rejected(), is(Fault.FENCED_INSTANCE_ID));
     }
 
     @Test
@@ -187,10 +187,10 @@ final class ConsumerProtocolTest {
         coordinator.pass(2_999);
         assertThat(coordinator.isAnswered(quiet), is(false));
         coordinator.pass(1);
-        assertThat(coordinator.answer(quiet, patient).assignment(), is(Optional.empty()));
+        assertThat(coordinator.response(quiet, patient).assignment(), is(Optional.empty()));
         int told = coordinator.send(patient);
         member("b").join();
-        ConsumerBeat news = coordinator.answer(told, patient);
+        ConsumerHeartbeatResult news = coordinator.response(told, patient);
         assertThat(news.assignment().map(PartitionSet::size), is(Optional.of(6)));
     }
 

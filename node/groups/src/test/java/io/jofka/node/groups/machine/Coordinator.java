@@ -6,13 +6,13 @@ import static org.hamcrest.Matchers.containsInAnyOrder;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
-import io.jofka.node.groups.message.AnswerCodec;
-import io.jofka.node.groups.message.GroupAnswer;
 import io.jofka.node.groups.message.GroupRecord;
 import io.jofka.node.groups.message.GroupRecordCodec;
 import io.jofka.node.groups.message.GroupRequest;
+import io.jofka.node.groups.message.GroupResponse;
 import io.jofka.node.groups.message.GroupSettings;
 import io.jofka.node.groups.message.RequestCodec;
+import io.jofka.node.groups.message.ResponseCodec;
 import io.jofka.node.shard.ClockReading;
 import io.jofka.node.shard.Effects;
 import io.jofka.node.shard.Effects.Reply;
@@ -85,30 +85,30 @@ public final class Coordinator {
     }
 
     /** What the request was answered, which it must have been by now. */
-    <A extends GroupAnswer> Outcome<A> outcome(int ticket, GroupRequest<A> request) {
+    <A extends GroupResponse> Outcome<A> outcome(int ticket, GroupRequest<A> request) {
         Outcome<?> outcome = Objects.requireNonNull(outcomes.get(ticket), "the request is not answered yet");
-        return AnswerCodec.outcome(request, AnswerCodec.bytes(outcome));
+        return ResponseCodec.outcome(request, ResponseCodec.bytes(outcome));
     }
 
-    public <A extends GroupAnswer> A ask(GroupRequest<A> request) {
-        return answer(send(request), request);
+    public <A extends GroupResponse> A ask(GroupRequest<A> request) {
+        return response(send(request), request);
     }
 
-    <A extends GroupAnswer> A answer(int ticket, GroupRequest<A> request) {
+    <A extends GroupResponse> A response(int ticket, GroupRequest<A> request) {
         return switch (outcome(ticket, request)) {
-            case Outcome.Ok<A>(A answer) -> answer;
-            case Outcome.Refused<A> refused -> throw new AssertionError(refused.toString());
+            case Outcome.Ok<A>(A response) -> response;
+            case Outcome.Rejected<A> rejected -> throw new AssertionError(rejected.toString());
         };
     }
 
-    public <A extends GroupAnswer> Fault refusal(GroupRequest<A> request) {
-        return refusal(send(request), request);
+    public <A extends GroupResponse> Fault rejection(GroupRequest<A> request) {
+        return rejection(send(request), request);
     }
 
-    <A extends GroupAnswer> Fault refusal(int ticket, GroupRequest<A> request) {
+    <A extends GroupResponse> Fault rejection(int ticket, GroupRequest<A> request) {
         return switch (outcome(ticket, request)) {
-            case Outcome.Ok<A>(A answer) -> throw new AssertionError("was served: " + answer);
-            case Outcome.Refused<A> refused -> refused.fault();
+            case Outcome.Ok<A>(A response) -> throw new AssertionError("was served: " + response);
+            case Outcome.Rejected<A> rejected -> rejected.fault();
         };
     }
 

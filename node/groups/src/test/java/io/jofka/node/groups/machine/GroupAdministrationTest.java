@@ -8,9 +8,6 @@ import static org.hamcrest.Matchers.containsInAnyOrder;
 import static org.hamcrest.Matchers.is;
 
 import io.jofka.api.fault.Fault;
-import io.jofka.node.groups.message.GroupAnswer.Description;
-import io.jofka.node.groups.message.GroupAnswer.Listed;
-import io.jofka.node.groups.message.GroupAnswer.MemberDescription;
 import io.jofka.node.groups.message.GroupRequest;
 import io.jofka.node.groups.message.GroupRequest.CommitOffsets;
 import io.jofka.node.groups.message.GroupRequest.ConsumerHeartbeat;
@@ -18,6 +15,9 @@ import io.jofka.node.groups.message.GroupRequest.DeleteGroup;
 import io.jofka.node.groups.message.GroupRequest.DeleteOffsets;
 import io.jofka.node.groups.message.GroupRequest.DescribeGroup;
 import io.jofka.node.groups.message.GroupRequest.ListGroups;
+import io.jofka.node.groups.message.GroupResponse.Description;
+import io.jofka.node.groups.message.GroupResponse.Listed;
+import io.jofka.node.groups.message.GroupResponse.MemberDescription;
 import io.jofka.node.groups.message.GroupState;
 import io.jofka.node.groups.message.GroupType;
 import io.jofka.node.shard.PartitionSet;
@@ -81,7 +81,7 @@ final class GroupAdministrationTest {
     void onlyWhatNobodyReadsCanBeDeleted() {
         member.join();
         commit("g", "m", member.epoch);
-        assertThat(coordinator.refusal(new DeleteGroup("g")), is(Fault.NON_EMPTY_GROUP));
+        assertThat(coordinator.rejection(new DeleteGroup("g")), is(Fault.NON_EMPTY_GROUP));
         assertThat(
                 coordinator
                         .ask(new DeleteOffsets("g", List.of(partition("orders", 0), partition("other", 0))))
@@ -91,9 +91,9 @@ final class GroupAdministrationTest {
         coordinator.ask(member.request(ConsumerHeartbeat.LEAVE, 0));
         worker.join();
         assertThat(
-                coordinator.refusal(new DeleteOffsets("g", List.of(partition("orders", 0)))),
+                coordinator.rejection(new DeleteOffsets("g", List.of(partition("orders", 0)))),
                 is(Fault.NON_EMPTY_GROUP));
-        assertThat(coordinator.refusal(new DeleteOffsets("no", List.of())), is(Fault.GROUP_ID_NOT_FOUND));
+        assertThat(coordinator.rejection(new DeleteOffsets("no", List.of())), is(Fault.GROUP_ID_NOT_FOUND));
     }
 
     private static ConsumerHeartbeat join(String group, String id, int sessionMs, int rebalanceMs) {
@@ -115,14 +115,14 @@ final class GroupAdministrationTest {
 
     @Test
     void limitsHoldForMembersOfTheConsumerProtocol() {
-        assertThat(coordinator.refusal(join("", "x", 10_000, 1_000)), is(Fault.INVALID_GROUP_ID));
-        assertThat(coordinator.refusal(join("g", "x", 999, 1_000)), is(Fault.INVALID_SESSION_TIMEOUT));
-        assertThat(coordinator.refusal(join("g", "x", 60_001, 1_000)), is(Fault.INVALID_SESSION_TIMEOUT));
+        assertThat(coordinator.rejection(join("", "x", 10_000, 1_000)), is(Fault.INVALID_GROUP_ID));
+        assertThat(coordinator.rejection(join("g", "x", 999, 1_000)), is(Fault.INVALID_SESSION_TIMEOUT));
+        assertThat(coordinator.rejection(join("g", "x", 60_001, 1_000)), is(Fault.INVALID_SESSION_TIMEOUT));
 
         for (int i = 0; i < 5; i++) {
             coordinator.ask(join("g", "m" + i, 10_000, 1_000));
         }
-        assertThat(coordinator.refusal(join("g", "x", 10_000, 1_000)), is(Fault.GROUP_MAX_SIZE_REACHED));
+        assertThat(coordinator.rejection(join("g", "x", 10_000, 1_000)), is(Fault.GROUP_MAX_SIZE_REACHED));
         coordinator.ask(join("g", "m0", 10_000, 1_000));
     }
 }

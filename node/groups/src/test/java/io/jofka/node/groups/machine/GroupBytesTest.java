@@ -11,28 +11,28 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
-import io.jofka.node.groups.message.AnswerCodec;
-import io.jofka.node.groups.message.GroupAnswer;
 import io.jofka.node.groups.message.GroupRecord;
 import io.jofka.node.groups.message.GroupRecord.ClassicGroup;
 import io.jofka.node.groups.message.GroupRecord.ConsumerGroup;
-import io.jofka.node.groups.message.GroupRecord.Current;
-import io.jofka.node.groups.message.GroupRecord.Gone;
+import io.jofka.node.groups.message.GroupRecord.CurrentAssignment;
 import io.jofka.node.groups.message.GroupRecord.Member;
 import io.jofka.node.groups.message.GroupRecord.Offset;
 import io.jofka.node.groups.message.GroupRecord.Pending;
 import io.jofka.node.groups.message.GroupRecord.StreamsClient;
 import io.jofka.node.groups.message.GroupRecord.StreamsGroup;
 import io.jofka.node.groups.message.GroupRecord.Target;
+import io.jofka.node.groups.message.GroupRecord.Tombstone;
 import io.jofka.node.groups.message.GroupRecord.TopologyOf;
 import io.jofka.node.groups.message.GroupRecordCodec;
 import io.jofka.node.groups.message.GroupRequest;
 import io.jofka.node.groups.message.GroupRequest.Client;
 import io.jofka.node.groups.message.GroupRequest.NewOffset;
 import io.jofka.node.groups.message.GroupRequest.Protocol;
+import io.jofka.node.groups.message.GroupResponse;
 import io.jofka.node.groups.message.GroupState;
 import io.jofka.node.groups.message.GroupType;
 import io.jofka.node.groups.message.RequestCodec;
+import io.jofka.node.groups.message.ResponseCodec;
 import io.jofka.node.groups.streams.Topology;
 import io.jofka.node.groups.streams.Topology.InternalTopic;
 import io.jofka.node.groups.streams.Topology.Subtopology;
@@ -95,7 +95,7 @@ final class GroupBytesTest {
                         Optional.empty()),
                 "01020267026d:010102690002630268142800020274000202700209");
         stored.put(
-                new Current("g", "m", 7, 6, SOME, PartitionSet.NONE, ImmutableBytes.EMPTY),
+                new CurrentAssignment("g", "m", 7, 6, SOME, PartitionSet.NONE, ImmutableBytes.EMPTY),
                 "01030267026d:010e0c02000000000000000100000000000000020406d8040000");
         stored.put(new Target("g", "m", SOME), "01040267026d:0102000000000000000100000000000000020406d804");
         stored.put(
@@ -118,7 +118,7 @@ final class GroupBytesTest {
             byte[] value = Objects.requireNonNull(GroupRecordCodec.value(record));
             assertThat(hex(key) + ":" + hex(value), is(bytes));
             assertThat(GroupRecordCodec.record(key, value), is(record));
-            Gone gone = new Gone(record.key());
+            Tombstone gone = new Tombstone(record.key());
             assertThat(GroupRecordCodec.value(gone), is(nullValue()));
             assertThat(GroupRecordCodec.record(GroupRecordCodec.key(gone), null), is(gone));
         });
@@ -162,7 +162,7 @@ final class GroupBytesTest {
     @Test
     void damagedRecordsAreRefusedAndNothingElse() {
         Random random = new Random(3);
-        int refused = 0;
+        int rejected = 0;
         for (GroupRecord record : stored().keySet()) {
             byte[] key = GroupRecordCodec.key(record);
             byte[] value = Objects.requireNonNull(GroupRecordCodec.value(record));
@@ -177,11 +177,11 @@ final class GroupBytesTest {
                 try {
                     GroupRecordCodec.record(key, damaged);
                 } catch (UnreadableData expected) {
-                    refused++;
+                    rejected++;
                 }
             }
         }
-        assertThat(refused, is(greaterThan(1_000)));
+        assertThat(rejected, is(greaterThan(1_000)));
         assertThrows(UnreadableData.class, () -> GroupRecordCodec.record(new byte[] {2, 1, 0}, null));
         assertThrows(UnreadableData.class, () -> GroupRecordCodec.record(new byte[] {1, 99, 0}, null));
     }
@@ -191,27 +191,27 @@ final class GroupBytesTest {
         check(new GroupRequest.DescribeGroup("g"), description());
         check(
                 new GroupRequest.ListGroups(Set.of(GroupState.EMPTY), Set.of(GroupType.CLASSIC)),
-                new GroupAnswer.Listing(
-                        List.of(new GroupAnswer.Listed("g", GroupType.CONSUMER, GroupState.RECONCILING, "consumer"))));
+                new GroupResponse.Listing(List.of(
+                        new GroupResponse.Listed("g", GroupType.CONSUMER, GroupState.RECONCILING, "consumer"))));
         check(
                 new GroupRequest.CommitOffsets("g", "m", 3, Optional.of("i"), List.of(offset("t", 1, 2)), true),
-                new GroupAnswer.Committed(List.of(Optional.empty(), Optional.of(Fault.STALE_MEMBER_EPOCH))));
+                new GroupResponse.Committed(List.of(Optional.empty(), Optional.of(Fault.STALE_MEMBER_EPOCH))));
         GroupRequest.CommitOffsets commit =
                 new GroupRequest.CommitOffsets("g", "", -1, Optional.empty(), List.of(), false);
-        check(new GroupRequest.CommitInTransaction(commit, 7, 2), new GroupAnswer.Committed(List.of()));
+        check(new GroupRequest.CommitInTransaction(commit, 7, 2), new GroupResponse.Committed(List.of()));
         GroupRequest<?> checked = new GroupRequest.CommitInTransaction(commit, 7, 2, OptionalInt.of(5));
         assertThat(RequestCodec.request(RequestCodec.bytes(checked)), is(checked));
         check(
                 new GroupRequest.FetchOffsets("g", Optional.of("m"), 3, Optional.of(List.of(partition("t", 1)))),
-                new GroupAnswer.Offsets(List.of(new GroupAnswer.CommittedOffset(offset("t", 1, 2), 77))));
-        check(new GroupRequest.DeleteGroup("g"), new GroupAnswer.DeletedGroup());
+                new GroupResponse.Offsets(List.of(new GroupResponse.CommittedOffset(offset("t", 1, 2), 77))));
+        check(new GroupRequest.DeleteGroup("g"), new GroupResponse.DeletedGroup());
         check(
                 new GroupRequest.DeleteOffsets("g", List.of(partition("t", 1))),
-                new GroupAnswer.DeletedOffsets(List.of(Optional.empty())));
+                new GroupResponse.DeletedOffsets(List.of(Optional.empty())));
     }
 
-    private static GroupAnswer.Description description() {
-        return new GroupAnswer.Description(
+    private static GroupResponse.Description description() {
+        return new GroupResponse.Description(
                 "g",
                 GroupType.CONSUMER,
                 GroupState.STABLE,
@@ -219,7 +219,7 @@ final class GroupBytesTest {
                 4,
                 "consumer",
                 "uniform",
-                List.of(new GroupAnswer.MemberDescription(
+                List.of(new GroupResponse.MemberDescription(
                         "m",
                         Optional.empty(),
                         Optional.of("rack"),
@@ -234,12 +234,12 @@ final class GroupBytesTest {
                         ImmutableBytes.copyOf(new byte[] {1}))));
     }
 
-    private static <A extends GroupAnswer> void check(GroupRequest<A> request, A answer) {
+    private static <A extends GroupResponse> void check(GroupRequest<A> request, A response) {
         assertThat(RequestCodec.request(RequestCodec.bytes(request)).equals(request), is(true));
-        Outcome<A> done = new Outcome.Ok<>(answer);
-        assertThat(AnswerCodec.outcome(request, AnswerCodec.bytes(done)), is(done));
-        Outcome<A> refused = new Outcome.Refused<>(Fault.REBALANCE_IN_PROGRESS, "why");
-        assertThat(AnswerCodec.outcome(request, AnswerCodec.bytes(refused)), is(refused));
+        Outcome<A> done = new Outcome.Ok<>(response);
+        assertThat(ResponseCodec.outcome(request, ResponseCodec.bytes(done)), is(done));
+        Outcome<A> rejected = new Outcome.Rejected<>(Fault.REBALANCE_IN_PROGRESS, "why");
+        assertThat(ResponseCodec.outcome(request, ResponseCodec.bytes(rejected)), is(rejected));
         byte[] bytes = RequestCodec.bytes(request);
         for (int length = 0; length < bytes.length; length++) {
             byte[] cut = Arrays.copyOf(bytes, length);

@@ -2,16 +2,16 @@ package io.jofka.node.groups.machine;
 
 import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
-import io.jofka.node.groups.message.GroupAnswer.CommittedOffset;
 import io.jofka.node.groups.message.GroupRecord;
 import io.jofka.node.groups.message.GroupRecord.ConsumerGroup;
-import io.jofka.node.groups.message.GroupRecord.Current;
+import io.jofka.node.groups.message.GroupRecord.CurrentAssignment;
 import io.jofka.node.groups.message.GroupRecord.Member;
 import io.jofka.node.groups.message.GroupRecord.Offset;
 import io.jofka.node.groups.message.GroupRecord.StreamsClient;
 import io.jofka.node.groups.message.GroupRecord.StreamsGroup;
 import io.jofka.node.groups.message.GroupRecord.Target;
 import io.jofka.node.groups.message.GroupRequest.NewOffset;
+import io.jofka.node.groups.message.GroupResponse.CommittedOffset;
 import io.jofka.node.groups.message.GroupTopics;
 import io.jofka.node.groups.streams.Task;
 import io.jofka.node.shard.PartitionSet;
@@ -36,8 +36,8 @@ final class GroupChecks {
     boolean faultless;
 
     /** A member that behaves correctly is not removed from the group. */
-    void refused(SimMember member, Outcome.Refused<?> refused) {
-        check(!faultless, member.name + " behaved correctly and was rejected: " + refused);
+    void rejected(SimMember member, Outcome.Rejected<?> rejected) {
+        check(!faultless, member.name + " behaved correctly and was rejected: " + rejected);
     }
 
     static void check(boolean holds, String what) {
@@ -78,7 +78,7 @@ final class GroupChecks {
         Set<TopicPartition> subscribed = new HashSet<>();
         for (GroupRecord one : records) {
             switch (one) {
-                case Current current -> {
+                case CurrentAssignment current -> {
                     current.assigned().forEach(p -> check(owned.add(p), () -> p + " is assigned twice"));
                     current.revoking()
                             .forEach(p -> check(owned.add(p), () -> p + " is assigned before it was revoked"));
@@ -112,7 +112,7 @@ final class GroupChecks {
         Set<TopicPartition> owned = new HashSet<>();
         Set<String> places = new HashSet<>();
         for (GroupRecord one : records) {
-            if (one instanceof Current current) {
+            if (one instanceof CurrentAssignment current) {
                 for (TopicPartition task : current.assigned().plus(current.revoking())) {
                     check(owned.add(task), () -> task + " is assigned twice");
                     check(

@@ -140,8 +140,8 @@ final class GroupRun {
                 GroupWorld.ANY_TIME,
                 SimMember.TIMEOUT_MS,
                 outcome -> GroupChecks.check(
-                        !(outcome instanceof Outcome.Refused<?> refused)
-                                || refused.fault() == Fault.INVALID_REGULAR_EXPRESSION,
+                        !(outcome instanceof Outcome.Rejected<?> rejected)
+                                || rejected.fault() == Fault.INVALID_REGULAR_EXPRESSION,
                         "unexpected " + outcome));
     }
 
@@ -278,13 +278,13 @@ final class GroupRun {
     /** Why the group is not in this state, or empty if it is. A group that does not exist counts as empty. */
     private String stateProblem(GroupState state) {
         DescribeGroup request = new DescribeGroup(SimMember.GROUP);
-        List<String> answers = new ArrayList<>();
-        world.send(request, 0, 1_000, outcome -> answers.add(String.valueOf(outcome)));
+        List<String> responses = new ArrayList<>();
+        world.send(request, 0, 1_000, outcome -> responses.add(String.valueOf(outcome)));
         world.run(20);
-        String answer = answers.toString();
-        boolean expected = answer.contains("state=" + state)
-                || (state == GroupState.EMPTY && answer.contains("GROUP_ID_NOT_FOUND"));
-        return expected ? "" : "the group is not " + state + ": " + answer;
+        String response = responses.toString();
+        boolean expected = response.contains("state=" + state)
+                || (state == GroupState.EMPTY && response.contains("GROUP_ID_NOT_FOUND"));
+        return expected ? "" : "the group is not " + state + ": " + response;
     }
 
     /** After all members have ended, the group must be empty, with no request waiting. */

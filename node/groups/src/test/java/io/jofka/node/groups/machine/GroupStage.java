@@ -55,7 +55,7 @@ final class GroupStage implements Scenarios.Stage {
             case "sync" -> ask(member, sync(member, command), trace);
             case "heartbeat" -> ask(member, heartbeat(member, command), trace);
             case "leave" -> {
-                GroupRequest.Leaver leaver = new GroupRequest.Leaver(member, Optional.empty());
+                GroupRequest.LeavingMember leaver = new GroupRequest.LeavingMember(member, Optional.empty());
                 ask(member, new GroupRequest.LeaveGroup(GROUP, List.of(leaver)), trace);
             }
             case "commit" -> ask(member, commit(member, command), trace);
@@ -182,7 +182,7 @@ final class GroupStage implements Scenarios.Stage {
         GroupTexts texts = new GroupTexts(topics);
         for (GroupRecord stored : log.values()) {
             machine.replay(GroupRecordCodec.record(GroupRecordCodec.key(stored), GroupRecordCodec.value(stored)));
-            if (!(stored instanceof GroupRecord.Gone)) {
+            if (!(stored instanceof GroupRecord.Tombstone)) {
                 trace.add("replay " + texts.text(stored));
             }
         }

@@ -3,9 +3,9 @@ package io.jofka.node.groups.machine;
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.is;
 
-import io.jofka.node.groups.message.GroupAnswer.Description;
 import io.jofka.node.groups.message.GroupRequest.ConsumerHeartbeat;
 import io.jofka.node.groups.message.GroupRequest.DescribeGroup;
+import io.jofka.node.groups.message.GroupResponse.Description;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

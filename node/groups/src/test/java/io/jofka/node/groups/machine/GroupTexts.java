@@ -3,10 +3,10 @@ package io.jofka.node.groups.machine;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
-import io.jofka.node.groups.message.GroupAnswer;
 import io.jofka.node.groups.message.GroupKey;
 import io.jofka.node.groups.message.GroupRecord;
 import io.jofka.node.groups.message.GroupRequest;
+import io.jofka.node.groups.message.GroupResponse;
 import io.jofka.node.groups.message.GroupTopics;
 import io.jofka.node.shard.ImmutableBytes;
 import io.jofka.node.shard.PartitionSet;
@@ -33,7 +33,7 @@ record GroupTexts(GroupTopics topics) {
             case GroupRecord.Member member ->
                 "member " + member.member() + ": " + member.type().name().toLowerCase(Locale.ROOT) + " protocol"
                         + instance(member.instance());
-            case GroupRecord.Current current ->
+            case GroupRecord.CurrentAssignment current ->
                 "state of " + current.member() + ": epoch " + current.epoch()
                         + (current.assignment().size() == 0 ? "" : ", given " + assignment(current.assignment()))
                         + (current.assigned().isEmpty() ? "" : ", owns " + text(current.assigned()))
@@ -42,7 +42,7 @@ record GroupTexts(GroupTopics topics) {
             case GroupRecord.Offset offset -> "offset " + text(offset.offset());
             case GroupRecord.Pending pending ->
                 "pending offset " + text(pending.offset()) + " in transaction " + pending.transaction();
-            case GroupRecord.Gone gone -> "deletion of " + text(gone.key());
+            case GroupRecord.Tombstone gone -> "deletion of " + text(gone.key());
         };
     }
 
@@ -60,39 +60,39 @@ record GroupTexts(GroupTopics topics) {
 
     String text(Outcome<?> outcome) {
         return switch (outcome) {
-            case Outcome.Refused<?> refused -> refused.fault().toString();
-            case Outcome.Ok<?> done -> text((GroupAnswer) done.value());
+            case Outcome.Rejected<?> rejected -> rejected.fault().toString();
+            case Outcome.Ok<?> done -> text((GroupResponse) done.value());
         };
     }
 
-    private String text(GroupAnswer answer) {
-        return switch (answer) {
-            case GroupAnswer.ConsumerBeat beat ->
+    private String text(GroupResponse response) {
+        return switch (response) {
+            case GroupResponse.ConsumerHeartbeatResult beat ->
                 "epoch " + beat.epoch()
                         + beat.assignment().map(may -> ", may own " + text(may)).orElse("");
-            case GroupAnswer.Joined joined ->
+            case GroupResponse.Joined joined ->
                 "generation " + joined.generation()
                         + (joined.leader().isEmpty() ? ", no leader" : ", leader " + joined.leader())
                         + (joined.members().isEmpty()
                                 ? ""
                                 : joined.members().stream()
-                                        .map(GroupAnswer.JoinedMember::member)
+                                        .map(GroupResponse.JoinedMember::member)
                                         .collect(Collectors.joining(", ", ", members ", "")))
                         + (joined.skipAssignment() ? ", nothing to assign" : "");
-            case GroupAnswer.Synced synced -> "given " + assignment(synced.assignment());
-            case GroupAnswer.Beat _ -> "ok";
-            case GroupAnswer.Left left -> results(left.results());
-            case GroupAnswer.Committed committed -> results(committed.results());
-            case GroupAnswer.Offsets offsets ->
+            case GroupResponse.Synced synced -> "given " + assignment(synced.assignment());
+            case GroupResponse.Acknowledged _ -> "ok";
+            case GroupResponse.Left left -> results(left.results());
+            case GroupResponse.Committed committed -> results(committed.results());
+            case GroupResponse.Offsets offsets ->
                 offsets.offsets().isEmpty()
                         ? "no offsets"
                         : offsets.offsets().stream()
                                 .map(committed -> text(committed.offset()))
                                 .sorted()
                                 .collect(Collectors.joining(", "));
-            case GroupAnswer.Description group ->
+            case GroupResponse.Description group ->
                 "%s group, %s, epoch %s".formatted(group.type(), group.state(), group.epoch());
-            default -> answer.toString();
+            default -> response.toString();
         };
     }
 

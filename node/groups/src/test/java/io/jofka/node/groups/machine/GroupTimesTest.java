@@ -5,9 +5,9 @@ import static org.hamcrest.Matchers.is;
 
 import io.jofka.api.fault.Fault;
 import io.jofka.node.common.Outcome;
-import io.jofka.node.groups.message.GroupAnswer;
 import io.jofka.node.groups.message.GroupRequest;
 import io.jofka.node.groups.message.GroupRequest.ConsumerHeartbeat;
+import io.jofka.node.groups.message.GroupResponse;
 import io.jofka.node.groups.message.GroupSettings;
 import io.jofka.node.groups.message.GroupTopics;
 import io.jofka.node.shard.ClockReading;
@@ -66,7 +66,9 @@ final class GroupTimesTest {
 
     private int toldMs(Times times) {
         machine.elapsed(new ClockReading(nowMs, nowMs), times);
-        return beat(1, times) instanceof Outcome.Ok<?>(GroupAnswer.ConsumerBeat beat) ? beat.heartbeatMs() : -1;
+        return beat(1, times) instanceof Outcome.Ok<?>(GroupResponse.ConsumerHeartbeatResult beat)
+                ? beat.heartbeatMs()
+                : -1;
     }
 
     @Test
@@ -116,7 +118,7 @@ final class GroupTimesTest {
         nowMs += SETTINGS.consumerSessionTimeoutMs();
         machine.elapsed(new ClockReading(nowMs, nowMs), longer);
         assertThat(
-                beat(1, longer) instanceof Outcome.Refused<?>(Fault fault, String _, String _)
+                beat(1, longer) instanceof Outcome.Rejected<?>(Fault fault, String _, String _)
                         && fault == Fault.UNKNOWN_MEMBER_ID,
                 is(true));
     }

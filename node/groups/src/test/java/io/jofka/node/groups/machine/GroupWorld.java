@@ -65,19 +65,19 @@ final class GroupWorld {
     private static final class Call {
         final GroupRequest<?> request;
         final GroupRetries attempts;
-        final Consumer<@Nullable Outcome<?>> answer;
+        final Consumer<@Nullable Outcome<?>> response;
         boolean done;
 
-        Call(GroupRequest<?> request, Consumer<@Nullable Outcome<?>> answer) {
+        Call(GroupRequest<?> request, Consumer<@Nullable Outcome<?>> response) {
             this.request = request;
             this.attempts = new GroupRetries(request);
-            this.answer = answer;
+            this.response = response;
         }
 
         void end(@Nullable Outcome<?> outcome) {
             if (!done) {
                 done = true;
-                answer.accept(outcome);
+                response.accept(outcome);
             }
         }
     }
@@ -148,11 +148,11 @@ final class GroupWorld {
      *
      * @param notBefore earliest arrival, which keeps the requests of a connection in order; {@link #ANY_TIME} for
      *     requests without an order, whose duplicates may arrive much later
-     * @param answer gets the outcome, or null after the timeout
+     * @param response gets the outcome, or null after the timeout
      * @return the time of arrival
      */
-    long send(GroupRequest<?> request, long notBefore, long timeoutMs, Consumer<@Nullable Outcome<?>> answer) {
-        Call call = new Call(request, answer);
+    long send(GroupRequest<?> request, long notBefore, long timeoutMs, Consumer<@Nullable Outcome<?>> response) {
+        Call call = new Call(request, response);
         long arrives = Math.max(notBefore, nowMs + delay());
         after(timeoutMs, () -> call.end(null));
         if (!fails(0.01)) {
@@ -174,16 +174,16 @@ final class GroupWorld {
     private void arrive(Call call) {
         trace(machine == null ? " > nobody " : " > ", call.request);
         if (machine == null) {
-            refuse(call, Fault.NOT_COORDINATOR);
+            reject(call, Fault.NOT_COORDINATOR);
         } else {
             apply(machine.decide(call, RequestCodec.request(RequestCodec.bytes(call.request)), now(), topics));
         }
     }
 
     /** The coordinator has moved: the node of the caller forwards the request to the next one if that is safe. */
-    private void refuse(Call call, Fault fault) {
+    private void reject(Call call, Fault fault) {
         call.attempts
-                .after(new Outcome.Refused<>(fault, "The coordinator has moved."), !call.done)
+                .after(new Outcome.Rejected<>(fault, "The coordinator has moved."), !call.done)
                 .ifPresentOrElse(
                         _ -> after(delay(), () -> call.end(null)), () -> after(20 + delay(), () -> arrive(call)));
     }
@@ -268,8 +268,8 @@ final class GroupWorld {
         }
         machine = null;
         watchedMs = Long.MAX_VALUE;
-        old.resign().forEach(call -> refuse(call, Fault.OUTCOME_UNKNOWN));
-        pending.forEach(reply -> refuse(reply.reply.ticket(), Fault.OUTCOME_UNKNOWN));
+        old.resign().forEach(call -> reject(call, Fault.OUTCOME_UNKNOWN));
+        pending.forEach(reply -> reject(reply.reply.ticket(), Fault.OUTCOME_UNKNOWN));
         pending.clear();
         List<Integer> ends = new ArrayList<>(batches.tailSet(committed));
         int kept = ends.isEmpty() || random.nextBoolean() ? committed : ends.get(random.nextInt(ends.size()));

@@ -6,10 +6,10 @@ import static org.hamcrest.Matchers.is;
 
 import io.jofka.api.fault.Fault;
 import io.jofka.node.common.TopicPartition;
-import io.jofka.node.groups.message.GroupAnswer.Joined;
 import io.jofka.node.groups.message.GroupRequest;
 import io.jofka.node.groups.message.GroupRequest.ConsumerHeartbeat;
 import io.jofka.node.groups.message.GroupRequest.DescribeGroup;
+import io.jofka.node.groups.message.GroupResponse.Joined;
 import io.jofka.node.groups.message.GroupState;
 import io.jofka.node.groups.message.GroupType;
 import io.jofka.node.shard.PartitionSet;
@@ -123,7 +123,7 @@ final class MixedGroupTest {
         coordinator.pass(1_000);
         modern.beat();
         assertThat(modern.owned.size(), is(greaterThan(5)));
-        assertThat(coordinator.refusal(a.classic.beat()), is(Fault.UNKNOWN_MEMBER_ID));
+        assertThat(coordinator.rejection(a.classic.beat()), is(Fault.UNKNOWN_MEMBER_ID));
     }
 
     @Test
@@ -131,13 +131,13 @@ final class MixedGroupTest {
         Classic worker = new Classic(coordinator, "w", Optional.empty());
         worker.join();
         coordinator.pass(200);
-        assertThat(modern.refusedToJoin(), is(Fault.INCONSISTENT_GROUP_PROTOCOL));
+        assertThat(modern.rejectedToJoin(), is(Fault.INCONSISTENT_GROUP_PROTOCOL));
     }
 
     @Test
     void aMemberThatSharesOtherThingsCannotJoinConsumers() {
         modern.join();
         Classic worker = new Classic(coordinator, "w", Optional.empty());
-        assertThat(coordinator.refusal(worker.join(), worker.joinRequest()), is(Fault.INCONSISTENT_GROUP_PROTOCOL));
+        assertThat(coordinator.rejection(worker.join(), worker.joinRequest()), is(Fault.INCONSISTENT_GROUP_PROTOCOL));
     }
 }

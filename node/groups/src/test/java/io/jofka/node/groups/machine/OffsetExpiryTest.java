@@ -10,12 +10,12 @@ import static org.hamcrest.Matchers.hasSize;
 import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.not;
 
-import io.jofka.node.groups.message.GroupAnswer;
 import io.jofka.node.groups.message.GroupRequest.CommitOffsets;
 import io.jofka.node.groups.message.GroupRequest.ConsumerHeartbeat;
 import io.jofka.node.groups.message.GroupRequest.FetchOffsets;
 import io.jofka.node.groups.message.GroupRequest.ListGroups;
 import io.jofka.node.groups.message.GroupRequest.NewOffset;
+import io.jofka.node.groups.message.GroupResponse;
 import io.jofka.node.groups.message.LastTopics;
 import io.jofka.node.groups.message.SubscriptionStart;
 import java.util.List;
@@ -37,7 +37,7 @@ final class OffsetExpiryTest {
 
     private List<NewOffset> committed() {
         return coordinator.ask(new FetchOffsets("g", Optional.empty(), -1, Optional.empty())).offsets().stream()
-                .map(GroupAnswer.CommittedOffset::offset)
+                .map(GroupResponse.CommittedOffset::offset)
                 .toList();
     }
 
@@ -129,7 +129,7 @@ final class OffsetExpiryTest {
         live(24 * HOUR_MS);
         assertThat(
                 coordinator.ask(both).offsets().stream()
-                        .map(GroupAnswer.CommittedOffset::offset)
+                        .map(GroupResponse.CommittedOffset::offset)
                         .toList(),
                 contains(subscribed));
     }

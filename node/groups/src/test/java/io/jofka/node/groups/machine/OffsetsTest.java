@@ -9,12 +9,12 @@ import static org.hamcrest.Matchers.empty;
 import static org.hamcrest.Matchers.is;
 
 import io.jofka.api.fault.Fault;
-import io.jofka.node.groups.message.GroupAnswer;
 import io.jofka.node.groups.message.GroupRequest.CommitOffsets;
 import io.jofka.node.groups.message.GroupRequest.DeleteGroup;
 import io.jofka.node.groups.message.GroupRequest.DeleteOffsets;
 import io.jofka.node.groups.message.GroupRequest.FetchOffsets;
 import io.jofka.node.groups.message.GroupRequest.NewOffset;
+import io.jofka.node.groups.message.GroupResponse;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -29,7 +29,7 @@ final class OffsetsTest {
 
     private List<NewOffset> committed() {
         return coordinator.ask(new FetchOffsets("g", Optional.empty(), -1, Optional.empty())).offsets().stream()
-                .map(GroupAnswer.CommittedOffset::offset)
+                .map(GroupResponse.CommittedOffset::offset)
                 .toList();
     }
 
@@ -97,6 +97,6 @@ final class OffsetsTest {
         coordinator.ask(new DeleteGroup("g"));
         coordinator.move();
         assertThat(committed(), is(empty()));
-        assertThat(coordinator.refusal(new DeleteGroup("g")), is(Fault.GROUP_ID_NOT_FOUND));
+        assertThat(coordinator.rejection(new DeleteGroup("g")), is(Fault.GROUP_ID_NOT_FOUND));
     }
 }

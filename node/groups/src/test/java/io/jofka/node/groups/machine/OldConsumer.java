@@ -5,8 +5,8 @@ import static org.hamcrest.Matchers.is;
 
 import io.jofka.api.fault.Fault;
 import io.jofka.node.common.Outcome;
-import io.jofka.node.groups.message.GroupAnswer;
 import io.jofka.node.groups.message.GroupRequest.Protocol;
+import io.jofka.node.groups.message.GroupResponse;
 import io.jofka.node.shard.ImmutableBytes;
 import io.jofka.node.shard.PartitionSet;
 import java.util.List;
@@ -41,7 +41,7 @@ final class OldConsumer {
 
     void take() {
         ImmutableBytes part = coordinator
-                .answer(classic.sync(List.of()), classic.syncRequest(List.of()))
+                .response(classic.sync(List.of()), classic.syncRequest(List.of()))
                 .assignment();
         owned = KafkaBytes.partitions(part, coordinator.topics);
     }
@@ -50,9 +50,9 @@ final class OldConsumer {
     boolean isCalled() {
         int beat = coordinator.send(classic.beat());
         return switch (coordinator.outcome(beat, classic.beat())) {
-            case Outcome.Ok<GroupAnswer.Beat> _ -> false;
-            case Outcome.Refused<GroupAnswer.Beat> refused -> {
-                assertThat(refused.fault(), is(Fault.REBALANCE_IN_PROGRESS));
+            case Outcome.Ok<GroupResponse.Acknowledged> _ -> false;
+            case Outcome.Rejected<GroupResponse.Acknowledged> rejected -> {
+                assertThat(rejected.fault(), is(Fault.REBALANCE_IN_PROGRESS));
                 yield true;
             }
         };

@@ -8,7 +8,6 @@ import static org.hamcrest.Matchers.is;
 
 import io.jofka.api.fault.Fault;
 import io.jofka.node.common.TopicPartition;
-import io.jofka.node.groups.message.GroupAnswer;
 import io.jofka.node.groups.message.GroupRequest.CommitInTransaction;
 import io.jofka.node.groups.message.GroupRequest.CommitOffsets;
 import io.jofka.node.groups.message.GroupRequest.DeleteGroup;
@@ -16,6 +15,7 @@ import io.jofka.node.groups.message.GroupRequest.EndTransaction;
 import io.jofka.node.groups.message.GroupRequest.FetchOffsets;
 import io.jofka.node.groups.message.GroupRequest.NewOffset;
 import io.jofka.node.groups.message.GroupRequest.WhilePending;
+import io.jofka.node.groups.message.GroupResponse;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -44,7 +44,7 @@ final class PendingOffsetsTest {
 
     private List<NewOffset> committed() {
         return coordinator.ask(fetch(false)).offsets().stream()
-                .map(GroupAnswer.CommittedOffset::offset)
+                .map(GroupResponse.CommittedOffset::offset)
                 .toList();
     }
 
@@ -53,7 +53,7 @@ final class PendingOffsetsTest {
         coordinator.ask(commit(offset("orders", 0, 1)));
         coordinator.ask(pending(1, offset("orders", 0, 5)));
         assertThat(committed(), contains(offset("orders", 0, 1)));
-        assertThat(coordinator.refusal(fetch(true)), is(Fault.UNSTABLE_OFFSET_COMMIT));
+        assertThat(coordinator.rejection(fetch(true)), is(Fault.UNSTABLE_OFFSET_COMMIT));
         coordinator.move();
         end(1, true);
         assertThat(committed(), contains(offset("orders", 0, 5)));
@@ -65,10 +65,10 @@ final class PendingOffsetsTest {
         coordinator.ask(commit(offset("orders", 1, 2)));
         coordinator.ask(pending(1, offset("orders", 0, 5), offset("orders", 2, 5)));
         List<TopicPartition> asked = List.of(Coordinator.partition("orders", 0), Coordinator.partition("orders", 1));
-        GroupAnswer.Offsets answer =
+        GroupResponse.Offsets response =
                 coordinator.ask(new FetchOffsets("g", Optional.empty(), -1, Optional.of(asked), WhilePending.REPORT));
-        assertThat(answer.unstable().toList(), contains(asked.getFirst()));
-        assertThat(answer.offsets().getFirst().offset(), is(offset("orders", 1, 2)));
+        assertThat(response.unstable().toList(), contains(asked.getFirst()));
+        assertThat(response.offsets().getFirst().offset(), is(offset("orders", 1, 2)));
     }
 
     @Test
@@ -76,7 +76,7 @@ final class PendingOffsetsTest {
         coordinator.ask(pending(1, offset("orders", 0, 5)));
         end(1, false);
         assertThat(committed(), empty());
-        assertThat(coordinator.ask(new DeleteGroup("g")), is(new GroupAnswer.DeletedGroup()));
+        assertThat(coordinator.ask(new DeleteGroup("g")), is(new GroupResponse.DeletedGroup()));
     }
 
     @Test
@@ -91,7 +91,7 @@ final class PendingOffsetsTest {
     @Test
     void requestAfterTheEndOfItsTransactionIsRefused() {
         end(1, true);
-        assertThat(coordinator.refusal(pending(1, offset("orders", 0, 5))), is(Fault.INVALID_TXN_STATE));
+        assertThat(coordinator.rejection(pending(1, offset("orders", 0, 5))), is(Fault.INVALID_TXN_STATE));
         coordinator.ask(pending(2, offset("orders", 0, 6)));
         end(1, true);
         assertThat("repeated", committed(), empty());
@@ -113,9 +113,9 @@ final class PendingOffsetsTest {
     void producerWithoutMembershipMayCommitWhileTheGroupHasMembers() {
         new io.jofka.node.groups.machine.Consumer(coordinator, "g", "m", Optional.empty(), "orders").join();
         coordinator.ask(pending(1, offset("orders", 0, 5)));
-        assertThat(coordinator.refusal(commit(offset("orders", 0, 5))), is(Fault.UNKNOWN_MEMBER_ID));
+        assertThat(coordinator.rejection(commit(offset("orders", 0, 5))), is(Fault.UNKNOWN_MEMBER_ID));
         assertThat(
-                coordinator.refusal(new CommitInTransaction(
+                coordinator.rejection(new CommitInTransaction(
                         new CommitOffsets("g", "other", 1, Optional.empty(), List.of(), false), PRODUCER, 1)),
                 is(Fault.UNKNOWN_MEMBER_ID));
     }

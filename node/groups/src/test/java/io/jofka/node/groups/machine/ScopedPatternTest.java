@@ -84,6 +84,6 @@ final class ScopedPatternTest {
         assertThat(TopicScope.expression("^a"), is("^a"));
         assertThat(
                 TopicScope.of(PATTERN), is(Optional.of(new TopicScope(List.of("User:ann"), "10.0.0.1", false, true))));
-        assertThat(matches.refusal("\u0001broken", new Guarded(AclIndex.empty())), is(Optional.empty()));
+        assertThat(matches.rejection("\u0001broken", new Guarded(AclIndex.empty())), is(Optional.empty()));
     }
 }

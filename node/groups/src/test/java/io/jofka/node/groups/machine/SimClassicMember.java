@@ -3,18 +3,18 @@ package io.jofka.node.groups.machine;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
-import io.jofka.node.groups.message.GroupAnswer;
-import io.jofka.node.groups.message.GroupAnswer.Joined;
-import io.jofka.node.groups.message.GroupAnswer.JoinedMember;
-import io.jofka.node.groups.message.GroupAnswer.Synced;
 import io.jofka.node.groups.message.GroupRequest.ClassicHeartbeat;
 import io.jofka.node.groups.message.GroupRequest.Client;
 import io.jofka.node.groups.message.GroupRequest.JoinGroup;
 import io.jofka.node.groups.message.GroupRequest.LeaveGroup;
-import io.jofka.node.groups.message.GroupRequest.Leaver;
+import io.jofka.node.groups.message.GroupRequest.LeavingMember;
 import io.jofka.node.groups.message.GroupRequest.MemberAssignment;
 import io.jofka.node.groups.message.GroupRequest.Protocol;
 import io.jofka.node.groups.message.GroupRequest.SyncGroup;
+import io.jofka.node.groups.message.GroupResponse;
+import io.jofka.node.groups.message.GroupResponse.Joined;
+import io.jofka.node.groups.message.GroupResponse.JoinedMember;
+import io.jofka.node.groups.message.GroupResponse.Synced;
 import io.jofka.node.shard.PartitionSet;
 import io.jofka.node.shard.Topics.Topic;
 import java.util.ArrayList;
@@ -98,12 +98,12 @@ final class SimClassicMember extends SimMember {
             }
             switch (outcome) {
                 case null -> after(50, this::join);
-                case Outcome.Refused<Joined>(Fault fault, String _, String _)
+                case Outcome.Rejected<Joined>(Fault fault, String _, String _)
                 when fault == Fault.MEMBER_ID_REQUIRED -> {
                     id = newId;
                     join();
                 }
-                case Outcome.Refused<Joined>(Fault fault, String detail, String _) -> refused(fault, detail);
+                case Outcome.Rejected<Joined>(Fault fault, String detail, String _) -> rejected(fault, detail);
                 case Outcome.Ok<Joined>(Joined joined) -> {
                     if (!joined.leader().isEmpty() && joined.generation() > epoch + 1) {
                         // it has missed a generation, in which its partitions may have been reassigned
@@ -118,13 +118,13 @@ final class SimClassicMember extends SimMember {
         });
     }
 
-    private void refused(Fault fault, String detail) {
+    private void rejected(Fault fault, String detail) {
         switch (fault) {
             case FENCED_INSTANCE_ID -> crash();
             case UNKNOWN_MEMBER_ID, ILLEGAL_GENERATION -> {
                 if (epoch > 0) {
                     // until the first join, only the coordinator that assigned the id knows it
-                    checks.refused(this, new Outcome.Refused<>(fault, detail));
+                    checks.rejected(this, new Outcome.Rejected<>(fault, detail));
                 }
                 startAgain();
             }
@@ -150,7 +150,7 @@ final class SimClassicMember extends SimMember {
             }
             switch (outcome) {
                 case null -> after(50, this::join);
-                case Outcome.Refused<Synced>(Fault fault, String detail, String _) -> refused(fault, detail);
+                case Outcome.Rejected<Synced>(Fault fault, String detail, String _) -> rejected(fault, detail);
                 case Outcome.Ok<Synced>(Synced synced) -> take(synced, thisAttempt);
             }
         });
@@ -186,8 +186,8 @@ final class SimClassicMember extends SimMember {
             if (thisAttempt != attempt) {
                 return;
             }
-            if (outcome instanceof Outcome.Refused<GroupAnswer.Beat>(Fault fault, String detail, String _)) {
-                refused(fault, detail);
+            if (outcome instanceof Outcome.Rejected<GroupResponse.Acknowledged>(Fault fault, String detail, String _)) {
+                rejected(fault, detail);
             } else {
                 boolean outdated =
                         assignedTopics.isPresent() && !assignedTopics.get().equals(world.topics);
@@ -223,7 +223,7 @@ final class SimClassicMember extends SimMember {
         }
         List<MemberAssignment> parts = new ArrayList<>();
         new UniformAssignor().assign(candidates).forEach((member, partitions) -> {
-            PartitionSet free = partitions.where(
+            PartitionSet free = partitions.filter(
                     partition -> owners.getOrDefault(partition, member).equals(member));
             parts.add(new MemberAssignment(member, KafkaBytes.assignment(free, world.topics)));
         });
@@ -235,7 +235,7 @@ final class SimClassicMember extends SimMember {
         attempt++;
         commit(owned(), () -> {
             if (instance.isEmpty()) {
-                send(new LeaveGroup(GROUP, List.of(new Leaver(id, instance))), TIMEOUT_MS, _ -> {});
+                send(new LeaveGroup(GROUP, List.of(new LeavingMember(id, instance))), TIMEOUT_MS, _ -> {});
             }
             crash();
         });

@@ -2,9 +2,9 @@ package io.jofka.node.groups.machine;
 
 import io.jofka.api.fault.Fault;
 import io.jofka.node.common.Outcome;
-import io.jofka.node.groups.message.GroupAnswer.ConsumerBeat;
 import io.jofka.node.groups.message.GroupRequest.Client;
 import io.jofka.node.groups.message.GroupRequest.ConsumerHeartbeat;
+import io.jofka.node.groups.message.GroupResponse.ConsumerHeartbeatResult;
 import io.jofka.node.shard.PartitionSet;
 import java.util.List;
 import java.util.Optional;
@@ -75,36 +75,36 @@ final class SimConsumerMember extends SimMember {
         });
     }
 
-    private void received(@Nullable Outcome<ConsumerBeat> outcome, PartitionSet reportedOwned) {
+    private void received(@Nullable Outcome<ConsumerHeartbeatResult> outcome, PartitionSet reportedOwned) {
         switch (outcome) {
             case null -> {
                 sendsAllFields = true;
                 after(50, this::heartbeat);
             }
-            case Outcome.Refused<ConsumerBeat> refused -> {
-                if (refused.fault() == Fault.FENCED_INSTANCE_ID) {
+            case Outcome.Rejected<ConsumerHeartbeatResult> rejected -> {
+                if (rejected.fault() == Fault.FENCED_INSTANCE_ID) {
                     crash();
                     return;
                 }
-                checks.refused(this, refused);
+                checks.rejected(this, rejected);
                 GroupChecks.check(
-                        refused.fault() == Fault.UNKNOWN_MEMBER_ID
-                                || refused.fault() == Fault.FENCED_MEMBER_EPOCH
-                                || refused.fault() == Fault.UNRELEASED_INSTANCE_ID,
-                        "unexpected " + refused);
+                        rejected.fault() == Fault.UNKNOWN_MEMBER_ID
+                                || rejected.fault() == Fault.FENCED_MEMBER_EPOCH
+                                || rejected.fault() == Fault.UNRELEASED_INSTANCE_ID,
+                        "unexpected " + rejected);
                 startAgain();
             }
-            case Outcome.Ok<ConsumerBeat>(ConsumerBeat answer) -> {
+            case Outcome.Ok<ConsumerHeartbeatResult>(ConsumerHeartbeatResult response) -> {
                 sendsAllFields = false;
                 reported = reportedOwned;
-                epoch = answer.epoch();
-                answer.assignment().ifPresent(assignment -> {
+                epoch = response.epoch();
+                response.assignment().ifPresent(assignment -> {
                     checks.assigned(instance.orElse(name), epoch, assignment);
                     isNewTarget |= !assignment.equals(target);
                     target = assignment;
                     take();
                 });
-                after(waitMs > 0 && !moving ? 1 : answer.heartbeatMs(), this::heartbeat);
+                after(waitMs > 0 && !moving ? 1 : response.heartbeatMs(), this::heartbeat);
             }
         }
     }
@@ -125,7 +125,7 @@ final class SimConsumerMember extends SimMember {
         if (moving) {
             return;
         }
-        PartitionSet known = target.where(partition -> positions.containsKey(partition) || knows(partition.topicId()));
+        PartitionSet known = target.filter(partition -> positions.containsKey(partition) || knows(partition.topicId()));
         move(known);
         reportsNext |= !moving && isNewTarget;
         isNewTarget = false;
@@ -169,7 +169,7 @@ final class SimConsumerMember extends SimMember {
 
     @Override
     void leave() {
-        int leaveEpoch = instance.isPresent() ? ConsumerHeartbeat.LEAVE_FOR_A_WHILE : ConsumerHeartbeat.LEAVE;
+        int leaveEpoch = instance.isPresent() ? ConsumerHeartbeat.STATIC_LEAVE : ConsumerHeartbeat.LEAVE;
         commit(owned(), () -> {
             send(
                     new ConsumerHeartbeat(

@@ -2,14 +2,14 @@ package io.jofka.node.groups.machine;
 
 import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
-import io.jofka.node.groups.message.AnswerCodec;
-import io.jofka.node.groups.message.GroupAnswer;
-import io.jofka.node.groups.message.GroupAnswer.Committed;
-import io.jofka.node.groups.message.GroupAnswer.Offsets;
 import io.jofka.node.groups.message.GroupRequest;
 import io.jofka.node.groups.message.GroupRequest.CommitOffsets;
 import io.jofka.node.groups.message.GroupRequest.FetchOffsets;
 import io.jofka.node.groups.message.GroupRequest.NewOffset;
+import io.jofka.node.groups.message.GroupResponse;
+import io.jofka.node.groups.message.GroupResponse.Committed;
+import io.jofka.node.groups.message.GroupResponse.Offsets;
+import io.jofka.node.groups.message.ResponseCodec;
 import io.jofka.node.shard.PartitionSet;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -78,16 +78,18 @@ abstract class SimMember {
     }
 
     /** Sends a request; those of an ordered member arrive in order. Without a response, the outcome is null. */
-    final <A extends GroupAnswer> void send(
-            GroupRequest<A> request, int timeoutMs, Consumer<@Nullable Outcome<A>> answer) {
+    final <A extends GroupResponse> void send(
+            GroupRequest<A> request, int timeoutMs, Consumer<@Nullable Outcome<A>> response) {
         lastArrival = world.send(
                 request,
                 ordered ? lastArrival : GroupWorld.ANY_TIME,
                 timeoutMs,
                 outcome -> after(
                         0,
-                        () -> answer.accept(
-                                outcome == null ? null : AnswerCodec.outcome(request, AnswerCodec.bytes(outcome)))));
+                        () -> response.accept(
+                                outcome == null
+                                        ? null
+                                        : ResponseCodec.outcome(request, ResponseCodec.bytes(outcome)))));
     }
 
     /** Whether its metadata contain the topic. A new topic appears after a delay, a deleted one never. */
@@ -121,9 +123,9 @@ abstract class SimMember {
             return;
         }
         send(new CommitOffsets(GROUP, id(), epoch, instance, offsets, !ordered), TIMEOUT_MS, outcome -> {
-            if (outcome instanceof Outcome.Ok<Committed>(Committed answer)) {
+            if (outcome instanceof Outcome.Ok<Committed>(Committed response)) {
                 for (int i = 0; i < offsets.size(); i++) {
-                    if (answer.results().get(i).isEmpty()) {
+                    if (response.results().get(i).isEmpty()) {
                         checks.acknowledged(offsets.get(i));
                     }
                 }

@@ -3,13 +3,13 @@ package io.jofka.node.groups.machine;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
-import io.jofka.node.groups.message.GroupAnswer.StreamsBeat;
 import io.jofka.node.groups.message.GroupRecord.StreamsClient;
 import io.jofka.node.groups.message.GroupRequest.Client;
 import io.jofka.node.groups.message.GroupRequest.ConsumerHeartbeat;
 import io.jofka.node.groups.message.GroupRequest.StreamsHeartbeat;
 import io.jofka.node.groups.message.GroupRequest.TaskIds;
 import io.jofka.node.groups.message.GroupRequest.TaskLists;
+import io.jofka.node.groups.message.GroupResponse.StreamsHeartbeatResult;
 import io.jofka.node.groups.streams.Topology;
 import io.jofka.node.groups.streams.Topology.InternalTopic;
 import io.jofka.node.groups.streams.Topology.Subtopology;
@@ -93,35 +93,35 @@ final class SimStreamsMember extends SimMember {
         take();
     }
 
-    private void received(@Nullable Outcome<StreamsBeat> outcome, TaskLists sent) {
+    private void received(@Nullable Outcome<StreamsHeartbeatResult> outcome, TaskLists sent) {
         switch (outcome) {
             case null -> {
                 reported = TaskLists.NONE;
                 after(50, this::heartbeat);
             }
-            case Outcome.Refused<StreamsBeat> refused -> {
-                if (refused.fault() == Fault.FENCED_INSTANCE_ID) {
+            case Outcome.Rejected<StreamsHeartbeatResult> rejected -> {
+                if (rejected.fault() == Fault.FENCED_INSTANCE_ID) {
                     crash();
                     return;
                 }
-                checks.refused(this, refused);
+                checks.rejected(this, rejected);
                 GroupChecks.check(
-                        refused.fault() == Fault.UNKNOWN_MEMBER_ID
-                                || refused.fault() == Fault.FENCED_MEMBER_EPOCH
-                                || refused.fault() == Fault.UNRELEASED_INSTANCE_ID,
-                        "unexpected " + refused);
+                        rejected.fault() == Fault.UNKNOWN_MEMBER_ID
+                                || rejected.fault() == Fault.FENCED_MEMBER_EPOCH
+                                || rejected.fault() == Fault.UNRELEASED_INSTANCE_ID,
+                        "unexpected " + rejected);
                 startAgain();
             }
-            case Outcome.Ok<StreamsBeat>(StreamsBeat answer) -> {
+            case Outcome.Ok<StreamsHeartbeatResult>(StreamsHeartbeatResult response) -> {
                 reported = sent;
-                epoch = answer.epoch();
-                answer.missing().forEach(this::create);
-                answer.tasks().ifPresent(assigned -> {
+                epoch = response.epoch();
+                response.missing().forEach(this::create);
+                response.tasks().ifPresent(assigned -> {
                     checks.assigned(instance.orElse(name), epoch, partitions(assigned));
                     target = assigned;
                     take();
                 });
-                after(answer.heartbeatMs(), this::heartbeat);
+                after(response.heartbeatMs(), this::heartbeat);
             }
         }
     }
@@ -188,7 +188,7 @@ final class SimStreamsMember extends SimMember {
 
     @Override
     void leave() {
-        int leaveEpoch = instance.isPresent() ? ConsumerHeartbeat.LEAVE_FOR_A_WHILE : ConsumerHeartbeat.LEAVE;
+        int leaveEpoch = instance.isPresent() ? ConsumerHeartbeat.STATIC_LEAVE : ConsumerHeartbeat.LEAVE;
         commit(owned(), () -> {
             send(request(leaveEpoch, Optional.empty()), TIMEOUT_MS, _ -> {});
             crash();

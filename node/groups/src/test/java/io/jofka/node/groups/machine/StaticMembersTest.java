@@ -4,16 +4,16 @@ import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.is;
 
 import io.jofka.api.fault.Fault;
-import io.jofka.node.groups.message.GroupAnswer;
-import io.jofka.node.groups.message.GroupAnswer.Beat;
-import io.jofka.node.groups.message.GroupAnswer.Joined;
 import io.jofka.node.groups.message.GroupRequest.CommitOffsets;
 import io.jofka.node.groups.message.GroupRequest.DescribeGroup;
 import io.jofka.node.groups.message.GroupRequest.LeaveGroup;
-import io.jofka.node.groups.message.GroupRequest.Leaver;
+import io.jofka.node.groups.message.GroupRequest.LeavingMember;
 import io.jofka.node.groups.message.GroupRequest.MemberAssignment;
 import io.jofka.node.groups.message.GroupRequest.Protocol;
 import io.jofka.node.groups.message.GroupRequest.SyncGroup;
+import io.jofka.node.groups.message.GroupResponse;
+import io.jofka.node.groups.message.GroupResponse.Acknowledged;
+import io.jofka.node.groups.message.GroupResponse.Joined;
 import io.jofka.node.shard.ImmutableBytes;
 import io.jofka.node.shard.PartitionSet;
 import java.util.List;
@@ -47,22 +47,22 @@ final class StaticMembersTest {
         assertThat(
                 "both are in the first generation",
                 coordinator.ask(new DescribeGroup("g")).members().stream()
-                        .map(GroupAnswer.MemberDescription::epoch)
+                        .map(GroupResponse.MemberDescription::epoch)
                         .toList(),
                 is(List.of(1, 1)));
-        assertThat(coordinator.ask(two.beat()), is(new Beat()));
-        assertThat(coordinator.refusal(one.beat()), is(Fault.FENCED_INSTANCE_ID));
-        assertThat(coordinator.refusal(one.joinRequest()), is(Fault.FENCED_INSTANCE_ID));
+        assertThat(coordinator.ask(two.beat()), is(new Acknowledged()));
+        assertThat(coordinator.rejection(one.beat()), is(Fault.FENCED_INSTANCE_ID));
+        assertThat(coordinator.rejection(one.joinRequest()), is(Fault.FENCED_INSTANCE_ID));
     }
 
     @Test
     void aCommitWithoutAMemberIdIsRejectedButDoesNotFenceTheInstance() {
         start();
         assertThat(
-                coordinator.refusal(new CommitOffsets("g", "", 1, Optional.of("one"), List.of(), false)),
+                coordinator.rejection(new CommitOffsets("g", "", 1, Optional.of("one"), List.of(), false)),
                 is(Fault.UNKNOWN_MEMBER_ID));
         assertThat(
-                coordinator.refusal(new CommitOffsets("g", "one-0", 1, Optional.of("one"), List.of(), false)),
+                coordinator.rejection(new CommitOffsets("g", "one-0", 1, Optional.of("one"), List.of(), false)),
                 is(Fault.FENCED_INSTANCE_ID));
     }
 
@@ -99,7 +99,7 @@ final class StaticMembersTest {
 
         coordinator.change(coordinator.topics.with("orders", 3));
         third.joined(third.join());
-        assertThat(coordinator.refusal(third.syncRequest(List.of())), is(Fault.REBALANCE_IN_PROGRESS));
+        assertThat(coordinator.rejection(third.syncRequest(List.of())), is(Fault.REBALANCE_IN_PROGRESS));
         Joined anew = third.joined(third.join());
         assertThat(anew.generation(), is(2));
         assertThat(anew.skipAssignment(), is(false));
@@ -113,7 +113,7 @@ final class StaticMembersTest {
         oneAgain.protocols = Classic.protocols("b");
         int back = oneAgain.join();
         assertThat(coordinator.isAnswered(back), is(false));
-        assertThat(coordinator.refusal(two.beat()), is(Fault.REBALANCE_IN_PROGRESS));
+        assertThat(coordinator.rejection(two.beat()), is(Fault.REBALANCE_IN_PROGRESS));
         two.join();
         assertThat(oneAgain.joined(back).protocol(), is("b"));
     }
@@ -122,7 +122,7 @@ final class StaticMembersTest {
     void anInstanceThatIsReplacedWhileItWaitsIsToldSo() {
         int waits = one.join();
         int other = oneAgain.join();
-        assertThat(coordinator.refusal(waits, one.joinRequest()), is(Fault.FENCED_INSTANCE_ID));
+        assertThat(coordinator.rejection(waits, one.joinRequest()), is(Fault.FENCED_INSTANCE_ID));
         coordinator.pass(200);
         assertThat(oneAgain.joined(other).leader(), is("one-2"));
     }
@@ -143,11 +143,11 @@ final class StaticMembersTest {
     @Test
     void anAdministratorRemovesAnInstanceByItsName() {
         start();
-        LeaveGroup remove =
-                new LeaveGroup("g", List.of(new Leaver("", Optional.of("two")), new Leaver("", Optional.of("no"))));
+        LeaveGroup remove = new LeaveGroup(
+                "g", List.of(new LeavingMember("", Optional.of("two")), new LeavingMember("", Optional.of("no"))));
         assertThat(
                 coordinator.ask(remove).results(), is(List.of(Optional.empty(), Optional.of(Fault.UNKNOWN_MEMBER_ID))));
         assertThat(coordinator.ask(new DescribeGroup("g")).members().size(), is(1));
-        assertThat(coordinator.refusal(one.beat()), is(Fault.REBALANCE_IN_PROGRESS));
+        assertThat(coordinator.rejection(one.beat()), is(Fault.REBALANCE_IN_PROGRESS));
     }
 }

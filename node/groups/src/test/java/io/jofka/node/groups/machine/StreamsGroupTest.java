@@ -6,9 +6,6 @@ import static org.hamcrest.Matchers.empty;
 import static org.hamcrest.Matchers.is;
 
 import io.jofka.api.fault.Fault;
-import io.jofka.node.groups.message.GroupAnswer.Notice;
-import io.jofka.node.groups.message.GroupAnswer.StreamsBeat;
-import io.jofka.node.groups.message.GroupAnswer.StreamsDescription;
 import io.jofka.node.groups.message.GroupRequest.CommitOffsets;
 import io.jofka.node.groups.message.GroupRequest.ConsumerHeartbeat;
 import io.jofka.node.groups.message.GroupRequest.DeleteGroup;
@@ -17,6 +14,9 @@ import io.jofka.node.groups.message.GroupRequest.DescribeStreams;
 import io.jofka.node.groups.message.GroupRequest.FetchOffsets;
 import io.jofka.node.groups.message.GroupRequest.ListGroups;
 import io.jofka.node.groups.message.GroupRequest.TaskOffset;
+import io.jofka.node.groups.message.GroupResponse.Notice;
+import io.jofka.node.groups.message.GroupResponse.StreamsDescription;
+import io.jofka.node.groups.message.GroupResponse.StreamsHeartbeatResult;
 import io.jofka.node.groups.message.GroupState;
 import io.jofka.node.groups.message.GroupType;
 import io.jofka.node.groups.message.StreamsSettings;
@@ -84,15 +84,15 @@ final class StreamsGroupTest {
         coordinator.pass(6_000);
         settle(two);
         assertThat(two.active(), is(List.of(0, 1, 2, 3)));
-        assertThat(one.refused(one.epoch), is(Fault.UNKNOWN_MEMBER_ID));
+        assertThat(one.rejected(one.epoch), is(Fault.UNKNOWN_MEMBER_ID));
     }
 
     @Test
     void onlyTheCurrentEpochIsAccepted() {
         one.join();
-        assertThat(one.refused(one.epoch + 1), is(Fault.FENCED_MEMBER_EPOCH));
-        assertThat(two.refused(1), is(Fault.UNKNOWN_MEMBER_ID));
-        assertThat(one.refused(-3), is(Fault.INVALID_PARAMETER));
+        assertThat(one.rejected(one.epoch + 1), is(Fault.FENCED_MEMBER_EPOCH));
+        assertThat(two.rejected(1), is(Fault.UNKNOWN_MEMBER_ID));
+        assertThat(one.rejected(-3), is(Fault.INVALID_PARAMETER));
     }
 
     @Test
@@ -100,7 +100,7 @@ final class StreamsGroupTest {
         one.join();
         two.topology = new Topology(
                 0, List.of(new Subtopology("0", List.of("lines"), List.of(), List.of(), List.of(), List.of())));
-        assertThat(two.refused(ConsumerHeartbeat.JOIN), is(Fault.INVALID_PARAMETER));
+        assertThat(two.rejected(ConsumerHeartbeat.JOIN), is(Fault.INVALID_PARAMETER));
         one.leave(ConsumerHeartbeat.LEAVE);
         two.join();
         assertThat(two.active(), is(List.of(0, 1, 2, 3)));
@@ -112,13 +112,13 @@ final class StreamsGroupTest {
     @Test
     void missingTopicsAreNamedUntilTheyAreThere() {
         coordinator.change(FakeTopics.NONE);
-        StreamsBeat answer = one.join();
-        assertThat(answer.notices().getFirst().code(), is(Notice.MISSING_SOURCE_TOPICS));
+        StreamsHeartbeatResult response = one.join();
+        assertThat(response.notices().getFirst().code(), is(Notice.MISSING_SOURCE_TOPICS));
         assertThat(coordinator.ask(new DescribeGroup("g")).state(), is(GroupState.NOT_READY));
         coordinator.change(LINES);
-        answer = one.beat();
-        assertThat(answer.notices().getFirst().code(), is(Notice.MISSING_INTERNAL_TOPICS));
-        assertThat(answer.missing().getFirst().partitions(), is(4));
+        response = one.beat();
+        assertThat(response.notices().getFirst().code(), is(Notice.MISSING_INTERNAL_TOPICS));
+        assertThat(response.missing().getFirst().partitions(), is(4));
         coordinator.change(LINES.with("changes", 3));
         assertThat(one.beat().notices().getFirst().code(), is(Notice.INCORRECTLY_PARTITIONED_TOPICS));
         coordinator.change(ALL);
@@ -134,13 +134,13 @@ final class StreamsGroupTest {
         CommitOffsets mine = commit(two, two.epoch, 3);
         assertThat(coordinator.ask(mine).results(), contains(Optional.empty()));
         assertThat(coordinator.ask(commit(one, one.epoch - 1, 0)).results(), contains(Optional.empty()));
-        assertThat(coordinator.refusal(commit(one, one.epoch - 1, 3)), is(Fault.STALE_MEMBER_EPOCH));
-        assertThat(coordinator.refusal(commit(one, one.epoch, 3)), is(Fault.STALE_MEMBER_EPOCH));
-        assertThat(coordinator.refusal(commit(two, two.epoch - 5, 3)), is(Fault.STALE_MEMBER_EPOCH));
+        assertThat(coordinator.rejection(commit(one, one.epoch - 1, 3)), is(Fault.STALE_MEMBER_EPOCH));
+        assertThat(coordinator.rejection(commit(one, one.epoch, 3)), is(Fault.STALE_MEMBER_EPOCH));
+        assertThat(coordinator.rejection(commit(two, two.epoch - 5, 3)), is(Fault.STALE_MEMBER_EPOCH));
         FetchOffsets fetch = new FetchOffsets("g", Optional.of("two"), two.epoch, Optional.empty());
         assertThat(coordinator.ask(fetch).offsets().size(), is(2));
         assertThat(
-                coordinator.refusal(new FetchOffsets("g", Optional.of("two"), two.epoch - 5, Optional.empty())),
+                coordinator.rejection(new FetchOffsets("g", Optional.of("two"), two.epoch - 5, Optional.empty())),
                 is(Fault.STALE_MEMBER_EPOCH));
     }
 
@@ -153,11 +153,11 @@ final class StreamsGroupTest {
     void membersOfOtherProtocolsJoinOnlyWhenTheGroupIsEmpty() {
         one.join();
         Consumer consumer = new Consumer(coordinator, "g", "c", Optional.empty(), "lines");
-        assertThat(consumer.refusedToJoin(), is(Fault.GROUP_ID_NOT_FOUND));
+        assertThat(consumer.rejectedToJoin(), is(Fault.GROUP_ID_NOT_FOUND));
         one.leave(ConsumerHeartbeat.LEAVE);
         consumer.join();
         assertThat(consumer.owned.size(), is(4));
-        assertThat(one.refused(ConsumerHeartbeat.JOIN), is(Fault.GROUP_ID_NOT_FOUND));
+        assertThat(one.rejected(ConsumerHeartbeat.JOIN), is(Fault.GROUP_ID_NOT_FOUND));
         consumer.leave(ConsumerHeartbeat.LEAVE);
         one.join();
         assertThat(one.active().size(), is(4));
@@ -170,14 +170,14 @@ final class StreamsGroupTest {
         first.join();
         two.join();
         settle(first, two);
-        assertThat(again.refused(ConsumerHeartbeat.JOIN), is(Fault.UNRELEASED_INSTANCE_ID));
+        assertThat(again.rejected(ConsumerHeartbeat.JOIN), is(Fault.UNRELEASED_INSTANCE_ID));
         List<Integer> had = first.active();
-        first.leave(ConsumerHeartbeat.LEAVE_FOR_A_WHILE);
+        first.leave(ConsumerHeartbeat.STATIC_LEAVE);
         two.beat();
         assertThat(two.active().size(), is(2));
         again.join();
         assertThat(again.active(), is(had));
-        assertThat(first.refused(first.epoch), is(Fault.FENCED_INSTANCE_ID));
+        assertThat(first.rejected(first.epoch), is(Fault.FENCED_INSTANCE_ID));
     }
 
     @Test
@@ -240,11 +240,11 @@ final class StreamsGroupTest {
                         .assigned()
                         .size(),
                 is(4));
-        assertThat(coordinator.refusal(new DeleteGroup("g")), is(Fault.NON_EMPTY_GROUP));
+        assertThat(coordinator.rejection(new DeleteGroup("g")), is(Fault.NON_EMPTY_GROUP));
         one.leave(ConsumerHeartbeat.LEAVE);
         coordinator.ask(new DeleteGroup("g"));
         coordinator.move();
-        assertThat(coordinator.refusal(new DescribeStreams("g")), is(Fault.GROUP_ID_NOT_FOUND));
+        assertThat(coordinator.rejection(new DescribeStreams("g")), is(Fault.GROUP_ID_NOT_FOUND));
         assertThat(coordinator.ask(new ListGroups(Set.of(), Set.of())).groups(), empty());
     }
 }

@@ -1,7 +1,6 @@
 package io.jofka.node.groups.machine;
 
 import io.jofka.api.fault.Fault;
-import io.jofka.node.groups.message.GroupAnswer.StreamsBeat;
 import io.jofka.node.groups.message.GroupRecord.StreamsClient;
 import io.jofka.node.groups.message.GroupRequest.Client;
 import io.jofka.node.groups.message.GroupRequest.ConsumerHeartbeat;
@@ -9,6 +8,7 @@ import io.jofka.node.groups.message.GroupRequest.StreamsHeartbeat;
 import io.jofka.node.groups.message.GroupRequest.TaskIds;
 import io.jofka.node.groups.message.GroupRequest.TaskLists;
 import io.jofka.node.groups.message.GroupRequest.TaskOffset;
+import io.jofka.node.groups.message.GroupResponse.StreamsHeartbeatResult;
 import io.jofka.node.groups.streams.Topology;
 import io.jofka.node.groups.streams.Topology.InternalTopic;
 import io.jofka.node.groups.streams.Topology.Subtopology;
@@ -74,19 +74,19 @@ final class StreamsMember {
                 new Client("client", "/127.0.0.1"));
     }
 
-    StreamsBeat join() {
+    StreamsHeartbeatResult join() {
         tasks = TaskLists.NONE;
         return take(coordinator.ask(request(ConsumerHeartbeat.JOIN)));
     }
 
-    StreamsBeat beat() {
+    StreamsHeartbeatResult beat() {
         return take(coordinator.ask(request(epoch)));
     }
 
-    private StreamsBeat take(StreamsBeat answer) {
-        epoch = answer.epoch();
-        answer.tasks().ifPresent(assigned -> tasks = assigned);
-        return answer;
+    private StreamsHeartbeatResult take(StreamsHeartbeatResult response) {
+        epoch = response.epoch();
+        response.tasks().ifPresent(assigned -> tasks = assigned);
+        return response;
     }
 
     void leave(int how) {
@@ -94,8 +94,8 @@ final class StreamsMember {
         tasks = TaskLists.NONE;
     }
 
-    Fault refused(int at) {
-        return coordinator.refusal(request(at));
+    Fault rejected(int at) {
+        return coordinator.rejection(request(at));
     }
 
     /** Partition numbers of its active tasks of the first subtopology. */

@@ -7,12 +7,12 @@ import static org.hamcrest.Matchers.is;
 
 import io.jofka.api.fault.Fault;
 import io.jofka.node.common.TopicPartition;
-import io.jofka.node.groups.message.GroupAnswer;
-import io.jofka.node.groups.message.GroupAnswer.Committed;
 import io.jofka.node.groups.message.GroupRequest;
 import io.jofka.node.groups.message.GroupRequest.CommitOffsets;
 import io.jofka.node.groups.message.GroupRequest.FetchOffsets;
 import io.jofka.node.groups.message.GroupRequest.NewOffset;
+import io.jofka.node.groups.message.GroupResponse;
+import io.jofka.node.groups.message.GroupResponse.Committed;
 import io.jofka.node.shard.PartitionSet;
 import java.util.List;
 import java.util.Optional;
@@ -37,11 +37,11 @@ final class WhoMayCommitTest {
 
     @Test
     void strangersCommitOnlyWhereThereAreNoMembers() {
-        assertThat(coordinator.refusal(commit("m", 3, offset("orders", 0, 1))), is(Fault.GROUP_ID_NOT_FOUND));
+        assertThat(coordinator.rejection(commit("m", 3, offset("orders", 0, 1))), is(Fault.GROUP_ID_NOT_FOUND));
         coordinator.ask(commit("", -1, offset("orders", 0, 1)));
-        assertThat(coordinator.refusal(commit("m", 3, offset("orders", 0, 1))), is(Fault.UNKNOWN_MEMBER_ID));
+        assertThat(coordinator.rejection(commit("m", 3, offset("orders", 0, 1))), is(Fault.UNKNOWN_MEMBER_ID));
         join("a");
-        assertThat(coordinator.refusal(commit("", -1, offset("orders", 0, 1))), is(Fault.UNKNOWN_MEMBER_ID));
+        assertThat(coordinator.rejection(commit("", -1, offset("orders", 0, 1))), is(Fault.UNKNOWN_MEMBER_ID));
     }
 
     /** librdkafka sends the instance id of a consumer that assigns itself, franz-go a member id. */
@@ -54,7 +54,7 @@ final class WhoMayCommitTest {
             coordinator.ask(commit("somebody", -1, offset("orders", 3, next)));
         }
         join("a");
-        assertThat(coordinator.refusal(commit("somebody", -1, offset("orders", 3, 1))), is(Fault.UNKNOWN_MEMBER_ID));
+        assertThat(coordinator.rejection(commit("somebody", -1, offset("orders", 3, 1))), is(Fault.UNKNOWN_MEMBER_ID));
     }
 
     @Test
@@ -67,7 +67,7 @@ final class WhoMayCommitTest {
         TopicPartition kept = a.owned.toList().getFirst();
         TopicPartition moved = b.owned.toList().getFirst();
         assertThat(coordinator.ask(commit("a", a.epoch, at(moved, 1))).results(), contains(Optional.empty()));
-        assertThat(coordinator.refusal(commit("a", alone, at(kept, 2), at(moved, 2))), is(Fault.STALE_MEMBER_EPOCH));
+        assertThat(coordinator.rejection(commit("a", alone, at(kept, 2), at(moved, 2))), is(Fault.STALE_MEMBER_EPOCH));
 
         int shared = a.epoch;
         b.leave(GroupRequest.ConsumerHeartbeat.LEAVE);
@@ -75,14 +75,14 @@ final class WhoMayCommitTest {
         assertThat(coordinator.ask(commit("a", alone, at(kept, 3))).results(), contains(Optional.empty()));
         assertThat(
                 "it had lost the partition in between",
-                coordinator.refusal(commit("a", alone, at(moved, 3))),
+                coordinator.rejection(commit("a", alone, at(moved, 3))),
                 is(Fault.STALE_MEMBER_EPOCH));
 
         coordinator.move();
         assertThat(coordinator.ask(commit("a", shared, at(kept, 4))).results(), contains(Optional.empty()));
         assertThat(
                 "compaction has removed its history",
-                coordinator.refusal(commit("a", alone, at(moved, 4))),
+                coordinator.rejection(commit("a", alone, at(moved, 4))),
                 is(Fault.STALE_MEMBER_EPOCH));
     }
 
@@ -114,9 +114,9 @@ final class WhoMayCommitTest {
         assertThat(late.results(), contains(Optional.empty(), Optional.of(Fault.STALE_MEMBER_EPOCH)));
         Committed current = coordinator.ask(commit("a", a.epoch, at(kept, 7), at(lost, 7)));
         assertThat(current.results(), contains(Optional.empty(), Optional.of(Fault.STALE_MEMBER_EPOCH)));
-        assertThat(coordinator.refusal(commit("a", a.epoch + 1, at(kept, 8))), is(Fault.STALE_MEMBER_EPOCH));
+        assertThat(coordinator.rejection(commit("a", a.epoch + 1, at(kept, 8))), is(Fault.STALE_MEMBER_EPOCH));
         assertThat(
-                coordinator.refusal(new FetchOffsets("g", Optional.of("a"), a.epoch + 1, Optional.empty())),
+                coordinator.rejection(new FetchOffsets("g", Optional.of("a"), a.epoch + 1, Optional.empty())),
                 is(Fault.STALE_MEMBER_EPOCH));
     }
 
@@ -126,15 +126,15 @@ final class WhoMayCommitTest {
         Classic b = new Classic(coordinator, "b", Optional.empty());
         int join = a.join();
         coordinator.pass(200);
-        GroupAnswer.Joined joined = a.joined(join);
-        assertThat(coordinator.refusal(commit("a", 1, offset("orders", 0, 1))), is(Fault.REBALANCE_IN_PROGRESS));
+        GroupResponse.Joined joined = a.joined(join);
+        assertThat(coordinator.rejection(commit("a", 1, offset("orders", 0, 1))), is(Fault.REBALANCE_IN_PROGRESS));
         a.sync(joined.members());
         coordinator.ask(commit("a", 1, offset("orders", 0, 1)));
         int other = b.join();
         coordinator.ask(commit("a", 1, offset("orders", 0, 2)));
         a.joined(a.join());
         b.joined(other);
-        assertThat(coordinator.refusal(commit("a", 1, offset("orders", 0, 3))), is(Fault.ILLEGAL_GENERATION));
+        assertThat(coordinator.rejection(commit("a", 1, offset("orders", 0, 3))), is(Fault.ILLEGAL_GENERATION));
     }
 
     @Test
@@ -149,7 +149,7 @@ final class WhoMayCommitTest {
         }
         coordinator.ask(a.beat());
         coordinator.pass(a.sessionMs + 1);
-        assertThat(coordinator.refusal(a.beat()), is(Fault.UNKNOWN_MEMBER_ID));
+        assertThat(coordinator.rejection(a.beat()), is(Fault.UNKNOWN_MEMBER_ID));
     }
 
     @Test

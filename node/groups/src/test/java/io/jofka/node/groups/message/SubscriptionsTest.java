@@ -49,9 +49,9 @@ final class SubscriptionsTest {
     }
 
     private PartitionSet ask(ConsumerHeartbeat request) {
-        GroupAnswer.ConsumerBeat answer = coordinator.ask(request);
-        epoch = answer.epoch();
-        return answer.assignment().orElse(PartitionSet.NONE);
+        GroupResponse.ConsumerHeartbeatResult response = coordinator.ask(request);
+        epoch = response.epoch();
+        return response.assignment().orElse(PartitionSet.NONE);
     }
 
     private PartitionSet live() {
@@ -93,7 +93,7 @@ final class SubscriptionsTest {
     @ParameterizedTest
     @ValueSource(strings = {"(", "[a", "a{2,1}", "*a", "\\", "(?<x"})
     void aBrokenPatternIsRefused(String pattern) {
-        assertThat(coordinator.refusal(pattern(pattern)), is(Fault.INVALID_REGULAR_EXPRESSION));
+        assertThat(coordinator.rejection(pattern(pattern)), is(Fault.INVALID_REGULAR_EXPRESSION));
     }
 
     @Test
@@ -101,24 +101,25 @@ final class SubscriptionsTest {
         coordinator.change(coordinator.topics.with("a".repeat(200) + "!", 1));
         assertThat(ask(pattern("(a|aa|a*)*b")), is(PartitionSet.NONE));
         assertThat(
-                coordinator.refusal(pattern("(".repeat(500) + ")".repeat(501))), is(Fault.INVALID_REGULAR_EXPRESSION));
+                coordinator.rejection(pattern("(".repeat(500) + ")".repeat(501))),
+                is(Fault.INVALID_REGULAR_EXPRESSION));
     }
 
     @Test
     void whatCannotBeIsRefused() {
         Optional<List<String>> orders = Optional.of(List.of("orders"));
         assertThat(
-                coordinator.refusal(request(0, orders, Optional.empty(), Optional.of("mine"))),
+                coordinator.rejection(request(0, orders, Optional.empty(), Optional.of("mine"))),
                 is(Fault.UNSUPPORTED_ASSIGNOR));
         assertThat(
-                coordinator.refusal(request(0, Optional.empty(), Optional.empty(), Optional.empty())),
+                coordinator.rejection(request(0, Optional.empty(), Optional.empty(), Optional.empty())),
                 is(Fault.INVALID_PARAMETER));
         assertThat(
-                coordinator.refusal(request(-3, orders, Optional.empty(), Optional.empty())),
+                coordinator.rejection(request(-3, orders, Optional.empty(), Optional.empty())),
                 is(Fault.INVALID_PARAMETER));
-        for (int stranger : new int[] {1, ConsumerHeartbeat.LEAVE, ConsumerHeartbeat.LEAVE_FOR_A_WHILE}) {
+        for (int stranger : new int[] {1, ConsumerHeartbeat.LEAVE, ConsumerHeartbeat.STATIC_LEAVE}) {
             assertThat(
-                    coordinator.refusal(request(stranger, orders, Optional.empty(), Optional.empty())),
+                    coordinator.rejection(request(stranger, orders, Optional.empty(), Optional.empty())),
                     is(Fault.GROUP_ID_NOT_FOUND));
         }
     }
@@ -143,7 +144,7 @@ final class SubscriptionsTest {
         coordinator.move();
         coordinator.change(coordinator.topics.with("log-b", 2));
         assertThat(
-                coordinator.refusal(request(epoch, Optional.empty(), Optional.empty(), Optional.empty())),
+                coordinator.rejection(request(epoch, Optional.empty(), Optional.empty(), Optional.empty())),
                 is(Fault.INVALID_REGULAR_EXPRESSION));
         assertThat(ask(pattern("log-.*")).size(), is(3));
     }
@@ -156,7 +157,7 @@ final class SubscriptionsTest {
             topics.add(new Topics.Topic(new UUID(9, i), "a".repeat(240) + i, 1, false));
         }
         coordinator.change(new FakeTopics(topics));
-        assertThat(coordinator.refusal(pattern("a?".repeat(500) + "b")), is(Fault.INVALID_REGULAR_EXPRESSION));
+        assertThat(coordinator.rejection(pattern("a?".repeat(500) + "b")), is(Fault.INVALID_REGULAR_EXPRESSION));
         assertThat(ask(pattern("a+1")).size(), is(1));
     }
 }

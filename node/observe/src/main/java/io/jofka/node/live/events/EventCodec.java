@@ -13,7 +13,7 @@ public final class EventCodec {
         EventMessage.Builder happened = EventMessage.newBuilder()
                 .setAtMs(event.atMs())
                 .setType(event.type())
-                .setSentence(event.sentence());
+                .setSentence(event.message());
         event.details().forEach((name, value) -> happened.addDetails(detail(name, value)));
         return happened.build();
     }

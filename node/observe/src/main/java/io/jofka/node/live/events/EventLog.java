@@ -42,8 +42,8 @@ public final class EventLog implements EventSink {
 
     /** Publishes to the readers of every node. */
     @Override
-    public void publish(String type, String sentence, Map<String, Object> details) {
-        Event event = Event.of(self, clock.wallMs(), type, sentence, details);
+    public void publish(String type, String message, Map<String, Object> details) {
+        Event event = Event.of(self, clock.wallMs(), type, message, details);
         // first, so that requests woken by the feed find it
         own.add(event);
         add(event);
@@ -51,7 +51,7 @@ public final class EventLog implements EventSink {
 
     /** For events that every node learns by itself: publishes to the readers of this one. */
     public EventSink local() {
-        return (type, sentence, details) -> add(Event.of(self, clock.wallMs(), type, sentence, details));
+        return (type, message, details) -> add(Event.of(self, clock.wallMs(), type, message, details));
     }
 
     /** Id of the latest event for readers of this node. */
@@ -74,7 +74,7 @@ public final class EventLog implements EventSink {
         return LiveJson.object(out -> {
             out.writeStringField("at", Instant.ofEpochMilli(event.atMs()).toString());
             out.writeStringField("type", event.type());
-            out.writeStringField("sentence", event.sentence());
+            out.writeStringField("sentence", event.message());
             out.writeNumberField("node", event.node());
             if (!event.details().isEmpty()) {
                 LiveJson.scalars(out, "details", event.details());

@@ -12,7 +12,7 @@ public final class Incident {
     final String cause;
     final int node;
     final long atMs;
-    final String sentence;
+    final String message;
     /** Partitions that the node led when the incident began. */
     final int leaders;
 
@@ -35,11 +35,11 @@ public final class Incident {
     boolean closed;
 
     /** @param cause kill, pause, isolate, link, slow-disk, flip-bit, or silence if the failure lab did not cause it */
-    Incident(String cause, int node, long atMs, String sentence, int leaders, boolean wasController) {
+    Incident(String cause, int node, long atMs, String message, int leaders, boolean wasController) {
         this.cause = cause;
         this.node = node;
         this.atMs = atMs;
-        this.sentence = sentence;
+        this.message = message;
         this.leaders = leaders;
         this.wasController = wasController;
     }
@@ -60,7 +60,7 @@ public final class Incident {
         out.writeStringField("cause", cause);
         out.writeNumberField("node", node);
         out.writeStringField("at", Instant.ofEpochMilli(atMs).toString());
-        out.writeStringField("sentence", sentence);
+        out.writeStringField("sentence", message);
         out.writeNumberField("leaders", leaders);
         out.writeBooleanField("wasController", wasController);
         time(out, "detectedMs", detectedMs);

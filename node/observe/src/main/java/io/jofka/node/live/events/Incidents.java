@@ -49,7 +49,7 @@ public final class Incidents {
             long atMs, ClusterImage image, PartitionHealth health, int controller, Set<Integer> answering) {}
 
     /** A step of an incident, to be published as an event. */
-    public record Step(String type, String sentence, Map<String, Object> details) {}
+    public record Step(String type, String message, Map<String, Object> details) {}
 
     /** Latest first. */
     public List<Incident> all() {
@@ -66,17 +66,16 @@ public final class Incidents {
         return switch (event.type()) {
             case "lab.killed" -> {
                 List<Step> steps = begin("kill", node, event, "Node " + node + " was killed", state);
-                open(node, "kill").ifPresent(incident -> incident.causeEnded = true);
+                findOpen(node, "kill").ifPresent(incident -> incident.causeEnded = true);
                 yield steps;
             }
-            case "lab.begun" ->
-                begin(String.valueOf(event.details().get("verb")), node, event, event.sentence(), state);
+            case "lab.begun" -> begin(String.valueOf(event.details().get("verb")), node, event, event.message(), state);
             case "lab.flipped" -> {
                 Incident begun = new Incident(
                         "flip-bit",
                         node,
                         event.atMs(),
-                        event.sentence(),
+                        event.message(),
                         state.health().leaders().getOrDefault(node, 0),
                         state.controller() == node);
                 begun.partition = String.valueOf(event.details().get("partition"));
@@ -84,7 +83,7 @@ public final class Incidents {
             }
             case "log.damaged", "log.repaired" -> damageChanged(event);
             case "lab.healed", "lab.expired" -> {
-                open(node, String.valueOf(event.details().get("verb")))
+                findOpen(node, String.valueOf(event.details().get("verb")))
                         .ifPresent(incident -> incident.causeEnded = true);
                 yield List.of();
             }
@@ -96,7 +95,7 @@ public final class Incidents {
                 stopping.remove(node);
                 yield List.of();
             }
-            case "node.silent" -> silent(node, event, state);
+            case "node.silent" -> onNodeSilent(node, event, state);
             case "node.fenced" -> detected(node, event.atMs());
             default -> List.of();
         };
@@ -124,7 +123,7 @@ public final class Incidents {
         return steps;
     }
 
-    private List<Step> silent(int node, Event event, ClusterState state) {
+    private List<Step> onNodeSilent(int node, Event event, ClusterState state) {
         // a node that is cut off itself hears no other node
         if (stopping.contains(node) || isOpen(self)) {
             return List.of();
@@ -132,7 +131,7 @@ public final class Incidents {
         List<Step> steps = new ArrayList<>();
         if (!isOpen(node)) {
             steps.addAll(begin("silence", node, event, "Lost contact with node " + node, state));
-            open(node, "silence").ifPresent(incident -> incident.causeEnded = true);
+            findOpen(node, "silence").ifPresent(incident -> incident.causeEnded = true);
         }
         steps.addAll(detected(node, event.atMs()));
         return List.copyOf(steps);
@@ -143,20 +142,20 @@ public final class Incidents {
                 .anyMatch(incident -> incident.node == node && !incident.closed && !incident.isDamage());
     }
 
-    private Optional<Incident> open(int node, String cause) {
+    private Optional<Incident> findOpen(int node, String cause) {
         return incidents.stream()
                 .filter(incident -> incident.node == node && incident.cause.equals(cause) && !incident.closed)
                 .findFirst();
     }
 
-    private List<Step> begin(String cause, int node, Event event, String sentence, ClusterState state) {
-        if (open(node, cause).isPresent()) {
+    private List<Step> begin(String cause, int node, Event event, String message, ClusterState state) {
+        if (findOpen(node, cause).isPresent()) {
             return List.of();
         }
         // a process ends or stops a moment after it has announced it
         long afterMs = event.details().get("afterMs") instanceof Number ms ? ms.longValue() : 0;
         int leaders = state.health().leaders().getOrDefault(node, 0);
-        return keep(new Incident(cause, node, event.atMs() + afterMs, sentence, leaders, state.controller() == node));
+        return keep(new Incident(cause, node, event.atMs() + afterMs, message, leaders, state.controller() == node));
     }
 
     private List<Step> keep(Incident begun) {
@@ -164,7 +163,7 @@ public final class Incidents {
         if (incidents.size() > MAX_KEPT) {
             incidents.removeLast();
         }
-        return List.of(step(begun, "begun", begun.sentence, 0));
+        return List.of(step(begun, "begun", begun.message, 0));
     }
 
     private List<Step> detected(int node, long atMs) {
@@ -241,10 +240,10 @@ public final class Incidents {
         return known.isEmpty() || (!known.get().fenced() && state.answering().contains(node));
     }
 
-    private static Step step(Incident incident, String name, String sentence, long ms) {
+    private static Step step(Incident incident, String name, String message, long ms) {
         Map<String, Object> details =
                 new TreeMap<>(Map.of("incident", incident.id(), "node", incident.node, "step", name, "sinceMs", ms));
-        return new Step("incident." + name, sentence, details);
+        return new Step("incident." + name, message, details);
     }
 
     private static String text(long ms) {

@@ -61,9 +61,9 @@ public final class FeedService implements HttpService {
 
     private void get(ServerRequest request, ServerResponse response) {
         Parameters given = Parameters.of(request);
-        int limit = given.whole("limit", 1, Paging.MAX_LIMIT, DEFAULT_LIMIT);
+        int limit = given.integer("limit", 1, Paging.MAX_LIMIT, DEFAULT_LIMIT);
         Optional<Long> after =
-                Optional.of(given.whole("after", 0L, Long.MAX_VALUE, -1L)).filter(id -> id >= 0);
+                Optional.of(given.integer("after", 0L, Long.MAX_VALUE, -1L)).filter(id -> id >= 0);
         String prefix = given.text("typePrefix", MAX_TYPE).orElse("");
         Predicate<Feed.Entry> wanted = entry -> entry.type().startsWith(prefix);
         Optional<Long> last = lastEventId(request);
@@ -84,10 +84,10 @@ public final class FeedService implements HttpService {
         try {
             return request.headers()
                     .first(LAST_EVENT_ID)
-                    .map(id -> Parameters.whole("Last-Event-ID", id.strip(), 0, Long.MAX_VALUE));
-        } catch (ProblemException refusal) {
+                    .map(id -> Parameters.integer("Last-Event-ID", id.strip(), 0, Long.MAX_VALUE));
+        } catch (ProblemException rejection) {
             throw new ProblemException(
-                    Fault.INVALID_PARAMETER, refusal.problem().detail());
+                    Fault.INVALID_PARAMETER, rejection.problem().detail());
         }
     }
 

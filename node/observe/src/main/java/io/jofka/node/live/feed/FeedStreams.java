@@ -60,7 +60,7 @@ public final class FeedStreams implements AutoCloseable {
 
     /** Number of open streams. */
     public int openStreams() {
-        return (int) open.taken();
+        return (int) open.used();
     }
 
     void serve(ServerRequest request, ServerResponse response, List<FeedCursor> cursors) {

@@ -35,7 +35,8 @@ public record LiveService(List<Feed> feeds, List<String> names, FeedStreams stre
             if (!names.contains(name)) {
                 throw ProblemException.parameter(
                         "include",
-                        "'include' accepts " + String.join(", ", names) + ", not '" + Parameters.shown(name) + "'.");
+                        "'include' accepts " + String.join(", ", names) + ", not '" + Parameters.abbreviate(name)
+                                + "'.");
             }
         }
         MediaTypes.ofResponse(request.headers(), List.of(MediaTypes.SSE));
@@ -64,7 +65,7 @@ public record LiveService(List<Feed> feeds, List<String> names, FeedStreams stre
             throw new ProblemException(Fault.INVALID_PARAMETER, "'Last-Event-ID' is not an id of this stream.");
         }
         return Arrays.stream(parts)
-                .mapToLong(part -> Parameters.whole("Last-Event-ID", part, 0, Long.MAX_VALUE))
+                .mapToLong(part -> Parameters.integer("Last-Event-ID", part, 0, Long.MAX_VALUE))
                 .toArray();
     }
 }

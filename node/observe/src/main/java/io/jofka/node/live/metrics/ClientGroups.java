@@ -3,10 +3,10 @@ package io.jofka.node.live.metrics;
 import io.jofka.node.common.Clock;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.groups.coordinator.ConsumerGroups;
-import io.jofka.node.groups.message.GroupAnswer.Description;
-import io.jofka.node.groups.message.GroupAnswer.Listing;
 import io.jofka.node.groups.message.GroupRequest.DescribeGroup;
 import io.jofka.node.groups.message.GroupRequest.ListGroups;
+import io.jofka.node.groups.message.GroupResponse.Description;
+import io.jofka.node.groups.message.GroupResponse.Listing;
 import io.jofka.node.groups.message.GroupState;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -24,7 +24,7 @@ import java.util.concurrent.TimeUnit;
 public final class ClientGroups {
     private static final long EVERY_NANOS = TimeUnit.SECONDS.toNanos(5);
     private static final int TIMEOUT_MS = 2_000;
-    /** Maximum number of groups to look up; a picture does not show more. */
+    /** Maximum number of groups to look up; the flow diagram does not show more. */
     private static final int MAX_GROUPS = 30;
 
     /** For a client id that several groups use. */
@@ -68,8 +68,8 @@ public final class ClientGroups {
         var _ = CompletableFuture.allOf(requests.toArray(CompletableFuture[]::new))
                 .thenRun(() -> {
                     Map<String, String> found = new HashMap<>();
-                    for (CompletableFuture<Outcome<Description>> answer : requests) {
-                        if (answer.join() instanceof Outcome.Ok<Description>(Description group)) {
+                    for (CompletableFuture<Outcome<Description>> response : requests) {
+                        if (response.join() instanceof Outcome.Ok<Description>(Description group)) {
                             group.members()
                                     .forEach(member -> found.merge(
                                             member.client().id(),

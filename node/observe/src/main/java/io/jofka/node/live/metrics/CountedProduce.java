@@ -25,8 +25,8 @@ public record CountedProduce(ProduceService inner, TrafficMeter meter, Clock clo
     }
 
     @Override
-    public CompletableFuture<?> room(TopicPartition partition) {
-        return inner.room(partition);
+    public CompletableFuture<?> whenQueueDrained(TopicPartition partition) {
+        return inner.whenQueueDrained(partition);
     }
 
     private void count(TopicPartition partition, int bytes, long sinceNanos, ProduceOutcome outcome) {

@@ -2,20 +2,20 @@ package io.jofka.node.live.metrics;
 
 import io.jofka.node.broker.PartitionOffsets;
 import io.jofka.node.broker.ReplicaDescriptions;
-import io.jofka.node.broker.ReplicaDescriptions.Led;
+import io.jofka.node.broker.ReplicaDescriptions.LeaderDescription;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.groups.coordinator.ConsumerGroups;
 import io.jofka.node.groups.coordinator.CoordinatorConfig;
-import io.jofka.node.groups.message.GroupAnswer;
-import io.jofka.node.groups.message.GroupAnswer.CommittedOffset;
-import io.jofka.node.groups.message.GroupAnswer.Listed;
-import io.jofka.node.groups.message.GroupAnswer.Listing;
-import io.jofka.node.groups.message.GroupAnswer.Offsets;
 import io.jofka.node.groups.message.GroupPartitions;
 import io.jofka.node.groups.message.GroupRequest.DescribeGroup;
 import io.jofka.node.groups.message.GroupRequest.FetchOffsets;
 import io.jofka.node.groups.message.GroupRequest.ListGroups;
+import io.jofka.node.groups.message.GroupResponse;
+import io.jofka.node.groups.message.GroupResponse.CommittedOffset;
+import io.jofka.node.groups.message.GroupResponse.Listed;
+import io.jofka.node.groups.message.GroupResponse.Listing;
+import io.jofka.node.groups.message.GroupResponse.Offsets;
 import io.jofka.node.groups.message.GroupState;
 import io.jofka.node.groups.message.LastTopics;
 import io.jofka.node.live.proto.GroupLag;
@@ -47,7 +47,7 @@ public final class LagMeter {
 
     private static final int TIMEOUT_MS = 2_000;
     /** Partitions per request to the leaders. */
-    private static final int MAX_ASKED = 5_000;
+    private static final int PARTITIONS_PER_REQUEST = 5_000;
 
     /** Lags that are kept for each scrape. */
     private static final int MAX_LARGEST = 1_000;
@@ -70,11 +70,11 @@ public final class LagMeter {
         return largest;
     }
 
-    public void take(ClusterImage image, NodeStats.Builder stats) throws InterruptedException {
+    public void measure(ClusterImage image, NodeStats.Builder stats) throws InterruptedException {
         int shards = shards(image);
         Optional<Listing> listing = shards == 0
                 ? Optional.empty()
-                : answer(groups.listHere(new ListGroups(Set.of(), Set.of()), TIMEOUT_MS));
+                : response(groups.listHere(new ListGroups(Set.of(), Set.of()), TIMEOUT_MS));
         if (listing.isEmpty()) {
             largest = List.of();
             return;
@@ -86,7 +86,7 @@ public final class LagMeter {
                 .toList();
         Map<String, Map<TopicPartition, Long>> committed = committed(image, names);
         boolean complete = committed.size() == listing.get().groups().size();
-        Map<TopicPartition, PartitionOffsets> ends = ends(committed);
+        Map<TopicPartition, PartitionOffsets> ends = fetchEndOffsets(committed);
         Map<UUID, TopicGroups.Builder> readers = new HashMap<>();
         List<TopicLag> all = new ArrayList<>();
         committed.forEach((group, offsets) -> {
@@ -116,10 +116,10 @@ public final class LagMeter {
                 .orElse(0);
     }
 
-    private static <A extends GroupAnswer> Optional<A> answer(CompletableFuture<Outcome<A>> request)
+    private static <A extends GroupResponse> Optional<A> response(CompletableFuture<Outcome<A>> request)
             throws InterruptedException {
         try {
-            return request.get() instanceof Outcome.Ok<A>(A answer) ? Optional.of(answer) : Optional.empty();
+            return request.get() instanceof Outcome.Ok<A>(A response) ? Optional.of(response) : Optional.empty();
         } catch (ExecutionException bug) {
             throw new IllegalStateException("a coordinator must answer with an outcome", bug.getCause());
         }
@@ -131,22 +131,23 @@ public final class LagMeter {
         Map<String, CompletableFuture<Outcome<Offsets>>> requests = new LinkedHashMap<>();
         names.forEach(name -> requests.put(
                 name, groups.ask(new FetchOffsets(name, Optional.empty(), -1, Optional.empty()), TIMEOUT_MS)));
-        Map<String, CompletableFuture<Outcome<GroupAnswer.Description>>> descriptions = new HashMap<>();
+        Map<String, CompletableFuture<Outcome<GroupResponse.Description>>> descriptions = new HashMap<>();
         names.forEach(name -> descriptions.put(name, groups.ask(new DescribeGroup(name), TIMEOUT_MS)));
         Map<String, Map<TopicPartition, Long>> committed = new HashMap<>();
         for (Map.Entry<String, CompletableFuture<Outcome<Offsets>>> one : requests.entrySet()) {
-            Optional<Offsets> answer = answer(one.getValue());
-            Optional<GroupAnswer.Description> group = answer(Objects.requireNonNull(descriptions.get(one.getKey())));
-            if (answer.isPresent() && group.isPresent()) {
+            Optional<Offsets> response = response(one.getValue());
+            Optional<GroupResponse.Description> group =
+                    response(Objects.requireNonNull(descriptions.get(one.getKey())));
+            if (response.isPresent() && group.isPresent()) {
                 Map<TopicPartition, Long> offsets = new HashMap<>();
-                for (CommittedOffset offset : answer.get().positions()) {
+                for (CommittedOffset offset : response.get().positions()) {
                     TopicPartition partition = offset.offset().partition();
                     if (image.topic(partition.topicId()).isPresent()) {
                         offsets.put(partition, offset.offset().offset());
                     }
                 }
                 List<String> lastTopics = group.get().members().isEmpty()
-                        ? answer(groups.ask(LastTopics.request(one.getKey()), TIMEOUT_MS))
+                        ? response(groups.ask(LastTopics.request(one.getKey()), TIMEOUT_MS))
                                 .map(LastTopics::of)
                                 .orElse(List.of())
                         : List.of();
@@ -158,16 +159,17 @@ public final class LagMeter {
         return committed;
     }
 
-    private Map<TopicPartition, PartitionOffsets> ends(Map<String, Map<TopicPartition, Long>> committed) {
+    private Map<TopicPartition, PartitionOffsets> fetchEndOffsets(Map<String, Map<TopicPartition, Long>> committed) {
         List<TopicPartition> partitions = PartitionSet.of(committed.values().stream()
                         .flatMap(offsets -> offsets.keySet().stream())
                         .distinct()
                         .toList())
                 .toList();
         Map<TopicPartition, PartitionOffsets> ends = new HashMap<>();
-        for (int from = 0; from < partitions.size(); from += MAX_ASKED) {
-            List<TopicPartition> some = partitions.subList(from, Math.min(partitions.size(), from + MAX_ASKED));
-            List<Optional<Led>> led = replicas.led(some);
+        for (int from = 0; from < partitions.size(); from += PARTITIONS_PER_REQUEST) {
+            List<TopicPartition> some =
+                    partitions.subList(from, Math.min(partitions.size(), from + PARTITIONS_PER_REQUEST));
+            List<Optional<LeaderDescription>> led = replicas.describeLeaders(some);
             for (int i = 0; i < led.size(); i++) {
                 TopicPartition partition = some.get(i);
                 led.get(i).ifPresent(found -> ends.put(partition, found.offsets()));

@@ -44,7 +44,7 @@ public final class LoadMeter {
         this.lastNanos = clock.nanos();
     }
 
-    public Load take() {
+    public Load measure() {
         long now = clock.nanos();
         double seconds = Math.max(1, now - lastNanos) / (double) TimeUnit.SECONDS.toNanos(1);
         lastNanos = now;
@@ -88,7 +88,7 @@ public final class LoadMeter {
     }
 
     private Quorum quorum() {
-        QuorumAdmin.Pulse pulse = quorum.pulse();
+        QuorumAdmin.RaftSummary pulse = quorum.raftSummary();
         return Quorum.newBuilder()
                 .setTerm(pulse.term())
                 .setRole(pulse.role())

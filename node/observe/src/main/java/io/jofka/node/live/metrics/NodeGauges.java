@@ -40,7 +40,10 @@ public record NodeGauges(
                 .labelNames("version")
                 .register(collectors);
         build.setLabelValues(version);
-        Gauge.builder("jofka.controller.active", quorum, admin -> admin.pulse().leader() == self ? 1 : 0)
+        Gauge.builder(
+                        "jofka.controller.active",
+                        quorum,
+                        admin -> admin.raftSummary().leader() == self ? 1 : 0)
                 .description("1 on the node that is the active controller")
                 .strongReference(true)
                 .register(metrics);

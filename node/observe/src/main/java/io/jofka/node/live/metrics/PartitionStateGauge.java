@@ -33,7 +33,7 @@ record PartitionStateGauge(int self, MetadataImages images, EffectiveConfigs con
     @Override
     public MetricSnapshot collect() {
         ClusterImage image = images.current();
-        boolean controls = quorum.pulse().leader() == self;
+        boolean controls = quorum.raftSummary().leader() == self;
         int led = 0;
         int offline = 0;
         int underReplicated = 0;

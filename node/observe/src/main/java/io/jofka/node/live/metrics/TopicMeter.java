@@ -1,7 +1,7 @@
 package io.jofka.node.live.metrics;
 
 import io.jofka.node.broker.ReplicaDescriptions;
-import io.jofka.node.broker.ReplicaDescriptions.Led;
+import io.jofka.node.broker.ReplicaDescriptions.LeaderDescription;
 import io.jofka.node.common.Clock;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.live.proto.TopicStats;
@@ -34,7 +34,7 @@ public final class TopicMeter {
         this.lastNanos = clock.nanos();
     }
 
-    public List<TopicStats> take(ClusterImage image) {
+    public List<TopicStats> measure(ClusterImage image) {
         long now = clock.nanos();
         double seconds = Math.max(1, now - lastNanos) / (double) TimeUnit.SECONDS.toNanos(1);
         lastNanos = now;
@@ -47,27 +47,28 @@ public final class TopicMeter {
                     .map(number -> new TopicPartition(topic.id(), number))
                     .toList();
             if (!here.isEmpty() && parts.size() < MAX_TOPICS) {
-                parts.add(part(image, topic, here, seconds, newest));
+                parts.add(measureTopic(image, topic, here, seconds, newest));
             }
         }
         ends = newest;
         return parts;
     }
 
-    private TopicStats part(
+    private TopicStats measureTopic(
             ClusterImage image,
             TopicImage topic,
             List<TopicPartition> here,
             double seconds,
             Map<TopicPartition, Long> newest) {
-        List<Optional<Led>> led = replicas.led(here);
+        List<Optional<LeaderDescription>> led = replicas.describeLeaders(here);
         int measured = 0;
         long size = 0;
         long records = 0;
         long written = 0;
         boolean rated = true;
         for (int i = 0; i < led.size(); i++) {
-            Optional<Led> found = led.get(i).filter(one -> one.offlineReason().isEmpty());
+            Optional<LeaderDescription> found =
+                    led.get(i).filter(one -> one.offlineReason().isEmpty());
             if (found.isPresent()) {
                 TopicPartition partition = here.get(i);
                 long end = found.get().offsets().highWatermark();

@@ -49,7 +49,7 @@ public final class ClusterMonitor implements AutoCloseable {
     /** Time between samples otherwise. */
     private static final int UNREAD_SAMPLE_MS = 5_000;
 
-    /** How long after the last reader everything is still measured as often. */
+    /** How long frequent sampling continues after a feed was last read. */
     private static final long WATCHED_NANOS = TimeUnit.SECONDS.toNanos(60);
 
     /** With more nodes than this, each is polled less often. */
@@ -126,10 +126,10 @@ public final class ClusterMonitor implements AutoCloseable {
             collectFlow(isFlowWatched());
             pollAll(now);
             updateIncidents();
-            int sampleMs = isRead() || reports.isLoadWanted() ? SAMPLE_MS : UNREAD_SAMPLE_MS;
+            int sampleMs = needsFrequentSamples() || reports.isLoadWanted() ? SAMPLE_MS : UNREAD_SAMPLE_MS;
             if (now - sampledNanos >= TimeUnit.MILLISECONDS.toNanos(sampleMs - TICK_MS / 2)) {
                 sampledNanos = now;
-                load = meters.load().take();
+                load = meters.load().measure();
                 reports.load(load);
                 sample();
             }
@@ -144,15 +144,15 @@ public final class ClusterMonitor implements AutoCloseable {
 
     /** Whether there is more to do than to take the next sample. */
     private boolean isBusy() {
-        return isFlowWatched() || reports.isFlowWanted() || isDisturbed();
+        return isFlowWatched() || reports.isFlowWanted() || hasOpenIncidentOrSilentNode();
     }
 
     /** Whether the measurements of all nodes are needed every second. */
-    private boolean isRead() {
-        return feeds.metrics().isWatched(WATCHED_NANOS) || isFlowWatched() || isDisturbed();
+    private boolean needsFrequentSamples() {
+        return feeds.metrics().isWatched(WATCHED_NANOS) || isFlowWatched() || hasOpenIncidentOrSilentNode();
     }
 
-    private boolean isDisturbed() {
+    private boolean hasOpenIncidentOrSilentNode() {
         return !incidents.isAllClosed() || !peers.values().stream().allMatch(PeerPoller::isResponding);
     }
 
@@ -165,7 +165,7 @@ public final class ClusterMonitor implements AutoCloseable {
     }
 
     private void publish(List<Incidents.Step> steps) {
-        steps.forEach(step -> feeds.events().local().publish(step.type(), step.sentence(), step.details()));
+        steps.forEach(step -> feeds.events().local().publish(step.type(), step.message(), step.details()));
         if (!steps.isEmpty()) {
             incidentPage = page(incidents.all());
         }
@@ -252,7 +252,7 @@ public final class ClusterMonitor implements AutoCloseable {
     }
 
     private void poll(int node, PeerPoller peer) {
-        peer.nextRequest(clock.nanos(), isRead(), isFlowWatched()).ifPresent(request -> {
+        peer.nextRequest(clock.nanos(), needsFrequentSamples(), isFlowWatched()).ifPresent(request -> {
             int number = peer.latestRequest();
             var _ = net.call(node, CALL, request.toByteArray(), peer.timeoutMs())
                     .whenComplete((bytes, failure) -> execute(() -> {
@@ -281,7 +281,7 @@ public final class ClusterMonitor implements AutoCloseable {
         }
         if (report == null) {
             Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
-            peer.failed(cause instanceof Network.Refused, now);
+            peer.failed(cause instanceof Network.PortClosed, now);
             poll(node, peer);
             schedule(TICK_MS);
             return;

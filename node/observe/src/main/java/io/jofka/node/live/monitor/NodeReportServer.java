@@ -84,7 +84,7 @@ public final class NodeReportServer {
         firstLoadRequest = listener;
     }
 
-    public CompletableFuture<byte[]> answer(byte[] bytes) {
+    public CompletableFuture<byte[]> response(byte[] bytes) {
         NodeReportRequest request;
         try {
             request = NodeReportRequest.parseFrom(bytes);

@@ -25,7 +25,7 @@ final class PeerPoller {
     /** Time between requests to a node that does not answer. */
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
-    private static final int REFUSALS = 2;
+    private static final int REJECTIONS = 2;
 
     /** Whether the node answers this one. */
     enum Presence {
@@ -51,7 +51,7 @@ final class PeerPoller {
 
     private boolean answered = true;
     private int failures;
-    private int refusals;
+    private int rejections;
 
     PeerPoller(long now) {
         this.nextNanos = now;
@@ -103,7 +103,7 @@ final class PeerPoller {
         nextNanos = now + pauseNanos;
         answered = true;
         failures = 0;
-        refusals = 0;
+        rejections = 0;
         incarnation = report.getIncarnation();
         eventsAfter = report.getLastEvent();
         loadAfter = report.getLastLoad();
@@ -114,19 +114,19 @@ final class PeerPoller {
         }
     }
 
-    /** @param refused whether the connection was refused */
-    void failed(boolean refused, long now) {
+    /** @param rejected whether the connection was refused */
+    void failed(boolean rejected, long now) {
         polling = false;
         // a broken connection often means that the process has ended, which the next attempt shows
         nextNanos = failures++ == 0 ? now : now + PAUSE_NANOS;
         silentNanos = Math.min(silentNanos - now, TimeUnit.MILLISECONDS.toNanos(WAIT_MS) + SILENT_NANOS) + now;
-        refusals = refused ? refusals + 1 : 0;
+        rejections = rejected ? rejections + 1 : 0;
     }
 
     /** The node's presence, if it has gone or returned since the last call. */
     Optional<Presence> presenceChange(long now) {
         Presence before = presence;
-        if (refusals >= REFUSALS || (!answered && now - silentNanos > 0)) {
+        if (rejections >= REJECTIONS || (!answered && now - silentNanos > 0)) {
             presence = before == Presence.UNKNOWN ? before : Presence.SILENT;
         } else if (incarnation != 0) {
             presence = Presence.RESPONDING;

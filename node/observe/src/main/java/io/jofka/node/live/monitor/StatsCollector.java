@@ -48,8 +48,8 @@ public final class StatsCollector implements AutoCloseable {
     private void measure() {
         try {
             ClusterImage image = images.current();
-            NodeStats.Builder measured = NodeStats.newBuilder().addAllTopics(topics.take(image));
-            lags.take(image, measured);
+            NodeStats.Builder measured = NodeStats.newBuilder().addAllTopics(topics.measure(image));
+            lags.measure(image, measured);
             NodeStats taken = measured.build();
             reports.stats(taken);
             stats.update(self, taken);

@@ -55,8 +55,8 @@ class FiguresTest {
     private void measure(int id, QuietNode node) throws InterruptedException {
         NodeStats.Builder measured = NodeStats.newBuilder()
                 .addAllTopics(
-                        meters.getOrDefault(id, new TopicMeter(id, node, clock)).take(node.current()));
-        new LagMeter(id, node, node).take(node.current(), measured);
+                        meters.getOrDefault(id, new TopicMeter(id, node, clock)).measure(node.current()));
+        new LagMeter(id, node, node).measure(node.current(), measured);
         stats.update(id, measured.build());
     }
 
@@ -107,9 +107,9 @@ class FiguresTest {
         one.committed.put("near", Map.of(FIRST, 99L, SECOND, 50L));
         one.committed.put("far", Map.of(FIRST, 60L, SECOND, 45L));
         LagMeter meter = new LagMeter(1, one, one);
-        meter.take(one.current(), NodeStats.newBuilder());
+        meter.measure(one.current(), NodeStats.newBuilder());
         assertThat(meter.largest(), contains(new TopicLag("far", "orders", 45), new TopicLag("near", "orders", 1)));
-        meter.take(new QuietNode(List.of(ORDERS), 1).current(), NodeStats.newBuilder());
+        meter.measure(new QuietNode(List.of(ORDERS), 1).current(), NodeStats.newBuilder());
         assertThat("other nodes coordinate the groups now", meter.largest(), is(empty()));
     }
 

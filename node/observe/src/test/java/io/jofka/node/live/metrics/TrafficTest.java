@@ -64,7 +64,7 @@ class TrafficTest {
             meter.fetched(partition(0, 0), "client-" + client, "", 1, 100);
         }
         List<RecordFlow> flows = take(topic(0, false, 1));
-        assertThat(flows, hasSize(FlowAggregator.MAX_ARROWS + 1));
+        assertThat(flows, hasSize(FlowAggregator.MAX_EDGES + 1));
         assertThat(flows.getLast().getKind(), is(FlowAggregator.LEFT_OUT));
         assertThat(flows.stream().mapToLong(RecordFlow::getRecords).sum(), is(6_000L));
     }

@@ -20,7 +20,7 @@ class PeerPollerTest {
         return TimeUnit.MILLISECONDS.toNanos(ms);
     }
 
-    private void answers(long atMs) {
+    private void responds(long atMs) {
         assertThat(peer.nextRequest(ms(atMs), true, false).isPresent(), is(true));
         peer.succeeded(REPORT, ms(atMs), 0);
     }
@@ -36,7 +36,7 @@ class PeerPollerTest {
 
     @Test
     void whoStandsStillIsSilentWithinTwoSeconds() {
-        answers(0);
+        responds(0);
         assertThat(peer.presenceChange(0), is(Optional.empty()));
         peer.nextRequest(ms(1), true, false);
         assertThat(peer.presenceChange(ms(1_700)), is(Optional.empty()));
@@ -49,7 +49,7 @@ class PeerPollerTest {
 
     @Test
     void whoseAddressRefusesTwiceIsSilentAtOnce() {
-        answers(0);
+        responds(0);
         peer.presenceChange(0);
         peer.failed(true, ms(10));
         assertThat(peer.presenceChange(ms(10)), is(Optional.empty()));
@@ -59,7 +59,7 @@ class PeerPollerTest {
 
     @Test
     void aRequestThatMayWaitForLongIsReplacedWhenSomebodyReads() {
-        answers(0);
+        responds(0);
         peer.presenceChange(0);
         int unreadMs = peer.nextRequest(ms(1), false, false).orElseThrow().getWaitMs();
         int unread = peer.latestRequest();
@@ -73,7 +73,7 @@ class PeerPollerTest {
 
     @Test
     void aBrokenConnectionIsTriedAgainImmediatelyAndThenAtIntervals() {
-        answers(0);
+        responds(0);
         peer.nextRequest(ms(1), true, false);
         peer.failed(false, ms(10));
         assertThat(peer.nextRequest(ms(10), true, false).isPresent(), is(true));

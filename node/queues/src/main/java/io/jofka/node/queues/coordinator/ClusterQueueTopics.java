@@ -23,8 +23,8 @@ final class ClusterQueueTopics extends ClusterTopics implements QueueTopics {
     }
 
     @Override
-    protected boolean holdsFor(ClusterImage before, ClusterImage after) {
-        return after.table(QueueCatalog.TABLE).revision() == revision() && super.holdsFor(before, after);
+    protected boolean isValidFor(ClusterImage before, ClusterImage after) {
+        return after.table(QueueCatalog.TABLE).revision() == revision() && super.isValidFor(before, after);
     }
 
     @Override

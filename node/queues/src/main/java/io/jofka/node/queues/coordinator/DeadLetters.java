@@ -44,7 +44,7 @@ public record DeadLetters(Platform platform, QueueCatalog catalog, QueueReader r
     public Optional<String> problem(String topic, List<String> sources) {
         Optional<TopicImage> found = platform.images().current().topic(topic);
         if (found.isEmpty()) {
-            return Optional.of("The dead-letter topic '" + Parameters.shown(topic) + "' does not exist.");
+            return Optional.of("The dead-letter topic '" + Parameters.abbreviate(topic) + "' does not exist.");
         } else if (sources.contains(topic) || found.get().internal()) {
             return Optional.of("The dead-letter topic '" + topic + "' is internal or one of the topics of the queue.");
         }
@@ -69,7 +69,7 @@ public record DeadLetters(Platform platform, QueueCatalog catalog, QueueReader r
         append(action, target.get(), copied).forEach((record, appended) -> {
             switch (appended.join()) {
                 case ProduceOutcome.Appended _ -> copied.addRecords(record);
-                case ProduceOutcome.Refused no -> fail(copied, record, no.detail());
+                case ProduceOutcome.Rejected no -> fail(copied, record, no.detail());
                 case ProduceOutcome.Unknown unknown -> fail(copied, record, unknown.detail());
             }
         });

@@ -20,7 +20,7 @@ public record Deliveries(Platform platform, QueueCoordination queues) {
     private static final int ROUND_MS = 2_000;
 
     /** How long a request goes on if the records that it has locked cannot be delivered. */
-    private static final int MIN_PATIENCE_MS = 3_000;
+    private static final int MIN_RETRY_TIMEOUT_MS = 3_000;
 
     private static final long LONG_WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
@@ -40,7 +40,7 @@ public record Deliveries(Platform platform, QueueCoordination queues) {
     }
 
     /** Shortens a text to what a queue stores as the reason of a failure. */
-    public static String reason(String text) {
+    public static String truncateReason(String text) {
         return text.codePointCount(0, text.length()) <= MAX_REASON
                 ? text
                 : text.substring(0, text.offsetByCodePoints(0, MAX_REASON));
@@ -64,10 +64,10 @@ public record Deliveries(Platform platform, QueueCoordination queues) {
             Round round = new Round(queue, request.getLockId(), receiver, !isWaiting);
             reply.getRangesList().forEach(round::deliver);
             var _ = round.undelivered.send(queues, queue).join();
-            int patienceMs = reply.getRangesCount() == 0 ? 0 : MIN_PATIENCE_MS;
+            int retryTimeoutMs = reply.getRangesCount() == 0 ? 0 : MIN_RETRY_TIMEOUT_MS;
             if (round.delivered || !isWaiting) {
                 return results;
-            } else if (sinceMs(startNanos) >= Math.max(wanted.getWaitMs(), patienceMs)) {
+            } else if (sinceMs(startNanos) >= Math.max(wanted.getWaitMs(), retryTimeoutMs)) {
                 if (round.unavailable != null) {
                     throw new ProblemException(round.unavailable.fault(), round.unavailable.detail());
                 }

@@ -80,7 +80,7 @@ record LogScanner(Function<FetchService.FetchRequest, List<FetchOutcome>> log, M
         PartitionOffsets offsets = switch (outcome) {
             case FetchOutcome.Data data -> data.offsets();
             case FetchOutcome.Diverged diverged -> diverged.offsets();
-            case FetchOutcome.Refused refused -> refused.offsets();
+            case FetchOutcome.Rejected rejected -> rejected.offsets();
         };
         result.setLogStart(offsets.logStartOffset())
                 .setEnd(scan.getReadCommitted() ? offsets.lastStableOffset() : offsets.highWatermark());
@@ -93,15 +93,15 @@ record LogScanner(Function<FetchService.FetchRequest, List<FetchOutcome>> log, M
                 result.setDiverged(true)
                         .setNext(Math.min(position.getOffset(), diverged.end().endOffset()))
                         .setLastEpoch(diverged.end().epoch());
-            case FetchOutcome.Refused refused
-            when refused.fault() != Fault.OFFSET_OUT_OF_RANGE ->
-                result.setProblem(refused.detail().isEmpty() ? refused.fault().title() + "." : refused.detail());
+            case FetchOutcome.Rejected rejected
+            when rejected.fault() != Fault.OFFSET_OUT_OF_RANGE ->
+                result.setProblem(rejected.detail().isEmpty() ? rejected.fault().title() + "." : rejected.detail());
             // retention has passed the offset, or the last record of its epoch
-            case FetchOutcome.Refused _ when position.getOffset() <= offsets.logEndOffset() -> result.setLastEpoch(-1);
-            case FetchOutcome.Refused _
+            case FetchOutcome.Rejected _ when position.getOffset() <= offsets.logEndOffset() -> result.setLastEpoch(-1);
+            case FetchOutcome.Rejected _
             when position.getLastEpoch() >= 0 ->
                 result.setDiverged(true).setNext(offsets.logStartOffset()).setLastEpoch(-1);
-            case FetchOutcome.Refused refused -> result.setProblem(refused.detail());
+            case FetchOutcome.Rejected rejected -> result.setProblem(rejected.detail());
         };
     }
 
@@ -130,7 +130,7 @@ record LogScanner(Function<FetchService.FetchRequest, List<FetchOutcome>> log, M
         }
     }
 
-    /** Opens the batch only if it has to. One that cannot be decoded is delivered, and dies with that reason. */
+    /** Decodes the batch only if necessary. Undecodable records become dead records when they are delivered. */
     private static void addSpans(Scan scan, BatchReader batch, long from, int maxSpans, PartitionScan.Builder result) {
         BatchHeader header = batch.header();
         boolean compacted = header.recordCount() != header.nextOffset() - header.baseOffset();

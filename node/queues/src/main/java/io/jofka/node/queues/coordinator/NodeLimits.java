@@ -5,7 +5,7 @@ import io.jofka.node.queues.machine.QueueLimits;
 
 /** The memory that the open records of all queues on this node may use. Thread-safe. */
 final class NodeLimits implements QueueLimits {
-    /** A queue gets at most this share of what is left of the reserve, so full queues leave some for the others. */
+    /** A queue gets at most 1/32 of the remaining reserve, so that full queues leave memory for the others. */
     private static final int RESERVE_SHARE = 32;
 
     private final int maxOpenRecords;

@@ -52,7 +52,7 @@ public record QueueAdmin(Platform platform, QueueCoordination queues, ConsumerGr
     public static final int MAX_TOPICS = 1_000;
 
     private static final int MAX_QUEUES = 5_000;
-    private static final int TIMEOUT_MS = QueueCoordination.PATIENCE_MS;
+    private static final int TIMEOUT_MS = QueueCoordination.RETRY_TIMEOUT_MS;
     private static final String BY_DURATION = "by_duration:";
 
     /** Throws a problem if no queue can be created with this name. */
@@ -68,10 +68,10 @@ public record QueueAdmin(Platform platform, QueueCoordination queues, ConsumerGr
         }
         Outcome<?> group =
                 groups.ask(new GroupRequest.DescribeGroup(name), TIMEOUT_MS).join();
-        if (!(group instanceof Outcome.Refused<?> refused)) {
+        if (!(group instanceof Outcome.Rejected<?> rejected)) {
             throw new ProblemException(Fault.NAME_IN_USE, "Group " + name + " is a consumer group, not a queue.");
-        } else if (refused.fault() != Fault.GROUP_ID_NOT_FOUND) {
-            throw new ProblemException(refused.fault(), refused.detail());
+        } else if (rejected.fault() != Fault.GROUP_ID_NOT_FOUND) {
+            throw new ProblemException(rejected.fault(), rejected.detail());
         }
         queues.prepare(name);
     }
@@ -153,16 +153,16 @@ public record QueueAdmin(Platform platform, QueueCoordination queues, ConsumerGr
     /** Resolves an offset with the isolation of the queue. */
     public long offset(String queue, TopicPartition partition, OffsetSpec spec) {
         boolean committed = queues.catalog().settings(queue).readCommitted();
-        return spec.within(
+        return spec.resolveClamped(
                 platform.partitions().offsets(),
                 partition,
                 committed ? FetchService.Isolation.READ_COMMITTED : FetchService.Isolation.READ_UNCOMMITTED);
     }
 
-    /** A part of a reset. */
+    /** Builds the entry of a reset request that moves one partition to an offset. */
     public Seek.To seekTo(TopicPartition partition, long offset) {
         return Seek.To.newBuilder()
-                .setPartition(Ids.message(partition))
+                .setPartition(Ids.toProto(partition))
                 .setStart(start(partition, offset))
                 .build();
     }
@@ -208,7 +208,8 @@ public record QueueAdmin(Platform platform, QueueCoordination queues, ConsumerGr
                     .join()
                     .outcomes()
                     .getFirst();
-            if (!(outcome instanceof Outcome.Refused<Long> refused) || refused.fault() != Fault.PRECONDITION_FAILED) {
+            if (!(outcome instanceof Outcome.Rejected<Long> rejected)
+                    || rejected.fault() != Fault.PRECONDITION_FAILED) {
                 var _ = valueOrThrow(outcome);
                 return next;
             } else if (platform.clock().nanos() - deadlineNanos > 0 || !catchUp()) {
@@ -239,7 +240,7 @@ public record QueueAdmin(Platform platform, QueueCoordination queues, ConsumerGr
         }
     }
 
-    /** For what coordinators of earlier versions would ignore. */
+    /** Raises the metadata level before a feature is used that older coordinators would ignore. */
     public void requireUpgradedNodes() {
         if (platform.images().current().metadataLevel() < MetadataRecord.Feature.SCHEDULES_LEVEL) {
             var _ = valueOrThrow(platform.metadata()
@@ -302,13 +303,13 @@ public record QueueAdmin(Platform platform, QueueCoordination queues, ConsumerGr
     public CompletableFuture<Outcome<List<Entry>>> listHere() {
         Map<String, CompletableFuture<Outcome<Description>>> asked = new TreeMap<>();
         queues.catalog().all().stream()
-                .filter(queue -> queues.isHere(queue.name()))
+                .filter(queue -> queues.isCoordinatedHere(queue.name()))
                 .forEach(queue -> asked.put(queue.name(), queues.describe(queue)));
         return CompletableFuture.allOf(asked.values().toArray(CompletableFuture[]::new))
                 .thenApply(_ -> QueueCoordination.attempt(() -> {
                     asked.values()
                             .removeIf(one ->
-                                    one.join() instanceof Outcome.Refused<?> no && no.fault() == Fault.UNKNOWN_QUEUE);
+                                    one.join() instanceof Outcome.Rejected<?> no && no.fault() == Fault.UNKNOWN_QUEUE);
                     return asked.entrySet().stream()
                             .map(one -> new Entry(
                                     one.getKey(),

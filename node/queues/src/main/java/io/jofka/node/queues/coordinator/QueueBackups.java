@@ -19,7 +19,7 @@ import java.util.List;
 
 /** Saves and restores the whole state of queues. Thread-safe; blocks, and throws problems. */
 public record QueueBackups(QueueAdmin admin) implements QueueStates {
-    /** The queues of any cluster. */
+    /** Returns the queues defined in an image, which may belong to another cluster. */
     public static List<QueueRef> in(ClusterImage image) {
         return image.table(QueueCatalog.TABLE).rows().entrySet().stream()
                 .map(row -> new QueueRef(
@@ -67,7 +67,7 @@ public record QueueBackups(QueueAdmin admin) implements QueueStates {
             for (int i = 0; i < next.getSchedulesCount(); i++) {
                 Schedule.Builder schedule = next.getSchedulesBuilder(i);
                 if (isNew || topics.contains(schedule.getTopic())) {
-                    schedule.setId(next.getRevision() * Ids.SCHEDULES + i)
+                    schedule.setId(next.getRevision() * Ids.MAX_SCHEDULES + i)
                             .setSinceMs(Math.max(schedule.getSinceMs(), savedAtMs));
                 }
             }
@@ -89,7 +89,7 @@ public record QueueBackups(QueueAdmin admin) implements QueueStates {
             return admin.queues()
                     .ask(queue.request()
                             .setRestoreOpen(RestoreOpen.newBuilder()
-                                    .setPartition(Ids.message(partition))
+                                    .setPartition(Ids.toProto(partition))
                                     .setPage(OpenPage.parseFrom(page))));
         } catch (InvalidProtocolBufferException e) {
             throw new ProblemException(Fault.INVALID_BODY, "The page of open records is damaged.");

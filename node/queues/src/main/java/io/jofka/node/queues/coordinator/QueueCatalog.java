@@ -63,7 +63,7 @@ public final class QueueCatalog {
                 .toList();
     }
 
-    /** As far as this node knows. */
+    /** Looks the queue up in this node's current image, which may be stale. */
     public Optional<QueueRef> known(String name) {
         return Optional.ofNullable(rows(images.current()).byName().get(name)).map(found -> new QueueRef(name, found));
     }
@@ -84,7 +84,7 @@ public final class QueueCatalog {
     public QueueRef get(String name) {
         return find(name)
                 .orElseThrow(() -> new ProblemException(
-                        Fault.UNKNOWN_QUEUE, "Queue '" + Parameters.shown(name) + "' does not exist."));
+                        Fault.UNKNOWN_QUEUE, "Queue '" + Parameters.abbreviate(name) + "' does not exist."));
     }
 
     public String value(String queue, ConfigKey key) {
@@ -128,7 +128,7 @@ public final class QueueCatalog {
                         Integer.parseInt(value.apply(QueueConfigs.RATE_PERIOD))));
     }
 
-    /** A share group that a Kafka client has created and left must not fill the disks. */
+    /** Whether retention waits for the queue. By default not for one that a Kafka client created: if abandoned, it would fill the disks. */
     public boolean holdsRecords(QueueRef queue) {
         String value = value(queue.name(), QueueConfigs.HOLD);
         return value.equals("auto") ? queue.definition().getFixedTopics() : Boolean.parseBoolean(value);

@@ -43,7 +43,7 @@ import java.util.function.Supplier;
 /** This node's access to all queues of the cluster, and its part in coordinating them. Thread-safe. */
 public final class QueueCoordination implements AutoCloseable {
     /** Long enough for a coordinator to fail and its successor to start. */
-    public static final int PATIENCE_MS = 15_000;
+    public static final int RETRY_TIMEOUT_MS = 15_000;
 
     private static final System.Logger LOG = System.getLogger(QueueCoordination.class.getName());
 
@@ -76,7 +76,7 @@ public final class QueueCoordination implements AutoCloseable {
                 platform.clock(),
                 partition -> platform.partitions()
                         .replicas()
-                        .led(List.of(partition))
+                        .describeLeaders(List.of(partition))
                         .getFirst()
                         .map(led -> led.localStartOffset())
                         .orElse(Long.MAX_VALUE));
@@ -92,7 +92,7 @@ public final class QueueCoordination implements AutoCloseable {
         QueueKind kind = new QueueKind(
                 catalog,
                 new NodeLimits(maxOpenRecords, platform.node().memory().account(MemoryBudget.Part.QUEUES)),
-                this::carryOut);
+                this::execute);
         this.shards = topic.of(kind);
         this.router = shards.router(new ShardClient<>(platform.nodeId(), platform.net(), kind, this::askHere));
     }
@@ -100,26 +100,27 @@ public final class QueueCoordination implements AutoCloseable {
     public void start() {
         router.start();
         platform.images().onChange((_, _) -> {
-            monitor.retain(this::isHere);
-            holds.retain(this::isHere);
+            monitor.retain(this::isCoordinatedHere);
+            holds.retain(this::isCoordinatedHere);
         });
         holds.start();
     }
 
-    private void carryOut(QueueAction action, Consumer<Request> result) {
+    private void execute(QueueAction action, Consumer<Request> result) {
         switch (action) {
             case QueueAction.ScanLogs(String name, long queue, Scan scan) ->
                 scans.scan(
                         scan,
                         found -> result.accept(
-                                about(name, queue).setScanned(found).build()));
+                                newRequest(name, queue).setScanned(found).build()));
             case QueueAction.CopyDead copy ->
-                threads.execute(() -> result.accept(
-                        about(copy.name(), copy.queue()).setCopied(copy(copy)).build()));
+                threads.execute(() -> result.accept(newRequest(copy.name(), copy.queue())
+                        .setCopied(copy(copy))
+                        .build()));
             case QueueAction.Confirm(String name, long queue, int records) ->
-                result.accept(about(name, queue).setConfirmed(records).build());
+                result.accept(newRequest(name, queue).setConfirmed(records).build());
             case QueueAction.Fire fire ->
-                threads.execute(() -> result.accept(about(fire.name(), fire.queue())
+                threads.execute(() -> result.accept(newRequest(fire.name(), fire.queue())
                         .setFired(scheduled.fire(
                                 fire.schedule().toBuilder()
                                         .setName(fire.name() + "/"
@@ -128,7 +129,7 @@ public final class QueueCoordination implements AutoCloseable {
                                 fire.state()))
                         .build()));
             case QueueAction.Report(String name, Description counts, Hold hold) -> {
-                if (isHere(name)) {
+                if (isCoordinatedHere(name)) {
                     monitor.report(name, withPush(name, counts, false));
                     holds.report(name, hold)
                             .filter(before -> before.getRevision() == hold.getRevision()
@@ -141,11 +142,11 @@ public final class QueueCoordination implements AutoCloseable {
         }
     }
 
-    private static Request.Builder about(String name, long queue) {
+    private static Request.Builder newRequest(String name, long queue) {
         return Request.newBuilder().setName(name).setQueue(queue);
     }
 
-    /** The queue copies nothing more until it has a result. */
+    /** Returns a result even after a bug, because the queue starts no further copy until it has one. */
     private Copied copy(QueueAction.CopyDead action) {
         try {
             return deadLetters.copy(action);
@@ -158,10 +159,10 @@ public final class QueueCoordination implements AutoCloseable {
     }
 
     private CompletableFuture<Outcome<?>> askHere(TopicPartition shard, Request request, int timeoutMs) {
-        CompletableFuture<Outcome<?>> answer = shards.here().ask(shard, request, timeoutMs);
+        CompletableFuture<Outcome<?>> response = shards.localCoordinators().ask(shard, request, timeoutMs);
         return !request.hasDescribe()
-                ? answer
-                : answer.thenApply(outcome -> outcome.map(value -> {
+                ? response
+                : response.thenApply(outcome -> outcome.map(value -> {
                     Reply reply = (Reply) value;
                     return reply.toBuilder()
                             .setDescription(withPush(
@@ -191,19 +192,19 @@ public final class QueueCoordination implements AutoCloseable {
     }
 
     /** Sends a request to the coordinator, and repeats it while that moves. The future never fails. */
-    public CompletableFuture<Outcome<Reply>> begin(Request.Builder request) {
-        return router.ask(request.build(), request.getExchange().getWaitMs() + PATIENCE_MS)
+    public CompletableFuture<Outcome<Reply>> askAsync(Request.Builder request) {
+        return router.ask(request.build(), request.getExchange().getWaitMs() + RETRY_TIMEOUT_MS)
                 .thenApply(outcome -> outcome.map(Reply.class::cast));
     }
 
     /** Waits for the reply, or throws a problem. Records that are locked too late for the caller are given back. */
     public Reply ask(Request.Builder request) {
-        CompletableFuture<Outcome<Reply>> answer = begin(request);
+        CompletableFuture<Outcome<Reply>> response = askAsync(request);
         try {
-            return valueOrThrow(answer.get());
+            return valueOrThrow(response.get());
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
-            var _ = answer.thenAccept(late -> giveBack(request, late));
+            var _ = response.thenAccept(late -> giveBack(request, late));
             throw new ProblemException(Fault.SHUTTING_DOWN, "The node is shutting down.");
         } catch (ExecutionException bug) {
             throw new IllegalStateException("a request to a coordinator must have an outcome", bug.getCause());
@@ -214,7 +215,7 @@ public final class QueueCoordination implements AutoCloseable {
         if (late instanceof Outcome.Ok<Reply>(Reply reply) && request.hasExchange() && reply.getRangesCount() > 0) {
             Undelivered all = new Undelivered(request.getExchange().getLockId());
             reply.getRangesList().forEach(range -> all.giveBack(range, range.getFirst()));
-            var _ = begin(request.setExchange(all.exchange()));
+            var _ = askAsync(request.setExchange(all.exchange()));
         }
     }
 
@@ -226,11 +227,11 @@ public final class QueueCoordination implements AutoCloseable {
     public static <T> Outcome<T> attempt(Supplier<T> work) {
         try {
             return new Outcome.Ok<>(work.get());
-        } catch (ProblemException refusal) {
-            return Outcome.refused(
-                    refusal.problem().fault(),
-                    refusal.problem().detail(),
-                    refusal.problem().errors().stream()
+        } catch (ProblemException rejection) {
+            return Outcome.rejected(
+                    rejection.problem().fault(),
+                    rejection.problem().detail(),
+                    rejection.problem().errors().stream()
                             .map(Problem.Pointer::pointer)
                             .findFirst()
                             .orElse(""));
@@ -238,12 +239,12 @@ public final class QueueCoordination implements AutoCloseable {
     }
 
     public CompletableFuture<Outcome<Description>> describe(QueueRef queue) {
-        return begin(queue.request().setDescribe(Describe.getDefaultInstance()))
+        return askAsync(queue.request().setDescribe(Describe.getDefaultInstance()))
                 .thenApply(outcome -> outcome.map(Reply::getDescription));
     }
 
     /** Asks the leader how many records a partition has beyond the end that the coordinator knows. May block. */
-    public long unseen(PartitionProgress progress, boolean readCommitted) {
+    public long countBeyondKnownEnd(PartitionProgress progress, boolean readCommitted) {
         TopicPartition partition = Ids.of(progress.getPartition());
         boolean hasLeader = platform.images()
                 .current()
@@ -263,7 +264,8 @@ public final class QueueCoordination implements AutoCloseable {
 
     /** Raises the metadata level and creates the topic of the shards, on first use. Throws a problem if it cannot. */
     void prepare(String queue) {
-        if (shards.locate(queue, PATIENCE_MS).join() instanceof ShardLocation.Nowhere(Fault fault, String detail)) {
+        if (shards.locate(queue, RETRY_TIMEOUT_MS).join()
+                instanceof ShardLocation.Nowhere(Fault fault, String detail)) {
             throw new ProblemException(fault, detail);
         }
     }
@@ -274,7 +276,7 @@ public final class QueueCoordination implements AutoCloseable {
     }
 
     /** Whether the queue exists and this node coordinates it. */
-    public boolean isHere(String queue) {
+    public boolean isCoordinatedHere(String queue) {
         return coordinator(queue) == platform.nodeId() && catalog.known(queue).isPresent();
     }
 

@@ -84,7 +84,7 @@ record QueueKind(QueueCatalog catalog, QueueLimits limits, BiConsumer<QueueActio
     }
 
     @Override
-    public boolean creates(Request request) {
+    public boolean createsEntry(Request request) {
         return true;
     }
 
@@ -117,7 +117,7 @@ record QueueKind(QueueCatalog catalog, QueueLimits limits, BiConsumer<QueueActio
     }
 
     @Override
-    public void carryOut(ShardAction action, ShardLog<QueueRecord> log, Consumer<Request> result) {
+    public void execute(ShardAction action, ShardLog<QueueRecord> log, Consumer<Request> result) {
         actions.accept((QueueAction) action, result);
     }
 
@@ -165,7 +165,7 @@ record QueueKind(QueueCatalog catalog, QueueLimits limits, BiConsumer<QueueActio
     public byte[] bytes(Outcome<?> outcome) {
         return switch (outcome) {
             case Outcome.Ok<?> ok -> ((Reply) ok.value()).toByteArray();
-            case Outcome.Refused<?> no ->
+            case Outcome.Rejected<?> no ->
                 Reply.newBuilder()
                         .setFault(no.fault().name())
                         .setDetail(no.detail())
@@ -184,6 +184,6 @@ record QueueKind(QueueCatalog catalog, QueueLimits limits, BiConsumer<QueueActio
         Reply reply = parse(Reply.parser(), bytes);
         return reply.getFault().isEmpty()
                 ? new Outcome.Ok<>(reply)
-                : Outcome.refused(Fault.named(reply.getFault()).orElse(Fault.INTERNAL), reply.getDetail());
+                : Outcome.rejected(Fault.named(reply.getFault()).orElse(Fault.INTERNAL), reply.getDetail());
     }
 }

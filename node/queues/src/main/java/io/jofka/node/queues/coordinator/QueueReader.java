@@ -43,7 +43,7 @@ public final class QueueReader {
     private static final int RECORD_BYTES = 160;
     private static final long CACHED_NANOS = TimeUnit.SECONDS.toNanos(2);
 
-    /** The next scan notices the truncation, too. */
+    /** Result for an offset that holds another record after a truncation, which the next scan also detects. */
     public static final Found REPLACED =
             new Found.Unavailable(Fault.LEADER_NOT_AVAILABLE, "The log has been truncated.");
 
@@ -215,10 +215,11 @@ public final class QueueReader {
     public static Found absent(FetchOutcome outcome, long offset) {
         return switch (outcome) {
             case FetchOutcome.Data data when offset < data.offsets().highWatermark() -> new Found.Removed();
-            case FetchOutcome.Refused refused
-            when refused.fault() != Fault.OFFSET_OUT_OF_RANGE ->
-                new Found.Unavailable(refused.fault(), refused.detail());
-            case FetchOutcome.Refused refused when offset < refused.offsets().logStartOffset() -> new Found.Expired();
+            case FetchOutcome.Rejected rejected
+            when rejected.fault() != Fault.OFFSET_OUT_OF_RANGE ->
+                new Found.Unavailable(rejected.fault(), rejected.detail());
+            case FetchOutcome.Rejected rejected
+            when offset < rejected.offsets().logStartOffset() -> new Found.Expired();
             case FetchOutcome _ ->
                 new Found.Unavailable(
                         Fault.LEADER_NOT_AVAILABLE, "The leader does not have offset " + offset + " yet.");

@@ -30,7 +30,7 @@ public record QueueRecords(Platform platform, QueueCoordination queues, QueueRef
      */
     public record Page(List<Range> ranges, long next, boolean isLast) {}
 
-    /** In the order of lists. */
+    /** Returns the partitions of the queue in the order in which records are listed. */
     public List<TopicPartition> partitions() {
         return queue.topics().stream()
                 .flatMap(topic -> platform.images().current().topic(topic).stream())
@@ -42,7 +42,7 @@ public record QueueRecords(Platform platform, QueueCoordination queues, QueueRef
 
     /** A page that is not the last may be empty, and one from the log may have more records than wanted. */
     public Page page(TopicPartition partition, Set<State> states, long from, int wanted) {
-        Partition id = Ids.message(partition);
+        Partition id = Ids.toProto(partition);
         Reply reply = queues.ask(queue.request()
                 .setPeek(Peek.newBuilder()
                         .setState(states.iterator().next())
@@ -88,7 +88,7 @@ public record QueueRecords(Platform platform, QueueCoordination queues, QueueRef
                         .setDelays(settings.delays())
                         .setKeys(withKeys && settings.orderedByKey())
                         .addPositions(ScanPosition.newBuilder()
-                                .setPartition(Ids.message(partition))
+                                .setPartition(Ids.toProto(partition))
                                 .setOffset(from)
                                 .setLastEpoch(-1)
                                 .setMaxSpans(MAX_SPANS))

@@ -50,14 +50,17 @@ public final class RecordHolds implements AutoCloseable {
     }
 
     void serve() {
-        platform.net().serve(CALL, (_, _) -> CompletableFuture.completedFuture(own().toByteArray()));
+        platform.net()
+                .serve(
+                        CALL,
+                        (_, _) -> CompletableFuture.completedFuture(localHolds().toByteArray()));
     }
 
     void start() {
         polls.start();
     }
 
-    /** Returns the last one. */
+    /** Stores the hold of a queue and returns its previous hold. */
     Optional<Hold> report(String queue, Hold hold) {
         return Optional.ofNullable(reported.put(queue, hold));
     }
@@ -66,7 +69,7 @@ public final class RecordHolds implements AutoCloseable {
         reported.keySet().removeIf(isHere.negate());
     }
 
-    private Holds own() {
+    private Holds localHolds() {
         return Holds.newBuilder().addAllHolds(List.copyOf(reported.values())).build();
     }
 
@@ -76,7 +79,7 @@ public final class RecordHolds implements AutoCloseable {
                 .collect(Collectors.groupingBy(
                         queue -> coordinators.applyAsInt(queue.name()),
                         Collectors.mapping(queue -> queue.definition().getId(), Collectors.toSet())))
-                .forEach((node, ids) -> of(node).getHoldsList().stream()
+                .forEach((node, ids) -> fetchHolds(node).getHoldsList().stream()
                         .filter(hold -> ids.contains(hold.getQueue()))
                         .forEach(hold -> next.put(
                                 hold.getQueue(),
@@ -89,12 +92,12 @@ public final class RecordHolds implements AutoCloseable {
         return POLL_MS;
     }
 
-    private Holds of(int node) {
+    private Holds fetchHolds(int node) {
         if (node < 0) {
             return Holds.getDefaultInstance();
         }
         return node == platform.nodeId()
-                ? own()
+                ? localHolds()
                 : platform.net()
                         .call(node, CALL, new byte[0], POLL_MS)
                         .thenApply(bytes -> QueueKind.parse(Holds.parser(), bytes))

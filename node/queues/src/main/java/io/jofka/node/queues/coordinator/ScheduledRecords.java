@@ -55,7 +55,7 @@ public record ScheduledRecords(Platform platform, LongAdder produced) {
     /** Returns why it has failed, or empty. */
     private String produce(Schedule schedule, ScheduleState state) {
         TopicImage topic = TopicLookup.find(platform.images(), schedule.getTopic());
-        if (!new Owner(platform, schedule.getPrincipalsList(), schedule.getClientAddress(), schedule.getUser())
+        if (!new RunAsIdentity(platform, schedule.getPrincipalsList(), schedule.getClientAddress(), schedule.getUser())
                 .permits(AclOperation.WRITE, ResourceType.TOPIC, topic.name())) {
             return schedule.getPrincipals(0) + " has set it, and may no longer write to its topic.";
         }
@@ -71,7 +71,7 @@ public record ScheduledRecords(Platform platform, LongAdder produced) {
                 produced.increment();
                 yield "";
             }
-            case ProduceOutcome.Refused refused -> "The topic rejects the record. " + refused.detail();
+            case ProduceOutcome.Rejected rejected -> "The topic rejects the record. " + rejected.detail();
             case ProduceOutcome.Unknown unknown -> "The record was not acknowledged. " + unknown.detail();
         };
     }

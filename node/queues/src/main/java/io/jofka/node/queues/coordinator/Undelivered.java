@@ -10,7 +10,7 @@ import java.util.concurrent.CompletableFuture;
 
 /** Collects what a node has to tell the coordinator about records that it has locked but does not deliver. Not thread-safe. */
 public final class Undelivered {
-    /** So that other partitions are served while one is unavailable. */
+    /** Delay before unreadable records are retried, so that other partitions are served meanwhile. */
     private static final int RETRY_MS = 1_000;
 
     private static final int STORE_RETRY_MS = 5_000;
@@ -35,13 +35,13 @@ public final class Undelivered {
                         .setDurationMs(fault == Fault.REMOTE_UNAVAILABLE ? STORE_RETRY_MS : RETRY_MS)
                         .setProblem(
                                 fault == Fault.REMOTE_UNAVAILABLE
-                                        ? "A record waits for the object store. " + Deliveries.reason(detail)
+                                        ? "A record waits for the object store. " + Deliveries.truncateReason(detail)
                                         : "")
-                        .setReason(fault == Fault.RECORDS_DAMAGED ? Deliveries.reason(detail) : "");
+                        .setReason(fault == Fault.RECORDS_DAMAGED ? Deliveries.truncateReason(detail) : "");
             case QueueReader.Found.Expired _ -> ack(range, offset, offset, Ack.Action.EXPIRE);
             case QueueReader.Found.Undecodable(String why) ->
                 ack(range, offset, offset, Ack.Action.REJECT)
-                        .setReason(Deliveries.reason("The record cannot be decoded. " + why));
+                        .setReason(Deliveries.truncateReason("The record cannot be decoded. " + why));
             case QueueReader.Found.Removed _ -> ack(range, offset, offset, Ack.Action.ACCEPT);
             case QueueReader.Found.Present _ -> throw new IllegalArgumentException("the record is there");
         };
@@ -66,10 +66,10 @@ public final class Undelivered {
         return Exchange.newBuilder().addAllAcks(acks);
     }
 
-    /** If the coordinator does not get it, the locks expire. */
+    /** Sends the collected acknowledgements. If they are lost, the locks expire instead. */
     public CompletableFuture<?> send(QueueCoordination queues, QueueRef queue) {
         return acks.isEmpty()
                 ? CompletableFuture.completedFuture(true)
-                : queues.begin(queue.request().setExchange(exchange()));
+                : queues.askAsync(queue.request().setExchange(exchange()));
     }
 }

@@ -43,7 +43,7 @@ final class ShareAcks {
         Errors error = access == Errors.NONE ? check(batches) : access;
         outcomes.put(partition, error);
         if (error == Errors.NONE) {
-            batches.forEach(batch -> add(Ids.message(partition), batch));
+            batches.forEach(batch -> add(Ids.toProto(partition), batch));
         }
     }
 
@@ -85,7 +85,7 @@ final class ShareAcks {
     }
 
     /** Takes the coordinator's results, or the error for all if there are none. */
-    void settle(List<AckResult> results, Errors otherwise) {
+    void applyResults(List<AckResult> results, Errors otherwise) {
         for (int i = 0; i < acks.size(); i++) {
             Errors error = i >= results.size()
                     ? otherwise

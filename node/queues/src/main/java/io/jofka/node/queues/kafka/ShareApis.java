@@ -91,8 +91,8 @@ public final class ShareApis {
     }
 
     /** The error for a refusal of a coordinator. Clients try again if the cause is a leader or controller that moves. */
-    static short code(Outcome.Refused<?> refused) {
-        return switch (refused.fault()) {
+    static short code(Outcome.Rejected<?> rejected) {
+        return switch (rejected.fault()) {
             case LEADER_NOT_AVAILABLE, NOT_LEADER, NOT_ENOUGH_REPLICAS, NOT_CONTROLLER ->
                 Errors.COORDINATOR_LOAD_IN_PROGRESS.code();
             case Fault other -> GroupErrors.of(other).code();

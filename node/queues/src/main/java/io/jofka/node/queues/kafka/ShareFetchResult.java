@@ -38,7 +38,7 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
  * acknowledge the record as a gap. Owned by one thread.
  */
 final class ShareFetchResult {
-    /** Of a response that is copied together; the client's limit is 50 MiB by default. */
+    /** Size limit of a response whose slices are copied into one buffer; the client's limit is 50 MiB by default. */
     private static final int MAX_COPIED_BYTES = 2 << 20;
 
     private final Platform platform;
@@ -47,7 +47,7 @@ final class ShareFetchResult {
     private final Map<TopicPartition, PartitionData> partitions = new HashMap<>();
     private final List<SliceRecords> slices = new ArrayList<>();
     private long bytes;
-    /** Of the last read. */
+    /** The leader epoch that the last read returned. */
     private int leaderEpoch;
 
     ShareFetchResult(Platform platform, RequestContext call, int lockMs) {
@@ -198,7 +198,7 @@ final class ShareFetchResult {
         return new HandlerReply.WithSlices(response, slices);
     }
 
-    /** Instead of {@link #reply}. */
+    /** Releases the slices; call it instead of {@link #reply}. */
     void discard() {
         slices.forEach(SliceRecords::close);
     }

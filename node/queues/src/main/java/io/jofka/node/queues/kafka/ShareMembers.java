@@ -68,7 +68,7 @@ record ShareMembers(MetadataImages images, QueueAdmin admin) {
                 .thenApply(outcome -> new HandlerReply.Now(
                         switch (outcome) {
                             case Outcome.Ok<Member>(Member member) -> response(request, member);
-                            case Outcome.Refused<Member> no ->
+                            case Outcome.Rejected<Member> no ->
                                 new ShareGroupHeartbeatResponseData()
                                         .setErrorCode(ShareApis.code(no))
                                         .setErrorMessage(no.detail());
@@ -108,7 +108,7 @@ record ShareMembers(MetadataImages images, QueueAdmin admin) {
     /** A client must not add a topic that it may not read: a webhook or a dead-letter topic could pass its records on. */
     private static List<String> readable(Member member, RequestContext call) {
         return member.getTopicsList().stream()
-                .filter(topic -> call.client().access().shows(ApiKeys.SHARE_FETCH, ResourceType.TOPIC, topic))
+                .filter(topic -> call.client().access().isVisible(ApiKeys.SHARE_FETCH, ResourceType.TOPIC, topic))
                 .toList();
     }
 
@@ -142,7 +142,7 @@ record ShareMembers(MetadataImages images, QueueAdmin admin) {
     }
 
     HandlerReply describe(ShareGroupDescribeRequestData request, RequestContext call) {
-        return HandlerReply.together(
+        return HandlerReply.combine(
                 request.groupIds().stream()
                         .map(group -> describe(group, request.includeAuthorizedOperations(), call))
                         .toList(),
@@ -159,7 +159,7 @@ record ShareMembers(MetadataImages images, QueueAdmin admin) {
                                 queues.describe(queues.catalog().get(name)).join())
                         .getMembersList())
                 .thenApply(outcome -> switch (outcome) {
-                    case Outcome.Refused<?> no ->
+                    case Outcome.Rejected<?> no ->
                         group.setErrorCode(ShareApis.code(no)).setErrorMessage(no.detail());
                     case Outcome.Ok<List<Member>>(List<Member> members) ->
                         members.stream()

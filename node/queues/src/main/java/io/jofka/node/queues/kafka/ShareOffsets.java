@@ -47,7 +47,7 @@ import org.jspecify.annotations.Nullable;
 /** Describes, alters and deletes the start offsets of share groups. Thread-safe. */
 record ShareOffsets(MetadataImages images, QueueAdmin admin) {
     HandlerReply describe(DescribeShareGroupOffsetsRequestData request, RequestContext call) {
-        return HandlerReply.together(
+        return HandlerReply.combine(
                 request.groups().stream().map(group -> describe(group, call)).toList(),
                 groups -> new DescribeShareGroupOffsetsResponseData().setGroups(groups));
     }
@@ -61,7 +61,8 @@ record ShareOffsets(MetadataImages images, QueueAdmin admin) {
         }
         return admin.queues().inBackground(() -> topics(asked, call)).thenApply(outcome -> switch (outcome) {
             case Outcome.Ok<List<DescribeShareGroupOffsetsResponseTopic>> ok -> group.setTopics(ok.value());
-            case Outcome.Refused<?> no -> group.setErrorCode(ShareApis.code(no)).setErrorMessage(no.detail());
+            case Outcome.Rejected<?> no ->
+                group.setErrorCode(ShareApis.code(no)).setErrorMessage(no.detail());
         });
     }
 
@@ -82,7 +83,7 @@ record ShareOffsets(MetadataImages images, QueueAdmin admin) {
         Map<String, Collection<Integer>> wanted = new LinkedHashMap<>();
         if (asked.topics() == null) {
             known.forEach((topic, partitions) -> wanted.put(topic, partitions.keySet()));
-            wanted.keySet().removeIf(topic -> !call.shows(ResourceType.TOPIC, topic));
+            wanted.keySet().removeIf(topic -> !call.isVisible(ResourceType.TOPIC, topic));
         } else {
             asked.topics().forEach(topic -> wanted.put(topic.topicName(), topic.partitions()));
         }
@@ -112,7 +113,7 @@ record ShareOffsets(MetadataImages images, QueueAdmin admin) {
                 ? partition.setStartOffset(-1).setLag(-1)
                 : partition
                         .setStartOffset(progress.getStart())
-                        .setLag(progress.getLag() + admin.queues().unseen(progress, committed))
+                        .setLag(progress.getLag() + admin.queues().countBeyondKnownEnd(progress, committed))
                         .setLeaderEpoch(images.current()
                                 .partition(Ids.of(progress.getPartition()))
                                 .map(PartitionImage::leaderEpoch)
@@ -172,7 +173,7 @@ record ShareOffsets(MetadataImages images, QueueAdmin admin) {
                                             > 0;
                         })
                 .thenApply(outcome -> new HandlerReply.Now(
-                        outcome instanceof Outcome.Refused<?> no
+                        outcome instanceof Outcome.Rejected<?> no
                                 ? new AlterShareGroupOffsetsResponseData()
                                         .setErrorCode(ShareApis.code(no))
                                         .setErrorMessage(no.detail())
@@ -205,7 +206,7 @@ record ShareOffsets(MetadataImages images, QueueAdmin admin) {
                         switch (outcome) {
                             case Outcome.Ok<List<DeleteShareGroupOffsetsResponseTopic>> ok ->
                                 new DeleteShareGroupOffsetsResponseData().setResponses(ok.value());
-                            case Outcome.Refused<?> no ->
+                            case Outcome.Rejected<?> no ->
                                 new DeleteShareGroupOffsetsResponseData()
                                         .setErrorCode(ShareApis.code(no))
                                         .setErrorMessage(no.detail());

@@ -70,7 +70,7 @@ record ShareRecords(Platform platform, QueueCoordination queues, ShareSessions s
                 || (request.isRenewAck()
                         && (request.maxRecords() | request.maxBytes() | request.minBytes() | request.maxWaitMs()) != 0);
         ShareSessions.Step step = invalid
-                ? ShareSessions.Step.refused(Errors.INVALID_REQUEST)
+                ? ShareSessions.Step.rejected(Errors.INVALID_REQUEST)
                 : sessions.next(key, epoch, named, forgotten, call.client());
         if (step.error() != Errors.NONE) {
             return new HandlerReply.Now(
@@ -107,10 +107,10 @@ record ShareRecords(Platform platform, QueueCoordination queues, ShareSessions s
                 waits = false;
                 continue;
             }
-            exchange.addPartitions(Ids.message(partition));
+            exchange.addPartitions(Ids.toProto(partition));
             if (step.added().contains(partition)) {
                 // the client has dropped the acknowledgements that it had for the former leader
-                exchange.addTakenOver(Ids.message(partition));
+                exchange.addTakenOver(Ids.toProto(partition));
                 var _ = result.of(partition);
             }
         }
@@ -195,7 +195,7 @@ record ShareRecords(Platform platform, QueueCoordination queues, ShareSessions s
                                 () -> queues.ask(known.request().setExchange(exchange.addAllAcks(acks.acks))))))
                 .flatMap(outcome ->
                         outcome instanceof Outcome.Ok<Reply>(Reply value) ? Optional.of(value) : Optional.empty());
-        acks.settle(reply.map(Reply::getResultsList).orElse(List.of()), UNAVAILABLE);
+        acks.applyResults(reply.map(Reply::getResultsList).orElse(List.of()), UNAVAILABLE);
         return reply;
     }
 
@@ -221,7 +221,7 @@ record ShareRecords(Platform platform, QueueCoordination queues, ShareSessions s
         return error == Errors.NONE ? null : error.message();
     }
 
-    /** No topic has a partition with a negative or the highest number. */
+    /** Maps a negative partition number to the highest int, which no topic has either. */
     private static TopicPartition partition(Uuid topic, int number) {
         return new TopicPartition(TopicIds.of(topic), number < 0 ? Integer.MAX_VALUE : number);
     }

@@ -37,7 +37,7 @@ final class ShareSessions {
      * @param isNew whether there was no session before
      */
     record Step(Errors error, Set<TopicPartition> partitions, Set<TopicPartition> added, boolean isNew) {
-        static Step refused(Errors error) {
+        static Step rejected(Errors error) {
             return new Step(error, Set.of(), Set.of(), false);
         }
     }
@@ -64,12 +64,12 @@ final class ShareSessions {
             Key key, int epoch, Set<TopicPartition> named, Set<TopicPartition> forgotten, ClientConnection connection) {
         Session before = sessions.get(key);
         if (before == null && epoch != OPEN) {
-            return Step.refused(Errors.SHARE_SESSION_NOT_FOUND);
+            return Step.rejected(Errors.SHARE_SESSION_NOT_FOUND);
         } else if (epoch == CLOSE) {
             remove(key);
             return new Step(Errors.NONE, Set.of(), Set.of(), false);
         } else if (before != null && epoch != OPEN && epoch != before.epoch) {
-            return Step.refused(Errors.INVALID_SHARE_SESSION_EPOCH);
+            return Step.rejected(Errors.INVALID_SHARE_SESSION_EPOCH);
         }
         Set<TopicPartition> had = before == null ? Set.of() : before.partitions;
         Set<TopicPartition> partitions = new LinkedHashSet<>(epoch == OPEN ? Set.of() : had);
@@ -77,7 +77,7 @@ final class ShareSessions {
         partitions.removeAll(forgotten);
         if ((before == null && sessions.size() >= MAX_SESSIONS)
                 || partitionCount + partitions.size() - had.size() > MAX_PARTITIONS) {
-            return Step.refused(Errors.SHARE_SESSION_LIMIT_REACHED);
+            return Step.rejected(Errors.SHARE_SESSION_LIMIT_REACHED);
         }
         partitionCount += partitions.size() - had.size();
         sessions.put(key, new Session(epoch == Integer.MAX_VALUE ? 1 : epoch + 1, partitions, connection));
@@ -117,7 +117,7 @@ final class ShareSessions {
 
     private void release(Key key) {
         queues.catalog().known(key.group).ifPresent(queue -> {
-            var _ = queues.begin(queue.request().setExchange(exchange(key).setCloses(true)));
+            var _ = queues.askAsync(queue.request().setExchange(exchange(key).setCloses(true)));
         });
     }
 

@@ -73,7 +73,7 @@ record Acknowledgements(QueueState queue, long nowMs) {
         }
         long notHeld = -1;
         long next = ack.getFirst();
-        for (Run run : OpenRecords.between(partition, ack.getFirst(), ack.getLast())) {
+        for (InFlightRange run : OpenRecords.between(partition, ack.getFirst(), ack.getLast())) {
             if (run.state != State.LOCKED || run.lock.holder() != holder) {
                 return AckResult.LOCK_LOST;
             }
@@ -89,11 +89,11 @@ record Acknowledgements(QueueState queue, long nowMs) {
         if (partition == null || ack.getLast() >= partition.position) {
             return AckResult.NEVER_ACQUIRED;
         }
-        List<Run> runs = OpenRecords.between(partition, ack.getFirst(), ack.getLast());
+        List<InFlightRange> runs = OpenRecords.between(partition, ack.getFirst(), ack.getLast());
         boolean byHolder = request.getHolder() != 0;
         // a record that is done may have been finished by an earlier attempt of the same request
         boolean lost = runs.isEmpty() && ack.getAction() == Ack.Action.EXTEND;
-        for (Run run : runs) {
+        for (InFlightRange run : runs) {
             if (byHolder ? run.state == State.LOCKED : run.lock.id() == ack.getLockId()) {
                 lost |= !apply(ack, run);
             } else {
@@ -106,7 +106,7 @@ record Acknowledgements(QueueState queue, long nowMs) {
     }
 
     /** The lock may have ended, but nobody else has got the records since. Returns false if it is too late. */
-    private boolean apply(Ack ack, Run whole) {
+    private boolean apply(Ack ack, InFlightRange whole) {
         boolean isLocked = whole.state == State.LOCKED;
         boolean changes = switch (ack.getAction()) {
             case ACCEPT -> whole.state != State.DYING;
@@ -117,13 +117,14 @@ record Acknowledgements(QueueState queue, long nowMs) {
         if (!changes) {
             return ack.getAction() != Ack.Action.ACCEPT && ack.getAction() != Ack.Action.EXTEND;
         }
-        Run run = queue.open.part(whole, ack.getFirst(), ack.getLast());
+        InFlightRange run = queue.open.splitOut(whole, ack.getFirst(), ack.getLast());
         OptionalLong durationMs = ack.hasDurationMs()
                 ? OptionalLong.of(Math.max(ack.getDurationMs(), ack.getKeepsBackoff() ? backoffMs(run) : 0))
                 : OptionalLong.empty();
         switch (ack.getAction()) {
             case ACCEPT -> accept(run, ack.getFiltered());
-            case REJECT -> kill(run, ack.getReason().isEmpty() ? "A worker rejected the record." : ack.getReason());
+            case REJECT ->
+                failPermanently(run, ack.getReason().isEmpty() ? "A worker rejected the record." : ack.getReason());
             case RELEASE ->
                 release(run, durationMs, ack.getReason().isEmpty() ? "A worker released the record." : ack.getReason());
             case GIVE_BACK ->
@@ -139,39 +140,39 @@ record Acknowledgements(QueueState queue, long nowMs) {
         return true;
     }
 
-    private void accept(Run run, boolean isFiltered) {
+    private void accept(InFlightRange run, boolean isFiltered) {
         if (isFiltered) {
 
-            // so many endings would displace all others
-            queue.endings.forget(run.range());
+            // filtered records are not added to the history, where they would evict all other entries
+            queue.history.forget(run.range());
             queue.open.remove(run);
         } else {
             queue.finish(run, Ending.Cause.DONE, nowMs);
         }
     }
 
-    void expire(Run run) {
+    void expire(InFlightRange run) {
 
         run.partition.expired += run.isCopied ? 0 : run.count;
-        queue.moved(run.partition);
+        queue.markDirty(run.partition);
         queue.finish(run, Ending.Cause.EXPIRED, nowMs);
     }
 
     /** Releases the locked records that match. */
-    void releaseAll(Predicate<Run> matches, String reason) {
-        for (Run run : queue.open.locks.stream().filter(matches).toList()) {
+    void releaseAll(Predicate<InFlightRange> matches, String reason) {
+        for (InFlightRange run : queue.open.locks.stream().filter(matches).toList()) {
             release(run, OptionalLong.empty(), reason);
         }
     }
 
     /** Releases the locked records that match, without counting their deliveries. */
-    void giveBackAll(Predicate<Run> matches) {
-        for (Run run : queue.open.locks.stream().filter(matches).toList()) {
+    void giveBackAll(Predicate<InFlightRange> matches) {
+        for (InFlightRange run : queue.open.locks.stream().filter(matches).toList()) {
             giveBack(run, 0, run.reason);
         }
     }
 
-    private void giveBack(Run run, long delayMs, String reason) {
+    private void giveBack(InFlightRange run, long delayMs, String reason) {
         queue.open.change(run, () -> {
             run.deliveries--;
             run.reason = reason;
@@ -180,9 +181,9 @@ record Acknowledgements(QueueState queue, long nowMs) {
     }
 
     /** Ends a failed delivery. */
-    void release(Run run, OptionalLong delayMs, String reason) {
+    void release(InFlightRange run, OptionalLong delayMs, String reason) {
         if (run.deliveries >= queue.settings().maxDeliveries()) {
-            kill(run, reason);
+            failPermanently(run, reason);
             return;
         }
         queue.open.change(run, () -> {
@@ -191,34 +192,34 @@ record Acknowledgements(QueueState queue, long nowMs) {
         });
     }
 
-    private long backoffMs(Run run) {
+    private long backoffMs(InFlightRange run) {
         return queue.settings().delayMs(run.deliveries, run.lock.id() + run.first);
     }
 
-    private void delay(Run run, long delayMs) {
+    private void delay(InFlightRange run, long delayMs) {
         run.state = delayMs > 0 ? State.DELAYED : State.READY;
         run.timeMs = nowMs + delayMs;
     }
 
-    private void kill(Run run, String reason) {
+    private void failPermanently(InFlightRange run, String reason) {
         if (queue.settings().deadLetterTopic().isEmpty()) {
-            bury(run, reason);
+            markDeadOrDiscard(run, reason);
         } else {
-            die(run, State.DYING, reason);
+            setFailedState(run, State.DYING, reason);
         }
     }
 
     /** Ends a record that has failed for good and needs no copy, or has one. */
-    void bury(Run run, String reason) {
+    void markDeadOrDiscard(InFlightRange run, String reason) {
         if (queue.settings().keepsDead()) {
-            die(run, State.DEAD, reason);
+            setFailedState(run, State.DEAD, reason);
         } else {
             queue.open.change(run, () -> run.reason = reason);
             queue.finish(run, Ending.Cause.DISCARDED, nowMs);
         }
     }
 
-    private void die(Run run, State state, String reason) {
+    private void setFailedState(InFlightRange run, State state, String reason) {
         queue.open.change(run, () -> {
             run.state = state;
             run.reason = reason;

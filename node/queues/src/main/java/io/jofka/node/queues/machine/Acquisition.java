@@ -19,8 +19,8 @@ final class Acquisition {
     private final Exchange request;
     private final @Nullable Set<Partition> wanted;
     private final long nowMs;
-    private final Run.Lock lock;
-    private final List<Run> locked = new ArrayList<>();
+    private final InFlightRange.Lock lock;
+    private final List<InFlightRange> locked = new ArrayList<>();
     private int recordsLeft;
     private long bytesLeft;
 
@@ -29,56 +29,56 @@ final class Acquisition {
         this.request = request;
         this.wanted = request.getPartitionsCount() == 0 ? null : new HashSet<>(request.getPartitionsList());
         this.nowMs = nowMs;
-        this.lock = new Run.Lock(request.getLockId(), request.getHolder(), request.getNode());
+        this.lock = new InFlightRange.Lock(request.getLockId(), request.getHolder(), request.getNode());
         this.recordsLeft = request.getMaxRecords();
         this.bytesLeft = request.getMaxBytes();
     }
 
     /** Returns what it has locked, which may be nothing. */
-    static List<Run> of(QueueState queue, Exchange request, long nowMs) {
+    static List<InFlightRange> of(QueueState queue, Exchange request, long nowMs) {
         Acquisition acquisition = new Acquisition(queue, request, nowMs);
         if (!queue.settings().paused() && queue.open.hasExpedited()) {
-            acquisition.inTurns(partition -> acquisition.lockOpen(partition, true));
+            acquisition.forEachRoundRobin(partition -> acquisition.lockOpen(partition, true));
         }
         // expedited records go alone, so that the records of a response stay in the order of their offsets
         if (!queue.settings().paused() && acquisition.locked.isEmpty()) {
             if (request.getPrefersNew()) {
-                acquisition.inTurns(acquisition::lockNew);
+                acquisition.forEachRoundRobin(acquisition::lockNew);
             }
-            acquisition.inTurns(partition -> acquisition.lockOpen(partition, false));
-            acquisition.inTurns(acquisition::lockNew);
+            acquisition.forEachRoundRobin(partition -> acquisition.lockOpen(partition, false));
+            acquisition.forEachRoundRobin(acquisition::lockNew);
         }
         if (!acquisition.locked.isEmpty()) {
             PartitionState served = acquisition.locked.getFirst().partition;
-            queue.turns.remove(served);
-            queue.turns.addLast(served);
+            queue.roundRobin.remove(served);
+            queue.roundRobin.addLast(served);
         }
         return acquisition.locked;
     }
 
     /** Whether a request for all partitions would get a record, apart from the limits of rate and concurrency. */
     static boolean isPossible(QueueState queue) {
-        for (PartitionState partition : queue.turns) {
+        for (PartitionState partition : queue.roundRobin) {
             if (partition.locked < queue.settings().maxLocks()
-                    && (!partition.available.isEmpty() || (!partition.spans.isEmpty() && queue.hasRoom()))) {
+                    && (!partition.available.isEmpty() || (!partition.spans.isEmpty() && queue.hasCapacity()))) {
                 return !queue.settings().paused();
             }
         }
         return false;
     }
 
-    /** Opens the next records as long as they have to wait for their time or their key, so that they hold up no others, or as a request needs them. */
-    static void setAside(QueueState queue, PartitionState partition, long nowMs) {
+    /** Moves the next records to the open set while they are delayed, blocked by their key or needed by a redrive, so that later ones can be delivered. */
+    static void openDeferredRecords(QueueState queue, PartitionState partition, long nowMs) {
         for (Span span = partition.spans.peekFirst(); span != null; span = partition.spans.peekFirst()) {
             boolean delayed = span.getDueMs() > nowMs;
             boolean waits = delayed || (span.getKeyHash() != 0 && partition.firstWithKey(span.getKeyHash()) != null);
-            if (!(waits || partition.firstOf(span) < partition.openUntil) || !queue.hasRoom()) {
+            if (!(waits || partition.firstOf(span) < partition.openUntil) || !queue.hasCapacity()) {
                 return;
             }
-            Run run = partition.take(partition.leftOf(span));
+            InFlightRange run = partition.take(partition.remainingIn(span));
             run.state = delayed ? State.DELAYED : State.READY;
             run.timeMs = delayed ? span.getDueMs() : run.timeMs;
-            Run before = waits || partition.open.isEmpty() ? null : partition.open.last();
+            InFlightRange before = waits || partition.open.isEmpty() ? null : partition.open.last();
             if (before != null
                     && before.state == State.READY
                     && before.lock.id() == 0
@@ -88,19 +88,19 @@ final class Acquisition {
             } else {
                 queue.open.add(run);
             }
-            queue.moved(partition);
+            queue.markDirty(partition);
         }
     }
 
-    private static void merge(QueueState queue, Run before, Run next) {
+    private static void merge(QueueState queue, InFlightRange before, InFlightRange next) {
         queue.open.change(before, () -> {
             before.count += next.count;
             before.bytes += next.bytes;
         });
     }
 
-    private void inTurns(Consumer<PartitionState> step) {
-        for (PartitionState partition : queue.turns) {
+    private void forEachRoundRobin(Consumer<PartitionState> step) {
+        for (PartitionState partition : queue.roundRobin) {
             if (isFull()) {
                 return;
             } else if (wanted == null || wanted.contains(partition.message)) {
@@ -121,7 +121,7 @@ final class Acquisition {
 
     private void lockOpen(PartitionState partition, boolean onlyExpedited) {
         while (!isFull() && locksLeft(partition) > 0 && !partition.available.isEmpty()) {
-            Run next = partition.available.first();
+            InFlightRange next = partition.available.first();
             // alone, so that a record that crashes its worker takes no others with it
             boolean isLastAttempt = next.deliveries > 0
                     && next.deliveries + 1 >= queue.settings().maxDeliveries();
@@ -129,7 +129,7 @@ final class Acquisition {
                 return;
             }
             int count = isLastAttempt ? 1 : Math.min(recordsLeft, locksLeft(partition));
-            Run run = queue.open.part(next, next.first, next.first + count - 1);
+            InFlightRange run = queue.open.splitOut(next, next.first, next.first + count - 1);
             queue.open.change(run, () -> lock(run));
             locked.add(run);
             recordsLeft = isLastAttempt ? 0 : recordsLeft;
@@ -137,26 +137,26 @@ final class Acquisition {
     }
 
     private void lockNew(PartitionState partition) {
-        setAside(queue, partition, nowMs);
-        while (!isFull() && locksLeft(partition) > 0 && !partition.spans.isEmpty() && queue.hasRoom()) {
+        openDeferredRecords(queue, partition, nowMs);
+        while (!isFull() && locksLeft(partition) > 0 && !partition.spans.isEmpty() && queue.hasCapacity()) {
             Span span = partition.spans.getFirst();
-            int left = partition.leftOf(span);
+            int left = partition.remainingIn(span);
             int count = Math.min(request.getWholeBatches() ? left : Math.min(left, recordsLeft), locksLeft(partition));
-            Run run = partition.take(count);
+            InFlightRange run = partition.take(count);
             lock(run);
-            Run before = locked.isEmpty() ? null : locked.getLast();
+            InFlightRange before = locked.isEmpty() ? null : locked.getLast();
             if (before != null && continues(before, run)) {
                 merge(queue, before, run);
             } else {
                 queue.open.add(run);
                 locked.add(run);
             }
-            queue.moved(partition);
-            setAside(queue, partition, nowMs);
+            queue.markDirty(partition);
+            openDeferredRecords(queue, partition, nowMs);
         }
     }
 
-    private static boolean continues(Run before, Run run) {
+    private static boolean continues(InFlightRange before, InFlightRange run) {
         return before.partition == run.partition
                 && before.end() == run.first
                 && before.deliveries == run.deliveries
@@ -166,7 +166,7 @@ final class Acquisition {
                 && run.keyHash == 0;
     }
 
-    private void lock(Run run) {
+    private void lock(InFlightRange run) {
         run.state = State.LOCKED;
         run.lock = lock;
         run.isExpedited = false;

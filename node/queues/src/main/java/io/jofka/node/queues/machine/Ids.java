@@ -17,12 +17,12 @@ public final class Ids {
     public static final Comparator<TopicPartition> ORDER =
             Comparator.comparing(TopicPartition::topicId).thenComparingInt(TopicPartition::partition);
 
-    /** The most that a queue can have. The id of a schedule is its revision times this, plus a smaller number. */
-    public static final int SCHEDULES = 1_000;
+    /** Maximum schedules of a queue. The id of a schedule is its revision times this, plus a smaller number. */
+    public static final int MAX_SCHEDULES = 1_000;
 
     private Ids() {}
 
-    public static Partition message(UUID topic, int partition) {
+    public static Partition toProto(UUID topic, int partition) {
         return Partition.newBuilder()
                 .setTopicHigh(topic.getMostSignificantBits())
                 .setTopicLow(topic.getLeastSignificantBits())
@@ -30,8 +30,8 @@ public final class Ids {
                 .build();
     }
 
-    public static Partition message(TopicPartition partition) {
-        return message(partition.topicId(), partition.partition());
+    public static Partition toProto(TopicPartition partition) {
+        return toProto(partition.topicId(), partition.partition());
     }
 
     public static TopicPartition of(Partition message) {
@@ -40,7 +40,7 @@ public final class Ids {
 
     public static Offset offset(TopicPartition partition, long offset) {
         return Offset.newBuilder()
-                .setPartition(message(partition))
+                .setPartition(toProto(partition))
                 .setOffset(offset)
                 .build();
     }
@@ -54,12 +54,12 @@ public final class Ids {
         return hash == 0 ? 1 : hash;
     }
 
-    /** Stands for a member in its locks. */
+    /** Returns the hash that identifies a member as the holder of a lock. */
     public static long holder(String member) {
         return hash(ByteBuffer.wrap(member.getBytes(StandardCharsets.UTF_8)));
     }
 
-    /** Records that were never taken. */
+    /** Converts a span of scanned records that were never delivered to a range. */
     public static Range.Builder range(Partition partition, Span span, long nowMs) {
         boolean isDelayed = span.getDueMs() > nowMs;
         return Range.newBuilder()

@@ -41,14 +41,14 @@ final class Members {
         Member asked = request.getMember();
         Member known = members.get(asked.getId());
         if (known == null && asked.getEpoch() != 0) {
-            return Outcome.refused(Fault.UNKNOWN_MEMBER_ID, "Member " + asked.getId() + " is not in the group.");
+            return Outcome.rejected(Fault.UNKNOWN_MEMBER_ID, "Member " + asked.getId() + " is not in the group.");
         } else if (asked.getEpoch() < 0) {
             remove(asked.getId());
             return new Outcome.Ok<>(asked);
         } else if (known != null && asked.getEpoch() > known.getEpoch()) {
-            return Outcome.refused(Fault.FENCED_MEMBER_EPOCH, "The member's epoch is " + known.getEpoch() + ".");
+            return Outcome.rejected(Fault.FENCED_MEMBER_EPOCH, "The member's epoch is " + known.getEpoch() + ".");
         } else if (known == null && members.size() >= MAX_MEMBERS) {
-            return Outcome.refused(Fault.GROUP_MAX_SIZE_REACHED, "The group has " + MAX_MEMBERS + " members.");
+            return Outcome.rejected(Fault.GROUP_MAX_SIZE_REACHED, "The group has " + MAX_MEMBERS + " members.");
         }
         Member.Builder next = (known == null ? asked : known).toBuilder().clearAssignment();
         if (request.getSubscribes()) {
@@ -56,7 +56,7 @@ final class Members {
         }
         next.getTopicsList().stream()
                 .flatMap(name -> topics.named(name).stream())
-                .map(topic -> Ids.message(topic.id(), topic.partitions()))
+                .map(topic -> Ids.toProto(topic.id(), topic.partitions()))
                 .toList()
                 .forEach(next::addAssignment);
         if (!next.build().equals(known)) {

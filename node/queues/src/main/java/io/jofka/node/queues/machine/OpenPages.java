@@ -27,7 +27,7 @@ record OpenPages(QueueState queue) {
             reply.getPageBuilder().setCancelledEnd(Math.min(before, partition.cancelledEnd));
         }
         int bytes = 0;
-        for (Run run : partition.from(request.getFrom().getOffset())) {
+        for (InFlightRange run : partition.from(request.getFrom().getOffset())) {
             long first = Math.max(run.first, request.getFrom().getOffset());
             if (first >= before) {
                 break;
@@ -55,18 +55,18 @@ record OpenPages(QueueState queue) {
         List<OpenRun> runs = request.getPage().getRunsList();
         if (partition == null) {
             return unknownPartition();
-        } else if (!queue.settings().paused() || !queue.hasRoom()) {
-            return Outcome.refused(
-                    Fault.PRECONDITION_FAILED, queue.hasRoom() ? "The queue must be paused." : queue.whyFull());
+        } else if (!queue.settings().paused() || !queue.hasCapacity()) {
+            return Outcome.rejected(
+                    Fault.PRECONDITION_FAILED, queue.hasCapacity() ? "The queue must be paused." : queue.whyFull());
         } else if (request.getPage().getSerializedSize() > 2 * PAGE_BYTES
                 || !runs.stream().allMatch(run -> isValid(run, partition.position))) {
-            return Outcome.refused(
+            return Outcome.rejected(
                     Fault.INVALID_BODY, "The page is damaged, or the queue was not reset to the offset of its cut.");
         }
         queue.cancelled(
                 partition, Math.min(partition.position, request.getPage().getCancelledEnd()));
         for (OpenRun saved : runs) {
-            Run run = Run.of(partition, saved);
+            InFlightRange run = InFlightRange.of(partition, saved);
             if (!OpenRecords.conflicts(run)) {
                 queue.open.add(run);
             }
@@ -90,6 +90,6 @@ record OpenPages(QueueState queue) {
     }
 
     private static Outcome<Reply.Builder> unknownPartition() {
-        return Outcome.refused(Fault.UNKNOWN_TOPIC_OR_PARTITION, "The partition is not one of the queue.");
+        return Outcome.rejected(Fault.UNKNOWN_TOPIC_OR_PARTITION, "The partition is not one of the queue.");
     }
 }

@@ -18,17 +18,17 @@ import org.jspecify.annotations.Nullable;
  * Numbers are reused, so that the log never has more keys than the queue has had runs at one time.
  */
 final class OpenRecords {
-    final TreeSet<Run> locks = new TreeSet<>(Run.BY_TIME);
-    final TreeSet<Run> delays = new TreeSet<>(Run.BY_TIME);
-    final TreeSet<Run> dying = new TreeSet<>(Run.BY_TIME);
+    final TreeSet<InFlightRange> locks = new TreeSet<>(InFlightRange.BY_TIME);
+    final TreeSet<InFlightRange> delays = new TreeSet<>(InFlightRange.BY_TIME);
+    final TreeSet<InFlightRange> dying = new TreeSet<>(InFlightRange.BY_TIME);
 
     private final long[] counts = new long[State.DEAD_VALUE + 1];
     private final Map<Long, Integer> runsByLock = new HashMap<>();
     private final BitSet usedSlots = new BitSet();
     private final BitSet storedSlots = new BitSet();
 
-    /** What the next records have to say about each slot; null if it is free. */
-    private final Map<Integer, @Nullable Run> changed = new TreeMap<>();
+    /** The slots that still have to be written to the log; a null value means that the slot is free. */
+    private final Map<Integer, @Nullable InFlightRange> changed = new TreeMap<>();
 
     private int lowestFreeSlot;
     private int peakSlots;
@@ -62,14 +62,14 @@ final class OpenRecords {
     }
 
     /** Adds a run that the log has. */
-    void restore(Run run) {
+    void restore(InFlightRange run) {
         storedSlots.set(run.slot);
         insert(run);
     }
 
     /** Whether a run of the log contradicts the position or the restored runs of its partition. */
-    static boolean conflicts(Run run) {
-        Run nearest = run.partition.open.lower(new Run(run.partition, run.end(), 0));
+    static boolean conflicts(InFlightRange run) {
+        InFlightRange nearest = run.partition.open.lower(new InFlightRange(run.partition, run.end(), 0));
         return run.end() > run.partition.position
                 || (nearest != null && nearest.end() > run.first)
                 || (run.state == State.LOCKED && run.partition.lockedKeys.contains(run.keyHash));
@@ -93,54 +93,54 @@ final class OpenRecords {
         }
     }
 
-    void add(Run run) {
+    void add(InFlightRange run) {
         run.slot = usedSlots.nextClearBit(lowestFreeSlot);
         lowestFreeSlot = run.slot + 1;
         insert(run);
         changed.put(run.slot, run);
     }
 
-    private void insert(Run run) {
+    private void insert(InFlightRange run) {
         usedSlots.set(run.slot);
         peakSlots = Math.max(peakSlots, run.slot + 1);
         Invariant.check(run.partition.open.add(run), "offset %s is open twice", run.first);
         index(run);
     }
 
-    void remove(Run run) {
+    void remove(InFlightRange run) {
         unindex(run);
         run.partition.open.remove(run);
-        offerKey(run);
+        updateKeyAvailability(run);
         usedSlots.clear(run.slot);
         lowestFreeSlot = Math.min(lowestFreeSlot, run.slot);
         changed.put(run.slot, null);
     }
 
     /** Changes the fields of a run. */
-    void change(Run run, Runnable change) {
+    void change(InFlightRange run, Runnable change) {
         changeInMemory(run, change);
         changed.put(run.slot, run);
     }
 
-    /** For a change that the next coordinator makes by itself. */
-    void changeInMemory(Run run, Runnable change) {
+    /** Changes a range without storing it, for changes that the next coordinator can derive itself. */
+    void changeInMemory(InFlightRange run, Runnable change) {
         unindex(run);
         change.run();
         index(run);
     }
 
     /** Returns the part of a run that lies between these offsets, as a run of its own. */
-    Run part(Run run, long first, long last) {
-        Run part = run.first < first ? split(run, first) : run;
+    InFlightRange splitOut(InFlightRange run, long first, long last) {
+        InFlightRange part = run.first < first ? split(run, first) : run;
         if (part.end() - 1 > last) {
             var _ = split(part, last + 1);
         }
         return part;
     }
 
-    private Run split(Run run, long at) {
+    private InFlightRange split(InFlightRange run, long at) {
         unindex(run);
-        Run rest = run.cut(at);
+        InFlightRange rest = run.splitAt(at);
         index(run);
         changed.put(run.slot, run);
         add(rest);
@@ -148,9 +148,9 @@ final class OpenRecords {
     }
 
     /** The runs that have offsets between these two. */
-    static List<Run> between(PartitionState partition, long first, long last) {
-        List<Run> runs = new ArrayList<>(2);
-        for (Run run : partition.from(first)) {
+    static List<InFlightRange> between(PartitionState partition, long first, long last) {
+        List<InFlightRange> runs = new ArrayList<>(2);
+        for (InFlightRange run : partition.from(first)) {
             if (run.first > last) {
                 break;
             }
@@ -159,7 +159,7 @@ final class OpenRecords {
         return runs;
     }
 
-    private void index(Run run) {
+    private void index(InFlightRange run) {
         count(run, 1);
         PartitionState partition = run.partition;
         switch (run.state) {
@@ -183,10 +183,10 @@ final class OpenRecords {
         if (run.keyHash != 0 && run.isUnfinished()) {
             partition.byKey.add(run);
         }
-        offerKey(run);
+        updateKeyAvailability(run);
     }
 
-    private void unindex(Run run) {
+    private void unindex(InFlightRange run) {
         count(run, -1);
         switch (run.state) {
             case READY -> run.partition.available.remove(run);
@@ -204,7 +204,7 @@ final class OpenRecords {
         }
     }
 
-    private void count(Run run, int sign) {
+    private void count(InFlightRange run, int sign) {
         int records = sign * run.count;
         counts[run.state.getNumber()] += records;
         expeditedRuns += run.isExpedited ? sign : 0;
@@ -216,13 +216,13 @@ final class OpenRecords {
     }
 
     /** Of the records with one key, only the lowest unfinished one is available, and only while none is locked. */
-    private static void offerKey(Run changedRun) {
+    private static void updateKeyAvailability(InFlightRange changedRun) {
         PartitionState partition = changedRun.partition;
-        Run first = changedRun.keyHash == 0 ? null : partition.firstWithKey(changedRun.keyHash);
+        InFlightRange first = changedRun.keyHash == 0 ? null : partition.firstWithKey(changedRun.keyHash);
         if (first == null) {
             return;
         }
-        Run second = partition.byKey.higher(first);
+        InFlightRange second = partition.byKey.higher(first);
         if (second != null && second.keyHash == first.keyHash) {
             partition.available.remove(second);
         }

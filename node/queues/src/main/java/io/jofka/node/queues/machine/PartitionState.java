@@ -22,12 +22,12 @@ final class PartitionState {
     final Partition message;
 
     /** Kept by {@link OpenRecords}: all open records, and those that can be locked now. */
-    final TreeSet<Run> open = new TreeSet<>(Run.BY_OFFSET);
+    final TreeSet<InFlightRange> open = new TreeSet<>(InFlightRange.BY_OFFSET);
 
-    final TreeSet<Run> available = new TreeSet<>(Run.DELIVERY_ORDER);
+    final TreeSet<InFlightRange> available = new TreeSet<>(InFlightRange.DELIVERY_ORDER);
 
     /** The unfinished records that have a key, and the keys with a locked record. */
-    final TreeSet<Run> byKey = new TreeSet<>(Run.BY_KEY);
+    final TreeSet<InFlightRange> byKey = new TreeSet<>(InFlightRange.BY_KEY);
 
     final Set<Long> lockedKeys = new HashSet<>();
     int locked;
@@ -46,7 +46,7 @@ final class PartitionState {
     /** Records before this offset are opened without a worker, because a request needs one of them. */
     long openUntil;
 
-    /** The first one may begin below the position. */
+    /** Scanned records that are not taken yet. The first span may begin below the position. */
     final ArrayDeque<Span> spans = new ArrayDeque<>();
 
     long spanRecords;
@@ -65,14 +65,14 @@ final class PartitionState {
     /** How many spans it keeps. Grows while they are used up, so that a queue without workers needs little memory. */
     int window = FIRST_WINDOW;
 
-    /** As of the last scan. */
+    /** The readable end offset of the partition at the last scan. */
     long end;
 
     String problem = "";
 
     PartitionState(TopicPartition id) {
         this.id = id;
-        this.message = Ids.message(id);
+        this.message = Ids.toProto(id);
     }
 
     /** Forgets what was scanned, and the scan in progress. */
@@ -91,18 +91,18 @@ final class PartitionState {
         return Math.max(position, span.getFirst());
     }
 
-    int leftOf(Span span) {
+    int remainingIn(Span span) {
         return (int) (span.getFirst() + span.getCount() - firstOf(span));
     }
 
     /** Moves the position past records of the first span, and returns them. */
-    Run take(int count) {
+    InFlightRange take(int count) {
         Span span = spans.getFirst();
-        Run run = new Run(this, firstOf(span), span.getKeyHash());
+        InFlightRange run = new InFlightRange(this, firstOf(span), span.getKeyHash());
         run.count = count;
         run.bytes = (int) ((long) span.getBytes() * count / span.getCount());
         run.timeMs = Math.max(span.getTimestampMs(), span.getDueMs());
-        if (count == leftOf(span)) {
+        if (count == remainingIn(span)) {
             spans.removeFirst();
         }
         spanRecords -= count;
@@ -113,15 +113,15 @@ final class PartitionState {
 
     /** The lowest unfinished record with this key. */
     @Nullable
-    Run firstWithKey(long keyHash) {
-        Run first = byKey.ceiling(new Run(this, Long.MIN_VALUE, keyHash));
+    InFlightRange firstWithKey(long keyHash) {
+        InFlightRange first = byKey.ceiling(new InFlightRange(this, Long.MIN_VALUE, keyHash));
         return first != null && first.keyHash == keyHash ? first : null;
     }
 
     /** The runs that have offsets from {@code offset} on. */
-    NavigableSet<Run> from(long offset) {
-        Run probe = new Run(this, offset, 0);
-        Run before = open.floor(probe);
+    NavigableSet<InFlightRange> from(long offset) {
+        InFlightRange probe = new InFlightRange(this, offset, 0);
+        InFlightRange before = open.floor(probe);
         return open.tailSet(before != null && before.end() > offset ? before : probe, true);
     }
 
@@ -129,7 +129,7 @@ final class PartitionState {
     long start() {
         return unfinished == 0
                 ? position
-                : open.stream().filter(Run::isUnfinished).findFirst().orElseThrow().first;
+                : open.stream().filter(InFlightRange::isUnfinished).findFirst().orElseThrow().first;
     }
 
     /** Records that were never taken. Those that were not scanned count by their offsets. */

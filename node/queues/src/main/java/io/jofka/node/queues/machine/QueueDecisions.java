@@ -31,7 +31,7 @@ final class QueueDecisions<T> {
     private static final int READ_PROBLEM_TICKS = 4;
 
     final QueueState queue;
-    final Receivers<T> receivers;
+    final PendingReceives<T> receivers;
 
     /** When {@link #advance} has something to do next. Changes only there. */
     long deadlineMs;
@@ -46,14 +46,14 @@ final class QueueDecisions<T> {
 
     QueueDecisions(QueueState queue, LongSupplier scanNumbers) {
         this.queue = queue;
-        this.receivers = new Receivers<>(queue);
+        this.receivers = new PendingReceives<>(queue);
         this.scanNumbers = scanNumbers;
     }
 
     /** {@link #advance} has to follow. */
     void decide(T ticket, Request request, ClockReading now, Topics topics, List<Effects.Reply<T>> replies) {
         Acknowledgements acks = new Acknowledgements(queue, now.wallMs());
-        Administration admin = new Administration(queue, now.wallMs());
+        QueueAdminRequests admin = new QueueAdminRequests(queue, now.wallMs());
         Reply.Builder reply = Reply.newBuilder();
         queue.rate.refill(queue.settings().limits(), now.ms());
         if (request.getExchange().getCloses()) {
@@ -92,7 +92,7 @@ final class QueueDecisions<T> {
                 copied(request.getCopied(), admin, acks);
                 yield new Outcome.Ok<>(reply);
             }
-            case KIND_NOT_SET -> Outcome.refused(Fault.NOT_IMPLEMENTED, "The coordinator does not know this request.");
+            case KIND_NOT_SET -> Outcome.rejected(Fault.NOT_IMPLEMENTED, "The coordinator does not know this request.");
         };
         replies.add(new Effects.Reply<>(ticket, outcome.map(Reply.Builder::build)));
     }
@@ -141,11 +141,11 @@ final class QueueDecisions<T> {
             acks.release(open.locks.first(), OptionalLong.empty(), QueueMachine.LOCK_EXPIRED);
         }
         for (int i = 0; i < QueueMachine.MAX_STEP_RUNS && endOf(open.delays) <= now.wallMs(); i++) {
-            Run due = open.delays.first();
+            InFlightRange due = open.delays.first();
             open.changeInMemory(due, () -> due.state = State.READY);
         }
         copyDead(acks, ticks, actions);
-        queue.turns.forEach(partition -> Acquisition.setAside(queue, partition, now.wallMs()));
+        queue.roundRobin.forEach(partition -> Acquisition.openDeferredRecords(queue, partition, now.wallMs()));
         queue.rate.refill(queue.settings().limits(), now.ms());
         receivers.serve(now, replies);
         String name = queue.defined().name();
@@ -158,7 +158,7 @@ final class QueueDecisions<T> {
         Scans.next(queue, ticks, scanNumbers)
                 .ifPresent(scan -> actions.add(new QueueAction.ScanLogs(name, queue.id, scan)));
         if (ticks) {
-            Administration admin = new Administration(queue, now.wallMs());
+            QueueAdminRequests admin = new QueueAdminRequests(queue, now.wallMs());
             actions.add(new QueueAction.Report(name, admin.counts(problem()).build(), admin.hold()));
         }
         long dueMs = Math.min(endOf(open.locks), endOf(open.delays));
@@ -167,33 +167,33 @@ final class QueueDecisions<T> {
         deadlineMs = Math.min(deadlineMs, Math.min(scheduleMs, queue.rate.nextTokenMs()));
     }
 
-    private static long endOf(SortedSet<Run> byTime) {
+    private static long endOf(SortedSet<InFlightRange> byTime) {
         return byTime.isEmpty() ? Long.MAX_VALUE : byTime.first().timeMs;
     }
 
     /** Records that have failed go to the end, so that they hold up no others. */
-    private void copied(Copied result, Administration admin, Acknowledgements acks) {
+    private void copied(Copied result, QueueAdminRequests admin, Acknowledgements acks) {
         isCopying = false;
         copyProblem = result.getProblem();
         copiedSome = result.getRecordsCount() > 0;
         for (Offset copied : result.getRecordsList()) {
-            admin.single(copied, State.DYING).ifPresent(run -> {
+            admin.isolateRecord(copied, State.DYING).ifPresent(run -> {
                 run.isCopied = result.getWithValues();
-                acks.bury(run, run.reason);
+                acks.markDeadOrDiscard(run, run.reason);
             });
         }
         for (Offset failed : result.getFailedList()) {
-            admin.single(failed, State.DYING)
+            admin.isolateRecord(failed, State.DYING)
                     .ifPresent(run -> queue.open.changeInMemory(run, () -> run.timeMs = acks.nowMs()));
         }
     }
 
     /** After an attempt without any success, the next one waits for a tick. */
     private void copyDead(Acknowledgements acks, boolean ticks, List<QueueAction> actions) {
-        TreeSet<Run> dying = queue.open.dying;
+        TreeSet<InFlightRange> dying = queue.open.dying;
         boolean copies = !queue.settings().deadLetterTopic().isEmpty();
         for (int i = 0; i < QueueMachine.MAX_STEP_RUNS && !copies && !dying.isEmpty(); i++) {
-            acks.bury(dying.first(), dying.first().reason);
+            acks.markDeadOrDiscard(dying.first(), dying.first().reason);
         }
         copyProblem = dying.isEmpty() || !copies ? "" : copyProblem;
         if (dying.isEmpty() || !copies || isCopying || !(ticks || copiedSome || copyProblem.isEmpty())) {
@@ -201,10 +201,10 @@ final class QueueDecisions<T> {
         }
         List<Range> ranges = new ArrayList<>();
         int left = MAX_COPIES;
-        for (Iterator<Run> runs = dying.iterator();
+        for (Iterator<InFlightRange> runs = dying.iterator();
                 runs.hasNext() && left > 0;
                 left -= ranges.getLast().getCount()) {
-            Run run = runs.next();
+            InFlightRange run = runs.next();
             ranges.add(
                     run.range().toBuilder().setCount(Math.min(left, run.count)).build());
         }

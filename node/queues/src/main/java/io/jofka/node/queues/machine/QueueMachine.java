@@ -31,7 +31,7 @@ public final class QueueMachine<T> implements ShardMachine<T, Request, QueueReco
     /** Runs that one step changes, so that other requests are served in between. */
     static final int MAX_STEP_RUNS = 5_000;
 
-    /** What a new coordinator leaves of each lock at least. */
+    /** Minimum time that each lock has left after a change of the coordinator. */
     private static final int GRACE_MS = 10_000;
 
     private final QueueLimits limits;
@@ -65,11 +65,11 @@ public final class QueueMachine<T> implements ShardMachine<T, Request, QueueReco
 
     @Override
     public Effects<T, QueueRecord> topicsChanged(ClockReading now, QueueTopics topics) {
-        List.copyOf(queues.values()).forEach(one -> follow(one, now, topics));
+        List.copyOf(queues.values()).forEach(one -> applyMetadata(one, now, topics));
         return effects();
     }
 
-    private void follow(QueueDecisions<T> one, ClockReading now, QueueTopics topics) {
+    private void applyMetadata(QueueDecisions<T> one, ClockReading now, QueueTopics topics) {
         if (!one.queue.isDefined() && !one.queue.isKnownTo(topics)) {
             return;
         }
@@ -79,7 +79,7 @@ public final class QueueMachine<T> implements ShardMachine<T, Request, QueueReco
             advance(one, now);
             return;
         }
-        one.receivers.tickets().forEach(ticket -> refuse(ticket, Fault.UNKNOWN_QUEUE, "The queue was deleted."));
+        one.receivers.tickets().forEach(ticket -> reject(ticket, Fault.UNKNOWN_QUEUE, "The queue was deleted."));
         one.queue.delete();
         one.queue.store(records);
         queues.remove(one.queue.id);
@@ -92,16 +92,16 @@ public final class QueueMachine<T> implements ShardMachine<T, Request, QueueReco
         if (isCurrent
                 && !queues.containsKey(request.getQueue())
                 && topics.queue(request.getQueue()).isPresent()) {
-            follow(queue(request.getQueue()), now, topics);
+            applyMetadata(queue(request.getQueue()), now, topics);
         }
         QueueDecisions<T> one = queues.get(request.getQueue());
         if (!isCurrent || (one != null && !one.queue.isDefined())) {
-            refuse(
+            reject(
                     ticket,
                     Fault.COORDINATOR_LOAD_IN_PROGRESS,
                     "The coordinator does not have the newest metadata yet.");
         } else if (one == null) {
-            refuse(ticket, Fault.UNKNOWN_QUEUE, "The queue was deleted.");
+            reject(ticket, Fault.UNKNOWN_QUEUE, "The queue was deleted.");
         } else {
             one.decide(ticket, request, now, topics, replies);
             advance(one, now);
@@ -109,8 +109,8 @@ public final class QueueMachine<T> implements ShardMachine<T, Request, QueueReco
         return effects();
     }
 
-    private void refuse(T ticket, Fault fault, String detail) {
-        replies.add(new Effects.Reply<>(ticket, Outcome.refused(fault, detail)));
+    private void reject(T ticket, Fault fault, String detail) {
+        replies.add(new Effects.Reply<>(ticket, Outcome.rejected(fault, detail)));
     }
 
     private void advance(QueueDecisions<T> one, ClockReading now) {

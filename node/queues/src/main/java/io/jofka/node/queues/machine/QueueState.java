@@ -27,19 +27,19 @@ final class QueueState {
     final long id;
     final OpenRecords open = new OpenRecords();
     final Members members = new Members();
-    final Endings endings = new Endings(this);
+    final CompletionHistory history = new CompletionHistory(this);
     final Schedules schedules = new Schedules();
     final RateLimit rate = new RateLimit();
     final TreeMap<TopicPartition, PartitionState> partitions = new TreeMap<>(Ids.ORDER);
 
     /** The partitions, in the order of their next turns. */
-    final ArrayDeque<PartitionState> turns = new ArrayDeque<>();
+    final ArrayDeque<PartitionState> roundRobin = new ArrayDeque<>();
 
-    private final Set<PartitionState> moved = new LinkedHashSet<>();
+    private final Set<PartitionState> dirtyPartitions = new LinkedHashSet<>();
     private final QueueLimits limits;
 
     /** By slot, until the queue is defined. */
-    private final ArrayList<@Nullable Run> replayed = new ArrayList<>();
+    private final ArrayList<@Nullable InFlightRange> replayed = new ArrayList<>();
 
     private QueueTopics.@Nullable Defined defined;
     private long usedBytes;
@@ -50,8 +50,8 @@ final class QueueState {
     }
 
     void replay(StoredKey key, @Nullable StoredValue value) {
-        if (Endings.owns(key)) {
-            endings.replay(key.getPosition().getPartition(), value);
+        if (CompletionHistory.owns(key)) {
+            history.replay(key.getPosition().getPartition(), value);
             return;
         }
         switch (key.getKindCase()) {
@@ -72,8 +72,8 @@ final class QueueState {
         }
     }
 
-    private Run run(int slot, OpenRun stored) {
-        Run run = Run.of(partition(Ids.of(stored.getRange().getPartition())), stored);
+    private InFlightRange run(int slot, OpenRun stored) {
+        InFlightRange run = InFlightRange.of(partition(Ids.of(stored.getRange().getPartition())), stored);
         run.slot = slot;
         return run;
     }
@@ -90,7 +90,7 @@ final class QueueState {
      */
     void loaded(long lockedUntilMs) {
         Map<PartitionState, Long> rewinds = new LinkedHashMap<>();
-        for (Run run : replayed) {
+        for (InFlightRange run : replayed) {
             if (run != null && OpenRecords.conflicts(run)) {
                 open.drop(run.slot);
                 rewinds.merge(run.partition, Math.min(run.first, run.partition.position), Math::min);
@@ -149,8 +149,8 @@ final class QueueState {
                 forget(partition);
             }
         }
-        turns.clear();
-        turns.addAll(partitions.values());
+        roundRobin.clear();
+        roundRobin.addAll(partitions.values());
     }
 
     private void begin(PartitionState partition, Source source) {
@@ -177,21 +177,21 @@ final class QueueState {
     /** Keeps the open records before an offset. */
     void seek(PartitionState partition, Start start, long keptBefore) {
         OpenRecords.between(partition, keptBefore, Long.MAX_VALUE)
-                .forEach(run -> open.remove(open.part(run, keptBefore, Long.MAX_VALUE)));
+                .forEach(run -> open.remove(open.splitOut(run, keptBefore, Long.MAX_VALUE)));
         partition.position = start.getOffset();
         partition.epoch = start.getEpoch();
-        endings.restart(partition);
+        history.restart(partition);
         partition.scanAgain();
-        moved(partition);
+        markDirty(partition);
     }
 
     /** Removes open records, and remembers why. */
-    void finish(Run run, Ending.Cause cause, long nowMs) {
+    void finish(InFlightRange run, Ending.Cause cause, long nowMs) {
         if (cause != Ending.Cause.DONE
                 || run.deliveries != 1
                 || !run.reason.isEmpty()
                 || !defined().definition().getPush().getWhere().isEmpty()) {
-            endings.add(run, cause, nowMs, limits.hasSpareMemory());
+            history.add(run, cause, nowMs, limits.hasSpareMemory());
         }
         open.remove(run);
     }
@@ -200,7 +200,7 @@ final class QueueState {
     void cancelled(PartitionState partition, long end) {
         if (end > partition.cancelledEnd) {
             partition.cancelledEnd = end;
-            moved(partition);
+            markDirty(partition);
         }
     }
 
@@ -213,7 +213,7 @@ final class QueueState {
     }
 
     private void forget(PartitionState partition) {
-        endings.setExpiredInRemovedTopics(endings.expiredInRemovedTopics
+        history.setExpiredInRemovedTopics(history.expiredInRemovedTopics
                 + partition.expired
                 + partition.backlog()
                 + partition.open.stream().mapToLong(run -> run.count).sum());
@@ -226,16 +226,16 @@ final class QueueState {
         List.copyOf(partitions.values()).forEach(this::forget);
         members.removeAll();
         schedules.removeIf(_ -> true);
-        endings.setExpiredInRemovedTopics(0);
+        history.setExpiredInRemovedTopics(0);
     }
 
     /** The position of the partition has to be stored. */
-    void moved(PartitionState partition) {
-        moved.add(partition);
+    void markDirty(PartitionState partition) {
+        dirtyPartitions.add(partition);
     }
 
     /** Whether the queue may take more records. */
-    boolean hasRoom() {
+    boolean hasCapacity() {
         return open.limitedCount() < limits.maxOpenRecords() && limits.hasMemory(open.heapBytes());
     }
 
@@ -249,7 +249,7 @@ final class QueueState {
     /** Adds the records that store the changes since the last call. */
     void store(List<QueueRecord> into) {
         open.store(id, into);
-        for (PartitionState partition : moved) {
+        for (PartitionState partition : dirtyPartitions) {
             boolean exists = partitions.get(partition.id) == partition;
             if (exists || partition.isStored) {
                 partition.isStored = exists;
@@ -265,11 +265,11 @@ final class QueueState {
                                 : null));
             }
         }
-        moved.clear();
+        dirtyPartitions.clear();
         members.store(id, into);
-        endings.store(into);
+        history.store(into);
         schedules.store(id, into);
-        long bytes = open.heapBytes() + endings.heapBytes();
+        long bytes = open.heapBytes() + history.heapBytes();
         limits.use(bytes - usedBytes);
         usedBytes = bytes;
     }

@@ -28,22 +28,22 @@ record Redrives(QueueState queue, Redrive request, long nowMs) {
                         IntStream.range(0, request.getRecordsCount()).mapToObj(this::listed))
                 .toList();
         if (!ranges.stream().allMatch(range -> queue.partitions.containsKey(Ids.of(range.getPartition())))) {
-            return Outcome.refused(Fault.UNKNOWN_TOPIC_OR_PARTITION, "A partition is not one of the queue.");
+            return Outcome.rejected(Fault.UNKNOWN_TOPIC_OR_PARTITION, "A partition is not one of the queue.");
         }
         if (!open(ranges)) {
-            if (!queue.hasRoom()) {
+            if (!queue.hasCapacity()) {
                 ranges.forEach(range -> partition(range).openUntil = 0);
             }
-            return queue.hasRoom()
-                    ? Outcome.refused(
+            return queue.hasCapacity()
+                    ? Outcome.rejected(
                             Fault.COORDINATOR_LOAD_IN_PROGRESS, "The queue has not read up to these records yet.")
-                    : Outcome.refused(
+                    : Outcome.rejected(
                             Fault.PRECONDITION_FAILED, "Too many records wait before these. " + queue.whyFull());
         }
         for (int i = 0; i < request.getRecordsCount(); i++) {
-            String obstacle = obstacle(ranges.get(i));
-            if (!obstacle.isEmpty()) {
-                return Outcome.refused(Fault.INVALID_BODY, "The record at index " + i + obstacle);
+            String error = rejectionReason(ranges.get(i));
+            if (!error.isEmpty()) {
+                return Outcome.rejected(Fault.INVALID_BODY, "The record at index " + i + error);
             }
         }
         Reply.Builder reply = Reply.newBuilder();
@@ -71,7 +71,7 @@ record Redrives(QueueState queue, Redrive request, long nowMs) {
             PartitionState partition = partition(range);
             long end = range.getFirst() + range.getCount();
             partition.openUntil = Math.max(partition.openUntil, end);
-            Acquisition.setAside(queue, partition, nowMs);
+            Acquisition.openDeferredRecords(queue, partition, nowMs);
             isComplete &= end
                     <= (partition.spans.isEmpty() ? partition.position : partition.firstOf(partition.spans.getFirst()));
         }
@@ -79,13 +79,13 @@ record Redrives(QueueState queue, Redrive request, long nowMs) {
     }
 
     /** Why a listed record rejects the request, or empty. A cancellation can be repeated. */
-    private String obstacle(Range record) {
-        List<Run> open = OpenRecords.between(partition(record), record.getFirst(), record.getFirst());
+    private String rejectionReason(Range record) {
+        List<InFlightRange> open = OpenRecords.between(partition(record), record.getFirst(), record.getFirst());
         if (!open.isEmpty()) {
             return open.getFirst().state == State.LOCKED ? " is locked: a worker has it." : "";
         }
         if (!request.getIncludesCancelled()) {
-            Optional<Ending> ending = queue.endings.find(partition(record), record.getFirst());
+            Optional<Ending> ending = queue.history.find(partition(record), record.getFirst());
             if (ending.filter(known -> known.getCause() == Ending.Cause.CANCELLED)
                     .isPresent()) {
                 return request.getDiscards() ? "" : " was cancelled.";
@@ -95,13 +95,13 @@ record Redrives(QueueState queue, Redrive request, long nowMs) {
             }
         }
         if (request.getResends()) {
-            return queue.hasRoom() ? "" : " has no room. " + queue.whyFull();
+            return queue.hasCapacity() ? "" : " has no room. " + queue.whyFull();
         }
         return " is neither waiting nor dead.";
     }
 
     private void apply(Range range, Reply.Builder reply) {
-        Run again = new Run(partition(range), range.getFirst(), range.getKeyHash());
+        InFlightRange again = new InFlightRange(partition(range), range.getFirst(), range.getKeyHash());
         again.count = 1;
         if (request.getResends() && !OpenRecords.conflicts(again)) {
             again.timeMs = nowMs;
@@ -114,14 +114,14 @@ record Redrives(QueueState queue, Redrive request, long nowMs) {
         }
         long last = range.getFirst() + range.getCount() - 1;
         boolean wasWaiting = range.getState() != State.DEAD && range.getState() != State.DYING;
-        for (Run run : OpenRecords.between(partition(range), range.getFirst(), last)) {
+        for (InFlightRange run : OpenRecords.between(partition(range), range.getFirst(), last)) {
             long count = Math.min(last + 1, run.end()) - Math.max(range.getFirst(), run.first);
             if (run.state == State.LOCKED) {
                 reply.setLocked(reply.getLocked() + count);
             } else if (request.getRecordsCount() > 0 || run.isUnfinished() == wasWaiting) {
                 reply.setRecords(reply.getRecords() + count);
                 if (!request.getDryRun()) {
-                    redrive(queue.open.part(run, range.getFirst(), last));
+                    redrive(queue.open.splitOut(run, range.getFirst(), last));
                 }
             }
         }
@@ -136,12 +136,12 @@ record Redrives(QueueState queue, Redrive request, long nowMs) {
                         ? queue.partitions.tailMap(Ids.of(from.getPartition()))
                         : queue.partitions)
                 .values()) {
-            List<Run> dead =
+            List<InFlightRange> dead =
                     partition.from(partition.message.equals(from.getPartition()) ? from.getOffset() : 0).stream()
                             .filter(run -> run.state == State.DEAD)
                             .limit(left + 1L)
                             .toList();
-            for (Run run : dead) {
+            for (InFlightRange run : dead) {
                 if (left-- == 0) {
                     return reply.setNext(Ids.offset(partition.id, run.first));
                 }
@@ -153,7 +153,7 @@ record Redrives(QueueState queue, Redrive request, long nowMs) {
     }
 
     /** A record that waits keeps its attempts, and goes before all others if the request lists it. */
-    private void redrive(Run run) {
+    private void redrive(InFlightRange run) {
         if (request.getDiscards() && (request.getSelectedCount() > 0 || run.isUnfinished())) {
             // a selection such as a customer's key cancels its dead records too
             queue.cancelled(run.partition, run.end());
@@ -169,7 +169,7 @@ record Redrives(QueueState queue, Redrive request, long nowMs) {
                 run.timeMs = run.state == State.READY ? run.timeMs : nowMs;
                 if (!run.isUnfinished()) {
                     run.deliveries = 0;
-                    run.lock = Run.Lock.NONE;
+                    run.lock = InFlightRange.Lock.NONE;
                     run.reason = "";
                     run.isCopied = false;
                 }

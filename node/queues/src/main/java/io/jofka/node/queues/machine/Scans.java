@@ -26,7 +26,7 @@ final class Scans {
      */
     static Optional<Scan> next(QueueState queue, boolean checksAll, LongSupplier numbers) {
         Scan.Builder scan = null;
-        for (PartitionState partition : queue.turns) {
+        for (PartitionState partition : queue.roundRobin) {
             boolean needsMore =
                     partition.spans.size() <= partition.window / 2 && partition.spanRecords < MAX_RECORDS_AHEAD;
             if (partition.scanNumber != 0 || !(needsMore || checksAll)) {
@@ -81,24 +81,24 @@ final class Scans {
         if (partition.spans.isEmpty() && partition.position < partition.scanOffset) {
             partition.position = partition.scanOffset;
             partition.epoch = partition.scanEpoch;
-            queue.moved(partition);
+            queue.markDirty(partition);
         }
     }
 
     /** Locked records can still be accepted, and dying ones still get their copy. */
     private static void expire(QueueState queue, PartitionState partition, PartitionScan result, long nowMs) {
         long logStart = result.getLogStart();
-        for (Run run : OpenRecords.between(partition, 0, logStart - 1)) {
+        for (InFlightRange run : OpenRecords.between(partition, 0, logStart - 1)) {
             if (run.state != State.LOCKED && run.state != State.DYING) {
-                new Acknowledgements(queue, nowMs).expire(queue.open.part(run, 0, logStart - 1));
+                new Acknowledgements(queue, nowMs).expire(queue.open.splitOut(run, 0, logStart - 1));
             }
         }
         while (!partition.spans.isEmpty() && partition.firstOf(partition.spans.getFirst()) < logStart) {
             Span span = partition.spans.getFirst();
-            int count = (int) Math.min(partition.leftOf(span), logStart - partition.firstOf(span));
+            int count = (int) Math.min(partition.remainingIn(span), logStart - partition.firstOf(span));
             partition.expired += partition.take(count).count;
             partition.historyStart = partition.position;
-            queue.moved(partition);
+            queue.markDirty(partition);
         }
         if (partition.scanOffset < logStart) {
             partition.expired += logStart - partition.scanOffset - result.getSkippedBeforeStart();
@@ -111,13 +111,13 @@ final class Scans {
     /** After an unclean election, offsets are used again, and the records that get them must not be skipped. */
     private static void truncate(QueueState queue, PartitionState partition, PartitionScan result, long nowMs) {
         if (result.getNext() <= partition.position) {
-            for (Run run : OpenRecords.between(partition, result.getNext(), Long.MAX_VALUE)) {
-                new Acknowledgements(queue, nowMs).expire(queue.open.part(run, result.getNext(), Long.MAX_VALUE));
+            for (InFlightRange run : OpenRecords.between(partition, result.getNext(), Long.MAX_VALUE)) {
+                new Acknowledgements(queue, nowMs).expire(queue.open.splitOut(run, result.getNext(), Long.MAX_VALUE));
             }
             partition.position = result.getNext();
             partition.epoch = result.getLastEpoch();
-            queue.endings.restart(partition);
-            queue.moved(partition);
+            queue.history.restart(partition);
+            queue.markDirty(partition);
         }
         partition.scanAgain();
     }

@@ -68,7 +68,7 @@ final class Schedules {
             }
         }
         // an earlier coordinator may have had newer metadata
-        removeIf(id -> !ids.contains(id) && id / Ids.SCHEDULES <= definition.getRevision());
+        removeIf(id -> !ids.contains(id) && id / Ids.MAX_SCHEDULES <= definition.getRevision());
     }
 
     void removeIf(Predicate<Long> isGone) {

@@ -134,7 +134,7 @@ public final class Destinations {
 
     /** Why a queue may not push to this URL; empty if it may. */
     public Optional<String> problem(String url) {
-        return check(url) instanceof Outcome.Refused<?> refused ? Optional.of(refused.detail()) : Optional.empty();
+        return check(url) instanceof Outcome.Rejected<?> rejected ? Optional.of(rejected.detail()) : Optional.empty();
     }
 
     Outcome<Endpoint> check(String url) {
@@ -142,21 +142,21 @@ public final class Destinations {
         try {
             uri = new URI(new URI(url).toASCIIString());
         } catch (URISyntaxException malformed) {
-            return refused("The URL is malformed: " + malformed.getReason() + ".");
+            return rejected("The URL is malformed: " + malformed.getReason() + ".");
         }
         boolean secure = "https".equalsIgnoreCase(uri.getScheme());
         if (!(secure || "http".equalsIgnoreCase(uri.getScheme()))
                 || uri.getHost() == null
                 || uri.getPort() == 0
                 || uri.getPort() > 65_535) {
-            return refused("The URL must begin with https:// or http://, and name a valid host and port.");
+            return rejected("The URL must begin with https:// or http://, and name a valid host and port.");
         }
         String path = uri.getRawPath().isEmpty() ? "/" : uri.getRawPath();
         if (url.length() > MAX_URL
                 || uri.getRawUserInfo() != null
                 || uri.getRawFragment() != null
                 || AMBIGUOUS_PATH.matcher(path).find()) {
-            return refused(
+            return rejected(
                     "The URL must have at most " + MAX_URL + " characters, no user, no fragment, and a path without dot"
                             + " segments, semicolons and encoded separators.");
         }
@@ -167,11 +167,11 @@ public final class Destinations {
                 uri.getRawQuery() == null ? path : path + "?" + uri.getRawQuery());
         return rules.stream().anyMatch(rule -> rule.allows(endpoint, path))
                 ? new Outcome.Ok<>(endpoint)
-                : refused("The URL is not in " + ALLOW + ", which the operator sets on every node.");
+                : rejected("The URL is not in " + ALLOW + ", which the operator sets on every node.");
     }
 
-    private static Outcome<Endpoint> refused(String detail) {
-        return Outcome.refused(Fault.POLICY_VIOLATION, detail);
+    private static Outcome<Endpoint> rejected(String detail) {
+        return Outcome.rejected(Fault.POLICY_VIOLATION, detail);
     }
 
     /** An endpoint that only a rule for all hosts allows must be public. */

@@ -21,7 +21,7 @@ final class EndpointHealth {
     /** Newest first. */
     private final Deque<Attempt> attempts = new ArrayDeque<>();
 
-    /** In a row; a rejected record shows that the endpoint works. */
+    /** Consecutive failures. A rejected record resets the count, since it shows that the endpoint works. */
     private int outages;
 
     private int probes;
@@ -64,7 +64,7 @@ final class EndpointHealth {
         nextRequestNanos = outages == FAILURES_BEFORE_PROBING ? clock.nanos() + PROBE_NANOS : nextRequestNanos;
     }
 
-    /** Returns how long no request is sent. Without a wish of the endpoint, that doubles until a request succeeds. */
+    /** Returns how long no request is sent. Without {@code Retry-After}, the pause doubles until a request succeeds. */
     synchronized long throttle(long retryAfterMs) {
         long leftMs = throttledMs();
         if (leftMs == 0) {

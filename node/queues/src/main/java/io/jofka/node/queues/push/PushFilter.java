@@ -25,7 +25,7 @@ public record PushFilter(WhereExpression expression) {
         }
     }
 
-    /** Returns false after setting the acknowledgement of a record that is not posted. One without a result dies, so that it is not lost. */
+    /** Returns false after setting the acknowledgement of a record that is not posted. If the filter fails, the record becomes a dead record, so that it is not lost. */
     boolean passes(Deliveries.Delivery delivery, RecordDecoder decoder, Ack.Builder ack) {
         try {
             if (expression.matches(
@@ -38,7 +38,7 @@ public record PushFilter(WhereExpression expression) {
             ack.setAction(Ack.Action.ACCEPT).setFiltered(true);
         } catch (ExpressionFailure | InvalidValue failure) {
             ack.setAction(Ack.Action.REJECT)
-                    .setReason(Deliveries.reason("The filter has no result. " + failure.getMessage()));
+                    .setReason(Deliveries.truncateReason("The filter has no result. " + failure.getMessage()));
         }
         return false;
     }

@@ -6,10 +6,10 @@ import io.jofka.node.access.ResourceType;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.metadata.config.QueueConfigs;
 import io.jofka.node.queues.coordinator.Deliveries;
-import io.jofka.node.queues.coordinator.Owner;
 import io.jofka.node.queues.coordinator.QueueAdmin;
 import io.jofka.node.queues.coordinator.QueueCoordination;
 import io.jofka.node.queues.coordinator.QueueRef;
+import io.jofka.node.queues.coordinator.RunAsIdentity;
 import io.jofka.node.queues.machine.Ids;
 import io.jofka.node.queues.proto.Ack;
 import io.jofka.node.queues.proto.Attempt;
@@ -39,7 +39,7 @@ final class PushWorker {
     /** Requests at the same time to an endpoint that keeps failing. */
     private static final int MAX_PROBES = 2;
 
-    private static final int SKIMMED_RECORDS = 200;
+    private static final int FILTER_BATCH_RECORDS = 200;
     /** For the wait for a slot of the node, and for the acknowledgement. */
     private static final int SLACK_MS = 5_000;
 
@@ -55,7 +55,7 @@ final class PushWorker {
     private final PushTarget target;
     private final ClientQuotas quotas;
     private final String user;
-    private final Owner owner;
+    private final RunAsIdentity owner;
     private final Semaphore slots;
     private final ThrottleLimit throttles = new ThrottleLimit();
     private final Phaser acknowledging = new Phaser(1);
@@ -73,7 +73,8 @@ final class PushWorker {
         this.target = queue.definition().getPush();
         this.quotas = platform.security().control().quotas();
         this.user = target.getPrincipals(0).substring(target.getPrincipals(0).indexOf(':') + 1);
-        this.owner = new Owner(platform, target.getPrincipalsList(), target.getClientAddress(), target.getUser());
+        this.owner =
+                new RunAsIdentity(platform, target.getPrincipalsList(), target.getClientAddress(), target.getUser());
         health.pushWasSet(target.getRevision());
         this.slots = new Semaphore(target.getConcurrency());
     }
@@ -116,11 +117,11 @@ final class PushWorker {
 
     /** Returns how long to wait before the next one. */
     private long step(WebhookClient client) throws InterruptedException {
-        String obstacle = obstacle();
-        health.stopped(obstacle);
-        long pauseMs = Math.max(health.pauseMs(), Math.ceilDiv(quota(0), 1_000_000));
-        if (!obstacle.isEmpty() || pauseMs > 0) {
-            return obstacle.isEmpty() ? Math.min(pauseMs, WAIT_MS) : WAIT_MS;
+        String authError = authorizationError();
+        health.stopped(authError);
+        long pauseMs = Math.max(health.pauseMs(), Math.ceilDiv(chargeQuota(0), 1_000_000));
+        if (!authError.isEmpty() || pauseMs > 0) {
+            return authError.isEmpty() ? Math.min(pauseMs, WAIT_MS) : WAIT_MS;
         } else if (!slots.tryAcquire(WAIT_MS, TimeUnit.MILLISECONDS)) {
             return 0;
         }
@@ -131,7 +132,7 @@ final class PushWorker {
             }
             Round round = new Round(target.getConcurrency() - free, filter != null && knownMatches <= 0);
             round.receive(filter == null ? free : Math.min(free, knownMatches));
-            knownMatches = round.skims
+            knownMatches = round.filtersOnly
                     ? round.matches
                     : (round.taken.isEmpty() && !round.isHeldBack) ? 0 : knownMatches - round.taken.size();
             for (Admitted one : round.taken) {
@@ -153,7 +154,7 @@ final class PushWorker {
     }
 
     /** Why the principal that has set the push may not read the queue; empty if it may. */
-    private String obstacle() {
+    private String authorizationError() {
         return (owner.permits(AclOperation.READ, ResourceType.GROUP, queue.name())
                         && queue.topics().stream()
                                 .allMatch(topic -> owner.permits(AclOperation.READ, ResourceType.TOPIC, topic)))
@@ -168,7 +169,7 @@ final class PushWorker {
     }
 
     /** Counts bytes for the principal's quota, and returns how long it has to wait. */
-    private long quota(int bytes) {
+    private long chargeQuota(int bytes) {
         return quotas.isActive() ? quotas.use(QuotaKey.CONSUMER_BYTE_RATE, user, "", bytes) : 0;
     }
 
@@ -179,7 +180,7 @@ final class PushWorker {
     private final class Round implements Deliveries.Receiver {
         final List<Admitted> taken = new ArrayList<>();
         /** Whether it only applies the filter. */
-        final boolean skims;
+        final boolean filtersOnly;
 
         int matches;
         boolean isHeldBack;
@@ -190,8 +191,8 @@ final class PushWorker {
         private final Exchange.Builder skipped = Exchange.newBuilder();
         private long bytes;
 
-        Round(int running, boolean skims) {
-            this.skims = skims;
+        Round(int running, boolean filtersOnly) {
+            this.filtersOnly = filtersOnly;
             this.running = running;
         }
 
@@ -207,8 +208,8 @@ final class PushWorker {
                         .receive(
                                 queue,
                                 Exchange.newBuilder()
-                                        .setMaxRecords(skims ? SKIMMED_RECORDS : probes ? 1 : free)
-                                        .setIgnoresLimits(skims)
+                                        .setMaxRecords(filtersOnly ? FILTER_BATCH_RECORDS : probes ? 1 : free)
+                                        .setIgnoresLimits(filtersOnly)
                                         .setPrefersNew(health.prefersNew())
                                         .setMaxBytes(maxBytes)
                                         .setWaitMs(WAIT_MS)
@@ -220,7 +221,7 @@ final class PushWorker {
                 throw failure;
             }
             if (skipped.getAcksCount() > 0) {
-                var _ = queues.begin(queue.request().setExchange(skipped)).join();
+                var _ = queues.askAsync(queue.request().setExchange(skipped)).join();
             }
         }
 
@@ -239,13 +240,13 @@ final class PushWorker {
             Ack.Builder ack = ack(delivery);
             if (filter != null && !filter.passes(delivery, decoder(), ack)) {
                 skipped.addAcks(ack);
-            } else if (skims) {
+            } else if (filtersOnly) {
                 matches++;
                 skipped.addAcks(ack);
                 return true;
             } else {
                 int weight = isLimited()
-                        ? Math.min(PushWorkers.weight(delivery.sizeBytes()), PushWorkers.UNRESPONSIVE_SLOTS)
+                        ? Math.min(PushWorkers.slotsFor(delivery.sizeBytes()), PushWorkers.UNRESPONSIVE_SLOTS)
                         : 0;
                 isHeldBack = !node.unresponsive().tryAcquire(weight);
                 if (isHeldBack) {
@@ -253,7 +254,7 @@ final class PushWorker {
                 }
                 taken.add(new Admitted(PushWorkers.copyOf(delivery), weight));
             }
-            long _ = quota(delivery.sizeBytes());
+            long _ = chargeQuota(delivery.sizeBytes());
             return true;
         }
 
@@ -263,7 +264,7 @@ final class PushWorker {
                     && !isHeldBack
                     && health.throttledMs() == 0
                     && isCurrent()
-                    && obstacle().isEmpty();
+                    && authorizationError().isEmpty();
         }
     }
 
@@ -292,14 +293,14 @@ final class PushWorker {
 
     private void acknowledge(Exchange.Builder acks) {
         acknowledging.register();
-        var _ = queues.begin(queue.request().setExchange(acks))
+        var _ = queues.askAsync(queue.request().setExchange(acks))
                 .whenComplete((_, _) -> acknowledging.arriveAndDeregister());
     }
 
     private void deliver(WebhookClient client, Admitted admitted) {
         Deliveries.Delivery delivery = admitted.delivery;
         Ack.Builder ack = ack(delivery);
-        int weight = PushWorkers.weight(delivery.sizeBytes());
+        int weight = PushWorkers.slotsFor(delivery.sizeBytes());
         RecordDecoder decoder = decoder();
         try {
             while (node.requests().tryAcquire(weight, SLACK_MS, TimeUnit.MILLISECONDS)) {
@@ -308,9 +309,9 @@ final class PushWorker {
                     WebhookMessage message = WebhookMessage.of(
                             queue, delivery, decoder, platform.clock().wallMs());
                     // JSON can need more memory than the stored record. It is not kept while waiting for that.
-                    weight = PushWorkers.weight(message.body().remaining());
+                    weight = PushWorkers.slotsFor(message.body().remaining());
                     if (weight <= held) {
-                        judge(
+                        handleResponse(
                                 WebhookCall.post(client, message, target.getTimeoutMs(), platform.clock()),
                                 delivery,
                                 ack);
@@ -331,7 +332,7 @@ final class PushWorker {
         }
     }
 
-    private void judge(WebhookCall call, Deliveries.Delivery delivery, Ack.Builder ack) {
+    private void handleResponse(WebhookCall call, Deliveries.Delivery delivery, Ack.Builder ack) {
         String error = call.attempt().getError();
         Offset record = Ids.offset(delivery.partition(), delivery.record().offset());
         health.record(

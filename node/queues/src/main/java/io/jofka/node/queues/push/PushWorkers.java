@@ -25,7 +25,7 @@ public final class PushWorkers implements AutoCloseable {
     /** Slots for the requests in progress on a node. */
     private static final int SLOTS = 2_000;
 
-    /** Of these, endpoints without a recent response get so many, so that they hold up no others. */
+    /** Maximum slots for endpoints without a recent response, so that they cannot block the others. */
     static final int UNRESPONSIVE_SLOTS = SLOTS / 2;
 
     /** Recent attempts that one push keeps, and all of a node. */
@@ -74,10 +74,10 @@ public final class PushWorkers implements AutoCloseable {
     }
 
     public void start() {
-        shared.platform().images().onChange((_, _) -> follow());
+        shared.platform().images().onChange((_, _) -> reconcileWorkers());
     }
 
-    static int weight(int bytes) {
+    static int slotsFor(int bytes) {
         return Math.min(SLOTS, 1 + bytes / SLOT_BYTES);
     }
 
@@ -92,11 +92,11 @@ public final class PushWorkers implements AutoCloseable {
                 delivery.lockId());
     }
 
-    private synchronized void follow() {
+    private synchronized void reconcileWorkers() {
         Map<String, QueueRef> wanted = new HashMap<>();
         List<QueueRef> all = closed ? List.of() : queues.catalog().all();
         all.stream()
-                .filter(queue -> queue.definition().hasPush() && queues.isHere(queue.name()))
+                .filter(queue -> queue.definition().hasPush() && queues.isCoordinatedHere(queue.name()))
                 .forEach(queue -> wanted.put(queue.name(), queue));
         Map<Long, List<Attempt>> attempts = new HashMap<>();
         ending.values().removeIf(CompletableFuture::isDone);
@@ -128,7 +128,7 @@ public final class PushWorkers implements AutoCloseable {
     public void close() {
         synchronized (this) {
             closed = true;
-            follow();
+            reconcileWorkers();
         }
         CompletableFuture.allOf(ending.values().toArray(CompletableFuture[]::new))
                 .thenApply(_ -> true)

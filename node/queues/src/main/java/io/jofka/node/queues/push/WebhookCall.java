@@ -31,7 +31,7 @@ public record WebhookCall(Attempt attempt, long retryAfterMs) {
         } catch (UnknownHostException unknown) {
             attempt.setError("The host of the endpoint is unknown.");
         } catch (IOException failure) {
-            attempt.setError(Deliveries.reason("The request failed: " + failure.getMessage()));
+            attempt.setError(Deliveries.truncateReason("The request failed: " + failure.getMessage()));
         }
         return new WebhookCall(
                 attempt.setDurationMs((int) TimeUnit.NANOSECONDS.toMillis(clock.nanos() - startNanos))

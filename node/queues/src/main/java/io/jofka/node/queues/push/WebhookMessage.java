@@ -108,7 +108,7 @@ record WebhookMessage(Map<String, String> headers, ByteBuffer body) {
         }
     }
 
-    /** Made of what a restore keeps. It includes the content, since another record may then get the offset. */
+    /** Derives a message id that survives a restore. It includes the content, since another record may then get the offset. */
     static String id(String queue, String topic, int partition, LogRecord record) {
         Hasher hash = Hashing.sha256().newHasher();
         // a due time that fires again after a restore gets another offset

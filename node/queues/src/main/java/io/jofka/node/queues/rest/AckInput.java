@@ -53,7 +53,7 @@ record AckInput(
                         "A delay must be shorter than the retention: retention.ms of its topic is "
                                 + retentionMs.applyAsLong(receipt.partition()) + ".");
             }
-            acks.add(ack.setPartition(Ids.message(receipt.partition()))
+            acks.add(ack.setPartition(Ids.toProto(receipt.partition()))
                     .setFirst(receipt.offset())
                     .setLast(receipt.offset())
                     .setLockId(receipt.lockId())
@@ -82,9 +82,9 @@ record AckInput(
             }
             ack.setDurationMs(delayMs);
         } else if (lockMs != null) {
-            ack.setDurationMs(BodyFields.whole("acks/" + index + "/lockMs", lockMs, MIN_LOCK_MS, MAX_LOCK_MS, 0));
+            ack.setDurationMs(BodyFields.integer("acks/" + index + "/lockMs", lockMs, MIN_LOCK_MS, MAX_LOCK_MS, 0));
         }
-        return reason == null ? ack : ack.setReason(Deliveries.reason(reason));
+        return reason == null ? ack : ack.setReason(Deliveries.truncateReason(reason));
     }
 
     private static void requireAction(int index, String member, @Nullable Object value, boolean fits, String word) {

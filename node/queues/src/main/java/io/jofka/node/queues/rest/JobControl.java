@@ -99,7 +99,7 @@ record JobControl(Platform platform, QueueAdmin admin, QueueRef queue) {
 
     /** For the records in these states that were stored before the call. */
     RecordCount change(Redrive change, Set<State> states, UnaryOperator<List<Range>> filter) {
-        MetadataLevel.obstacle(platform.images().current(), MetadataRecord.Feature.SCHEDULES_LEVEL)
+        MetadataLevel.upgradeBlocker(platform.images().current(), MetadataRecord.Feature.SCHEDULES_LEVEL)
                 .ifPresent(why -> {
                     throw new ProblemException(Fault.FEATURE_OFF, why + ".");
                 });
@@ -123,7 +123,7 @@ record JobControl(Platform platform, QueueAdmin admin, QueueRef queue) {
                             .toList());
                     selected.stream().gather(Gatherers.windowFixed(PAGE)).forEach(some -> {
                         Reply reply = change.getDryRun()
-                                ? planned(some)
+                                ? dryRunReply(some)
                                 : admin.queues()
                                         .ask(queue.request()
                                                 .setRedrive(change.toBuilder().addAllSelected(some)));
@@ -143,7 +143,7 @@ record JobControl(Platform platform, QueueAdmin admin, QueueRef queue) {
         return new RecordCount(total.getRecords(), total.getLocked() == 0 ? null : total.getLocked());
     }
 
-    private static Reply planned(List<Range> selected) {
+    private static Reply dryRunReply(List<Range> selected) {
         long locked = selected.stream()
                 .filter(range -> range.getState() == State.LOCKED)
                 .mapToLong(Range::getCount)

@@ -44,7 +44,7 @@ final class KeyMatcher {
         this.cursor = queues.reader().cursor();
         this.decoder = platform.data()
                 .schemas()
-                .decoder(topic -> caller.shows(AclOperation.DESCRIBE, ResourceType.TOPIC, topic));
+                .decoder(topic -> caller.isVisible(AclOperation.DESCRIBE, ResourceType.TOPIC, topic));
         this.key = key.getBytes(StandardCharsets.UTF_8);
         this.sameJson = new JsonKey(this.key);
         this.whole = JsonPath.parse("", platform.data().limits().maxJsonDepth()).orElseThrow();

@@ -8,9 +8,9 @@ import io.jofka.api.model.Push;
 import io.jofka.api.model.PushSpec;
 import io.jofka.node.metadata.MetadataCommand.ConfigOp;
 import io.jofka.node.metadata.config.QueueConfigs;
-import io.jofka.node.queues.coordinator.Owner;
 import io.jofka.node.queues.coordinator.QueueAdmin;
 import io.jofka.node.queues.coordinator.QueueRef;
+import io.jofka.node.queues.coordinator.RunAsIdentity;
 import io.jofka.node.queues.proto.Attempt;
 import io.jofka.node.queues.proto.Definition;
 import io.jofka.node.queues.proto.OldSecret;
@@ -58,7 +58,7 @@ record PushChanges(Platform platform, QueueAdmin admin, Destinations destination
         String details = "origin=" + Destinations.origin(target.getUrl());
         QueueRef changed = valueOrThrow(admin.audited("setQueuePush", queue.name(), details, () -> {
                     if (!queue.definition().hasPush()) {
-                        admin.configure(queue.name(), schedule(queue.name()), false);
+                        admin.configure(queue.name(), defaultRetryConfigs(queue.name()), false);
                     }
                     return admin.change(
                             queue.name(),
@@ -79,7 +79,7 @@ record PushChanges(Platform platform, QueueAdmin admin, Destinations destination
         destinations.problem(url).ifPresent(problem -> {
             throw BodyFields.invalid("/url", problem);
         });
-        Owner caller = Owner.caller(platform);
+        RunAsIdentity caller = RunAsIdentity.caller(platform);
         String where =
                 Objects.requireNonNullElse(spec.where(), before.getWhere()).strip();
         if (!where.isEmpty()) {
@@ -89,8 +89,8 @@ record PushChanges(Platform platform, QueueAdmin admin, Destinations destination
                 .setUrl(url)
                 .setWhere(where)
                 .putAllHeaders(headers(spec, url, before))
-                .setConcurrency(BodyFields.whole("concurrency", spec.concurrency(), 1, 256, before.getConcurrency()))
-                .setTimeoutMs(BodyFields.whole("timeoutMs", spec.timeoutMs(), 100, 120_000, before.getTimeoutMs()))
+                .setConcurrency(BodyFields.integer("concurrency", spec.concurrency(), 1, 256, before.getConcurrency()))
+                .setTimeoutMs(BodyFields.integer("timeoutMs", spec.timeoutMs(), 100, 120_000, before.getTimeoutMs()))
                 .setWholeRecord(
                         spec.body() == null
                                 ? before.getWholeRecord()
@@ -137,7 +137,7 @@ record PushChanges(Platform platform, QueueAdmin admin, Destinations destination
         return given;
     }
 
-    /** Each replaced secret signs for its day, since the endpoint may never have got the next one. */
+    /** Each replaced secret keeps signing for one day, since the endpoint may never have got the next one. */
     private PushTarget withSecrets(
             PushTarget.Builder target, Definition.Builder before, ByteString fresh, boolean replaces) {
         PushTarget old = before.getPush();
@@ -169,8 +169,8 @@ record PushChanges(Platform platform, QueueAdmin admin, Destinations destination
                 .build();
     }
 
-    /** Endpoints are down for hours. Values that somebody has chosen stay. */
-    private List<ConfigOp> schedule(String queue) {
+    /** Returns retry settings that outlast hours of downtime. Values that a user has set are kept. */
+    private List<ConfigOp> defaultRetryConfigs(String queue) {
         Map<String, String> own = admin.queues().catalog().ownConfigs(queue);
         String backoff = own.get(QueueConfigs.BACKOFF.name());
         List<ConfigOp> ops = new ArrayList<>();

@@ -8,7 +8,7 @@ import io.jofka.node.queues.coordinator.QueueRef;
 import io.jofka.node.rest.CallerAccess;
 import java.util.List;
 
-/** The rights to a queue that its address does not state. */
+/** Checks the topic permissions and the quota of a queue request, which do not follow from its URL. */
 final class QueueAccess {
     private QueueAccess() {}
 
@@ -27,7 +27,7 @@ final class QueueAccess {
     static int paceRead() {
         CallerAccess caller = CallerAccess.current();
         caller.requireQuota(QuotaKey.CONSUMER_BYTE_RATE);
-        caller.pace(QuotaKey.CONSUMER_BYTE_RATE);
+        caller.awaitQuota(QuotaKey.CONSUMER_BYTE_RATE);
         return (int) Math.min(RecordArray.MAX_BYTES, caller.burst(QuotaKey.CONSUMER_BYTE_RATE));
     }
 }

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Checks and applies a {@code PUT} of a queue. Thread-safe; throws problems. */
 record QueueChanges(Platform platform, QueueAdmin admin) {
-    /** Safer than Kafka's defaults, which a group has that its clients create. */
+    /** Defaults for queues created over REST. Share groups that Kafka clients create keep Kafka's less safe ones. */
     static final Map<ConfigKey, String> DEFAULTS = Map.of(
             QueueConfigs.OFFSET_RESET, "earliest",
             QueueConfigs.ISOLATION, "read_committed",
@@ -54,7 +54,7 @@ record QueueChanges(Platform platform, QueueAdmin admin) {
                 throw ProblemException.at(
                         Fault.INVALID_CONFIG,
                         "/configs",
-                        "'" + Parameters.shown(key) + "' is not a configuration of queues.");
+                        "'" + Parameters.abbreviate(key) + "' is not a configuration of queues.");
             }
         }
         List<ConfigOp> ops = ConfigText.ops(given);

@@ -51,10 +51,10 @@ record QueueViews(Platform platform, QueueCoordination queues) {
         Recount recount = new Recount(new QueueRecords(platform, queues, queue), known);
         for (PartitionProgress progress : known.getPartitionsList()) {
             TopicPartition partition = Ids.of(progress.getPartition());
-            long unseen = recount.add(progress, queues.unseen(progress, committed));
+            long unseen = recount.add(progress, queues.countBeyondKnownEnd(progress, committed));
             image.topic(partition.topicId())
                     .map(TopicImage::name)
-                    .filter(QueueViews::isShown)
+                    .filter(QueueViews::mayDescribe)
                     .ifPresent(topic -> partitions.add(new QueuePartition(
                             topic, partition.partition(), progress.getStart(), progress.getLag() + unseen)));
         }
@@ -62,8 +62,8 @@ record QueueViews(Platform platform, QueueCoordination queues) {
         return of(queue, known.build(), partitions, removed);
     }
 
-    private static boolean isShown(String topic) {
-        return CallerAccess.current().shows(AclOperation.DESCRIBE, ResourceType.TOPIC, topic);
+    private static boolean mayDescribe(String topic) {
+        return CallerAccess.current().isVisible(AclOperation.DESCRIBE, ResourceType.TOPIC, topic);
     }
 
     QueueInfo of(QueueRef queue, Description known, @Nullable List<QueuePartition> partitions, long removed) {
@@ -71,7 +71,7 @@ record QueueViews(Platform platform, QueueCoordination queues) {
         QueueConfigs.ALL.forEach(key -> configs.put(key.name(), queues.catalog().value(queue.name(), key)));
         return new QueueInfo(
                 queue.name(),
-                queue.topics().stream().filter(QueueViews::isShown).toList(),
+                queue.topics().stream().filter(QueueViews::mayDescribe).toList(),
                 known.getReady(),
                 known.getWaitingForKey(),
                 known.getLocked(),
@@ -94,7 +94,7 @@ record QueueViews(Platform platform, QueueCoordination queues) {
     /** Paths and queries often contain a token, so only those who may change the URL see them. */
     static Push push(QueueRef queue, PushStatus status, @Nullable String secret) {
         PushTarget target = queue.definition().getPush();
-        boolean whole = CallerAccess.current().shows(AclOperation.ALTER_CONFIGS, ResourceType.GROUP, queue.name());
+        boolean whole = CallerAccess.current().isVisible(AclOperation.ALTER_CONFIGS, ResourceType.GROUP, queue.name());
         String error = status.getStopped().isEmpty() ? status.getLastError() : status.getStopped();
         return new Push(
                 whole ? target.getUrl() : Destinations.origin(target.getUrl()),

@@ -109,14 +109,14 @@ public final class QueuesResource {
         Paging.Slice<QueueRef> slice = paging.byText(
                 queues.catalog().all().stream()
                         .filter(queue -> queue.name().startsWith(prefix)
-                                && access.lists(ResourceType.GROUP, queue.name(), complete))
+                                && access.includeInList(ResourceType.GROUP, queue.name(), complete))
                         .toList(),
                 QueueRef::name);
         List<CompletableFuture<Outcome<Description>>> asked = slice.map(queues::describe);
         List<QueueInfo> items = new ArrayList<>();
         for (int i = 0; i < asked.size(); i++) {
             Outcome<Description> outcome = asked.get(i).join();
-            if (!(outcome instanceof Outcome.Refused<?> no && no.fault() == Fault.UNKNOWN_QUEUE)) {
+            if (!(outcome instanceof Outcome.Rejected<?> no && no.fault() == Fault.UNKNOWN_QUEUE)) {
                 items.add(views.of(slice.items().get(i), valueOrThrow(outcome), null, 0));
             }
         }

@@ -13,10 +13,10 @@ record Receipt(long queue, TopicPartition partition, long offset, long lockId) {
 
     String text() {
         ByteBuffer out = ByteBuffer.allocate(MAX_BYTES).put(KIND);
-        TokenCodec.putNumber(out, queue);
-        TokenCodec.putNumber(UuidBytes.put(out, partition.topicId()), partition.partition());
-        TokenCodec.putNumber(out, offset);
-        return TokenCodec.text(out.putLong(lockId));
+        TokenCodec.putVarlong(out, queue);
+        TokenCodec.putVarlong(UuidBytes.put(out, partition.topicId()), partition.partition());
+        TokenCodec.putVarlong(out, offset);
+        return TokenCodec.encode(out.putLong(lockId));
     }
 
     /** Empty if the text is not a receipt. */
@@ -25,9 +25,9 @@ record Receipt(long queue, TopicPartition partition, long offset, long lockId) {
                 text,
                 KIND,
                 in -> new Receipt(
-                        TokenCodec.number(in),
-                        new TopicPartition(UuidBytes.get(in), TokenCodec.count(in)),
-                        TokenCodec.number(in),
+                        TokenCodec.readVarlong(in),
+                        new TopicPartition(UuidBytes.get(in), TokenCodec.readVarint(in)),
+                        TokenCodec.readVarlong(in),
                         in.getLong()));
     }
 }

@@ -44,27 +44,27 @@ final class RecordArray implements AutoCloseable {
     boolean begin(String topic, int partition, LogRecord record, int sizeBytes) {
         int length = out.length();
         if (records > 0) {
-            if (Math.max(bytes, length) + sizeBytes > maxBytes || !memory.tryEnter(sizeBytes)) {
+            if (Math.max(bytes, length) + sizeBytes > maxBytes || !memory.tryAcquire(sizeBytes)) {
                 return false;
             }
             out.raw(',');
         } else if (sizeBytes < SMALL_BYTES) {
-            memory.force(sizeBytes);
+            memory.forceAcquire(sizeBytes);
         } else {
-            memory.enter(sizeBytes);
+            memory.acquire(sizeBytes);
         }
         heldBytes += sizeBytes;
         bytes += sizeBytes;
         try {
-            var _ = writer.begin(topic, partition, RecordWriter.detached(record));
+            var _ = writer.begin(topic, partition, RecordWriter.copyIfLarge(record));
         } catch (ProblemException behind) {
             writer.undo(length);
             throw behind;
         } finally {
-            expansion.force(writer.decodedBytes() - decodedBytes);
+            expansion.forceAcquire(writer.decodedBytes() - decodedBytes);
             decodedBytes = writer.decodedBytes();
             long uncounted = Math.max(0, out.array().length - heldBytes);
-            memory.force(uncounted);
+            memory.forceAcquire(uncounted);
             heldBytes += uncounted;
         }
         records++;
@@ -74,20 +74,20 @@ final class RecordArray implements AutoCloseable {
     /** Closes the array, and counts the records for metrics and the caller's quota. */
     JsonOut end(DataContext context) {
         context.metrics().read(records, bytes);
-        CallerAccess.current().use(QuotaKey.CONSUMER_BYTE_RATE, (double) bytes);
+        CallerAccess.current().recordUsage(QuotaKey.CONSUMER_BYTE_RATE, (double) bytes);
         return out.raw(']');
     }
 
     /** Sends the complete response. The writer counts decoded records from here on. */
     void send(DataContext context, ServerResponse response) {
-        expansion.leave(decodedBytes);
+        expansion.release(decodedBytes);
         decodedBytes = 0;
         new RecordResponse(context, response, writer).end();
     }
 
     @Override
     public void close() {
-        memory.leave(heldBytes);
-        expansion.leave(decodedBytes);
+        memory.release(heldBytes);
+        expansion.release(decodedBytes);
     }
 }

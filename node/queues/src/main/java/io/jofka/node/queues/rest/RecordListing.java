@@ -47,7 +47,7 @@ public record RecordListing(Platform platform, QueueCoordination queues) {
         MediaTypes.ofResponse(request.headers(), List.of(MediaTypes.JSON));
         Parameters parameters = Parameters.of(request);
         String state = parameters.choice("state", "ready", "ready", "locked", "delayed", "dying", "dead");
-        int limit = parameters.whole("limit", 1, Paging.MAX_LIMIT, DEFAULT_LIMIT);
+        int limit = parameters.integer("limit", 1, Paging.MAX_LIMIT, DEFAULT_LIMIT);
         RecordFormat format = RecordFormat.of(parameters, false);
         Optional<Offset> from = parameters.text("pageToken").map(RecordListing::parseToken);
         UnaryOperator<List<Range>> filter = parameters
@@ -156,9 +156,9 @@ public record RecordListing(Platform platform, QueueCoordination queues) {
 
     private static String token(TopicPartition partition, long offset) {
         ByteBuffer out = UuidBytes.put(ByteBuffer.allocate(TOKEN_BYTES).put(TOKEN_KIND), partition.topicId());
-        TokenCodec.putNumber(out, partition.partition());
-        TokenCodec.putNumber(out, offset);
-        return TokenCodec.text(out);
+        TokenCodec.putVarlong(out, partition.partition());
+        TokenCodec.putVarlong(out, offset);
+        return TokenCodec.encode(out);
     }
 
     private static Offset parseToken(String text) {
@@ -166,8 +166,8 @@ public record RecordListing(Platform platform, QueueCoordination queues) {
                         text,
                         TOKEN_KIND,
                         in -> Offset.newBuilder()
-                                .setPartition(Ids.message(UuidBytes.get(in), TokenCodec.count(in)))
-                                .setOffset(TokenCodec.number(in))
+                                .setPartition(Ids.toProto(UuidBytes.get(in), TokenCodec.readVarint(in)))
+                                .setOffset(TokenCodec.readVarlong(in))
                                 .build())
                 .orElseThrow(() ->
                         ProblemException.parameter("pageToken", "'pageToken' is not a token that this list returned."));

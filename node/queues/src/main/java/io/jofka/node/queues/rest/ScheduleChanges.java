@@ -12,9 +12,9 @@ import io.jofka.api.model.ScheduleSpec;
 import io.jofka.node.access.AclOperation;
 import io.jofka.node.access.ResourceType;
 import io.jofka.node.queues.coordinator.CronTimes;
-import io.jofka.node.queues.coordinator.Owner;
 import io.jofka.node.queues.coordinator.QueueAdmin;
 import io.jofka.node.queues.coordinator.QueueRef;
+import io.jofka.node.queues.coordinator.RunAsIdentity;
 import io.jofka.node.queues.machine.Ids;
 import io.jofka.node.queues.proto.Definition;
 import io.jofka.node.queues.proto.Schedule;
@@ -46,7 +46,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Lists, checks and changes the schedules of a queue. Thread-safe; throws problems. */
 record ScheduleChanges(Platform platform, QueueAdmin admin) {
-    private static final int MAX_SCHEDULES = Ids.SCHEDULES;
+    private static final int MAX_SCHEDULES = Ids.MAX_SCHEDULES;
     private static final int MAX_BYTES = 512 << 10;
     private static final int MAX_CRON = 500;
     private static final Jsonb JSON = JsonbBuilder.create(new JsonbConfig().withNullValues(true));
@@ -77,7 +77,7 @@ record ScheduleChanges(Platform platform, QueueAdmin admin) {
                     Fault.INVALID_PARAMETER,
                     "The name of a schedule has 1 to 249 letters, digits, '_', '-', '.' and ':', and begins with neither of the last two.");
         }
-        Schedule wanted = checked(queue, name, given);
+        Schedule wanted = parseSchedule(queue, name, given);
         admin.requireUpgradedNodes();
         QueueRef changed = valueOrThrow(admin.audited(
                         "setSchedule",
@@ -91,7 +91,7 @@ record ScheduleChanges(Platform platform, QueueAdmin admin) {
                 .orElseThrow();
     }
 
-    private Schedule checked(QueueRef queue, String name, ScheduleSpec given) {
+    private Schedule parseSchedule(QueueRef queue, String name, ScheduleSpec given) {
         String topic = Objects.requireNonNullElse(
                 given.topic(), queue.topics().size() == 1 ? queue.topics().getFirst() : "");
         if (!queue.topics().contains(topic)) {
@@ -107,7 +107,7 @@ record ScheduleChanges(Platform platform, QueueAdmin admin) {
                 .toList()
                 .getFirst()
                 .key();
-        Owner owner = Owner.caller(platform);
+        RunAsIdentity owner = RunAsIdentity.caller(platform);
         return Schedule.newBuilder()
                 .setName(name)
                 .setCron(given.cron())
@@ -182,9 +182,9 @@ record ScheduleChanges(Platform platform, QueueAdmin admin) {
         }
     }
 
-    /** A schedule that keeps its times also keeps those that it has missed. */
+    /** Adds or replaces a schedule. With the same cron expression and zone, its missed times stay due. */
     private void add(Definition.Builder queue, Schedule wanted, boolean hasOwnStart) {
-        Schedule.Builder next = wanted.toBuilder().setId(queue.getRevision() * Ids.SCHEDULES);
+        Schedule.Builder next = wanted.toBuilder().setId(queue.getRevision() * Ids.MAX_SCHEDULES);
         remove(queue, wanted.getName()).ifPresent(old -> {
             if (!old.getTopic().equals(wanted.getTopic())) {
                 throw BodyFields.invalid("/topic", "A schedule keeps its topic. For another one, delete it first.");
@@ -223,11 +223,12 @@ record ScheduleChanges(Platform platform, QueueAdmin admin) {
         var _ = list(valueOrThrow(admin.audited(
                         "deleteSchedule",
                         queue.name(),
-                        "schedule=" + Parameters.shown(name),
+                        "schedule=" + Parameters.abbreviate(name),
                         () -> admin.change(queue.name(), false, next -> {
                             if (remove(next, name).isEmpty()) {
                                 throw new ProblemException(
-                                        Fault.NOT_FOUND, "The queue has no schedule '" + Parameters.shown(name) + "'.");
+                                        Fault.NOT_FOUND,
+                                        "The queue has no schedule '" + Parameters.abbreviate(name) + "'.");
                             }
                         }))
                 .join()));

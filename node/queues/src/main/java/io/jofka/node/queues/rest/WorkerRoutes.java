@@ -86,9 +86,9 @@ public final class WorkerRoutes {
                         null)
                 .recordFormat();
         Exchange.Builder wanted = Exchange.newBuilder()
-                .setMaxRecords(BodyFields.whole("maxRecords", body.maxRecords, 1, MAX_RECORDS, 1))
-                .setWaitMs(BodyFields.whole("waitMs", body.waitMs, 0, MAX_WAIT_MS, 0))
-                .setLockMs(BodyFields.whole("lockMs", body.lockMs, AckInput.MIN_LOCK_MS, AckInput.MAX_LOCK_MS, 0));
+                .setMaxRecords(BodyFields.integer("maxRecords", body.maxRecords, 1, MAX_RECORDS, 1))
+                .setWaitMs(BodyFields.integer("waitMs", body.waitMs, 0, MAX_WAIT_MS, 0))
+                .setLockMs(BodyFields.integer("lockMs", body.lockMs, AckInput.MIN_LOCK_MS, AckInput.MAX_LOCK_MS, 0));
         QueueRef queue = QueueAccess.readable(queues.catalog(), address.get("queue"));
         wanted.addAllAcks(AckInput.parse(body.acks, queue, partition -> retentionMs(queue, partition)));
         List<AckResult> results = new ArrayList<>();
@@ -172,7 +172,7 @@ public final class WorkerRoutes {
         List<Ack> acks = AckInput.parse(body.acks, queue, partition -> retentionMs(queue, partition));
         context.admission().requests().admit(() -> {
             JsonOut out = new JsonOut(64).raw('{');
-            context.answers().json(response, writeResults(request, out, apply(queue, acks)), out);
+            context.responses().json(response, writeResults(request, out, apply(queue, acks)), out);
         });
     }
 
@@ -204,7 +204,7 @@ public final class WorkerRoutes {
             out.ascii(i == 0 ? "{" : ",{");
             if (results.get(i) != AckResult.APPLIED) {
                 failed = true;
-                context.answers().slot(request, out.ascii("\"problem\":"), LOCK_LOST);
+                context.responses().writeItemProblem(request, out.ascii("\"problem\":"), LOCK_LOST);
             }
             out.raw('}');
         }

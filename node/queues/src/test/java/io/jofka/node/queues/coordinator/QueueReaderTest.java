@@ -29,7 +29,7 @@ class QueueReaderTest {
         long offset = log.appendRaw(partition, batch.build(0, 1));
         QueueReader reader = new QueueReader(log, images, new SystemClock(), _ -> 0);
         Range.Builder range = Range.newBuilder()
-                .setPartition(Ids.message(partition))
+                .setPartition(Ids.toProto(partition))
                 .setFirst(offset)
                 .setCount(1);
 

@@ -120,7 +120,7 @@ class QueueHistory implements QueueLimits {
         Map<StoredKey, StoredValue> replayed = new LinkedHashMap<>();
         log.forEach(record -> replayed.compute(record.key(), (_, _) -> record.value()));
         // how finished records have ended is only for look-ups
-        replayed.keySet().removeIf(Endings::owns);
+        replayed.keySet().removeIf(CompletionHistory::owns);
         assertThat(replayed, is(ledger.stored));
     }
 
@@ -267,14 +267,14 @@ class QueueHistory implements QueueLimits {
         ledger.commit(step);
     }
 
-    private void commit(int steps, boolean answers) {
+    private void commit(int steps, boolean responses) {
         for (int i = 0; i < steps && !uncommitted.isEmpty(); i++) {
             QueueLedger.Step step = uncommitted.remove();
             check(step);
             log.addAll(step.effects().records());
             step.effects().actions().forEach(action -> actions.add((QueueAction) action));
             for (Effects.Reply<Request> reply :
-                    answers ? step.effects().replies() : List.<Effects.Reply<Request>>of()) {
+                    responses ? step.effects().replies() : List.<Effects.Reply<Request>>of()) {
                 Exchange exchange = reply.ticket().getExchange();
                 if (reply.outcome() instanceof Outcome.Ok<?> ok && exchange.getMaxRecords() > 0) {
                     ((Reply) ok.value())

@@ -91,7 +91,8 @@ final class QueueLedger {
     void commit(Step step) {
         latestMs = Math.max(latestMs, step.wallMs);
         step.effects.records().stream()
-                .filter(record -> !Endings.owns(record.key()) && !record.key().hasSchedule())
+                .filter(record ->
+                        !CompletionHistory.owns(record.key()) && !record.key().hasSchedule())
                 .forEach(record -> stored.compute(record.key(), (_, _) -> record.value()));
         Map<Address, OpenRun> before = open;
         long[] positionsBefore = positions;

@@ -50,7 +50,7 @@ final class SimulatedTopic {
     }
 
     static Partition partition(int number) {
-        return Ids.message(ID, number);
+        return Ids.toProto(ID, number);
     }
 
     QueueTopics view() {

@@ -113,7 +113,7 @@ final class ConversionBody {
             if (!allowed.contains(name) || !seen.add(name)) {
                 throw BodyFields.invalid(
                         at,
-                        "Field '" + Parameters.shown(name) + "' is unknown or repeated; valid fields are "
+                        "Field '" + Parameters.abbreviate(name) + "' is unknown or repeated; valid fields are "
                                 + String.join(", ", allowed) + ".");
             }
             if (json.peek() == 'n') {

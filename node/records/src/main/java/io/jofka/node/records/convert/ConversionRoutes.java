@@ -29,7 +29,7 @@ import java.util.Map;
 /** Serves {@code encodeRecords} and {@code decodeRecords}. A record that does not fit fails alone. Thread-safe. */
 public record ConversionRoutes(DataContext context, MetadataImages images) {
     /** A response ends after the result with which it exceeds this size. */
-    private static final int RESPONSE_BYTES = 2 << 20;
+    private static final int RESPONSE_LIMIT_BYTES = 2 << 20;
 
     private static final List<String> JSON_ONLY = List.of(MediaTypes.JSON);
 
@@ -48,8 +48,8 @@ public record ConversionRoutes(DataContext context, MetadataImages images) {
             ByteBuffer text = item.members().get(part.text() + "Text");
             ByteBuffer json = text == null ? item.members().get(part.text() + "Json") : quoted(text);
             if (json != null && encoder.isTyped()) {
-                ByteBuffer data =
-                        encoder.encodeFor(fields, checked(json), text != null).data();
+                ByteBuffer data = encoder.encodeFor(fields, requireJson(json), text != null)
+                        .data();
                 int from = data.arrayOffset() + data.position();
                 out.string(part.text() + "Base64").raw(':');
                 out.base64(data.array(), from, from + data.remaining()).raw(',');
@@ -62,7 +62,7 @@ public record ConversionRoutes(DataContext context, MetadataImages images) {
         return ByteBuffer.wrap(quoted.array(), 0, quoted.length());
     }
 
-    private ByteBuffer checked(ByteBuffer json) {
+    private ByteBuffer requireJson(ByteBuffer json) {
         int from = json.arrayOffset() + json.position();
         if (!JsonText.isJson(
                 json.array(), from, from + json.remaining(), context.limits().maxJsonDepth())) {
@@ -102,16 +102,16 @@ public record ConversionRoutes(DataContext context, MetadataImages images) {
             AdmissionLimit memory = context.admission().expansion();
             try (RequestBody body = RequestBody.records(request, context)) {
                 // copies without escapes, and a response that is about as large as the body
-                long held = 3L * body.length();
-                memory.enter(0);
-                memory.force(held);
+                long reservedBytes = 3L * body.length();
+                memory.acquire(0);
+                memory.forceAcquire(reservedBytes);
                 try {
                     JsonOut out = results(ConversionBody.read(body.array(), body.length(), members), conversion);
-                    memory.force(out.length());
-                    held += out.length();
-                    context.answers().json(response, out);
+                    memory.forceAcquire(out.length());
+                    reservedBytes += out.length();
+                    context.responses().json(response, out);
                 } finally {
-                    memory.leave(held);
+                    memory.release(reservedBytes);
                 }
             }
         });
@@ -120,7 +120,7 @@ public record ConversionRoutes(DataContext context, MetadataImages images) {
     private static JsonOut results(ConversionBody.Request request, Conversion conversion) {
         List<Item> items = request.items();
         JsonOut out = new JsonOut(1 << 10).ascii("{\"results\":[");
-        for (int i = 0; i < items.size() && out.length() < RESPONSE_BYTES; i++) {
+        for (int i = 0; i < items.size() && out.length() < RESPONSE_LIMIT_BYTES; i++) {
             int start = out.ascii(i == 0 ? "{" : ",{").length();
             for (RecordPart part : RecordPart.values()) {
                 try {

@@ -43,7 +43,7 @@ final class CopyPage implements RecordSink, AutoCloseable {
             deferred.putIfAbsent(position, record.offset());
             return;
         }
-        memory.enter(size);
+        memory.acquire(size);
         bytes += size;
         int partition =
                 keepsPartitions ? position.partition().partition() : DeadLetterOrigin.partitionIn(target, record);
@@ -80,6 +80,6 @@ final class CopyPage implements RecordSink, AutoCloseable {
 
     @Override
     public void close() {
-        memory.leave(bytes);
+        memory.release(bytes);
     }
 }

@@ -17,10 +17,10 @@ import io.jofka.node.records.produce.TopicTarget;
 import io.jofka.node.records.produce.TopicTargets;
 import io.jofka.node.records.read.MultiPartitionReader;
 import io.jofka.node.records.read.OffsetSpec;
+import io.jofka.node.records.read.PagedRead;
 import io.jofka.node.records.read.Position;
 import io.jofka.node.records.read.Positions;
 import io.jofka.node.records.read.ReadOptions;
-import io.jofka.node.records.read.Reading;
 import io.jofka.node.records.read.RecordFormat;
 import io.jofka.node.records.read.Searches;
 import io.jofka.node.rest.CallerAccess;
@@ -57,9 +57,9 @@ public record CopyRoute(
             .sorted()
             .toList();
 
-    /** Where the next page starts. */
-    private record Rest(
-            String cursor, boolean atEnd, Reading.Progress progress, long missedOffsets, long heldBackOffsets) {}
+    /** The cursor and progress from which the next page continues. */
+    private record Continuation(
+            String cursor, boolean atEnd, PagedRead.Progress progress, long missedOffsets, long heldBackOffsets) {}
 
     public void serve(ServerRequest request, ServerResponse response, String topic) {
         MediaTypes.ofResponse(request.headers(), List.of(MediaTypes.JSON));
@@ -81,25 +81,26 @@ public record CopyRoute(
         // all records may go to one partition, in one batch, and grow when they are encoded
         int maxBytes = Math.min(MAX_PAGE_BYTES, target.maxMessageBytes() / 2);
         AdmissionLimit reads = context.admission().reads(0);
-        reads.enter(1);
+        reads.acquire(1);
         try (CopyPage page = new CopyPage(context.admission().expansion(), maxBytes, target.topic(), keepsPartitions)) {
-            Rest rest = spec.records() == null
+            Continuation continuation = spec.records() == null
                     ? search(request, params, source, page, maxBytes)
                     : select(params, source, BodyFields.list("records", spec.records(), MAX_SELECTED), page);
-            produce.copies(request, response, target, page.records(), dryRun);
+            produce.produceCopies(request, response, target, page.records(), dryRun);
             JsonOut out =
                     new JsonOut(512).ascii("{\"copied\":").number(page.records().size());
-            out.ascii(",\"cursor\":").string(rest.cursor()).ascii(",\"atEnd\":" + rest.atEnd() + ",");
-            rest.progress().write(out);
-            out.ascii(",\"missedOffsets\":").number(rest.missedOffsets());
-            out.ascii(",\"heldBackOffsets\":").number(rest.heldBackOffsets());
-            context.answers().json(response, out.raw('}'));
+            out.ascii(",\"cursor\":").string(continuation.cursor()).ascii(",\"atEnd\":" + continuation.atEnd() + ",");
+            continuation.progress().write(out);
+            out.ascii(",\"missedOffsets\":").number(continuation.missedOffsets());
+            out.ascii(",\"heldBackOffsets\":").number(continuation.heldBackOffsets());
+            context.responses().json(response, out.raw('}'));
         } finally {
-            reads.leave(1);
+            reads.release(1);
         }
     }
 
-    private Rest search(ServerRequest request, Parameters params, TopicImage source, CopyPage page, int maxBytes) {
+    private Continuation search(
+            ServerRequest request, Parameters params, TopicImage source, CopyPage page, int maxBytes) {
         OffsetSpec from = OffsetSpec.from(
                 params, new OffsetSpec.Earliest(), context.clock().wallMs());
         ReadOptions options = new ReadOptions(PAGE_RECORDS, Math.max(1, maxBytes), 0, Isolation.READ_COMMITTED, "");
@@ -110,7 +111,8 @@ public record CopyRoute(
             positions.addTopic(source, from, options.isolation());
             return positions;
         };
-        try (Reading reading = searches.existing(search, params.text("cursor").orElse(""), start)) {
+        try (PagedRead reading =
+                searches.searchExisting(search, params.text("cursor").orElse(""), start)) {
             long heldBack = params.has("cursor")
                     ? 0
                     : reading.positions().stream()
@@ -119,31 +121,31 @@ public record CopyRoute(
                             .sum();
             MultiPartitionReader.Result result = reading.next(options, page);
             if (result.scanned() == 0
-                    && result.lags().isEmpty()
+                    && result.deletedRanges().isEmpty()
                     && !result.unavailable().isEmpty()) {
                 throw new ProblemException(result.unavailable().getFirst().problem());
             }
             page.rewind();
-            long missed = result.lags().stream()
+            long missed = result.deletedRanges().stream()
                     .mapToLong(lag -> lag.toOffset() - lag.fromOffset())
                     .sum();
-            return new Rest(
+            return new Continuation(
                     reading.cursor(), reading.isAtEnd(), reading.progress().orElseThrow(), missed, heldBack);
         }
     }
 
     /** The cursor is the index of the next record. */
-    private Rest select(Parameters params, TopicImage source, List<PartitionRecord> wanted, CopyPage page) {
+    private Continuation select(Parameters params, TopicImage source, List<PartitionRecord> wanted, CopyPage page) {
         FILTERS.stream().filter(params::has).findFirst().ifPresent(name -> {
             throw ProblemException.parameter(name, "Give either 'records' or filters such as '" + name + "'.");
         });
-        int first = params.whole("cursor", 0, wanted.size(), 0);
+        int first = params.integer("cursor", 0, wanted.size(), 0);
         int next = first;
         while (next < wanted.size() && next - first < PAGE_RECORDS && add(source, wanted.get(next), next, page)) {
             next++;
         }
-        Reading.Progress progress = new Reading.Progress(next - first, wanted.size() - next, 0, "");
-        return new Rest(Integer.toString(next), next == wanted.size(), progress, 0, 0);
+        PagedRead.Progress progress = new PagedRead.Progress(next - first, wanted.size() - next, 0, "");
+        return new Continuation(Integer.toString(next), next == wanted.size(), progress, 0, 0);
     }
 
     /** Returns false if the page has no room for the record. */

@@ -15,11 +15,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Compares values by what they mean: numbers exactly, times as times, and both also if they are written as strings. */
 final class Comparisons {
-    /** Such text sorts among timestamps as its time does. */
-    private static final Pattern START_OF_TIME = Pattern.compile("(\\d{4}(-\\d\\d(-\\d\\d([T ]\\d\\d)?)?)?)?");
+    /** A prefix of an ISO 8601 timestamp. Its order as text is also its order in time. */
+    private static final Pattern ISO_TIME_PREFIX = Pattern.compile("(\\d{4}(-\\d\\d(-\\d\\d([T ]\\d\\d)?)?)?)?");
 
     /** Looks like a date, but is not one in ISO 8601. */
-    private static final Pattern OTHER_NOTATION = Pattern.compile("\\d{1,4}[./-]\\d{1,2}[./-]\\d");
+    private static final Pattern NON_ISO_DATE = Pattern.compile("\\d{1,4}[./-]\\d{1,2}[./-]\\d");
 
     /** How many characters one letter takes at most when its accents are written apart. */
     static final int MAX_DECOMPOSITION = 4;
@@ -53,7 +53,7 @@ final class Comparisons {
         boolean isEquality = operator.equals("==") || operator.equals("!=");
         Result result = isEquality
                 ? equality(left, right, work)
-                : order(UnionValue.bare(left), UnionValue.bare(right), true, work);
+                : order(UnionValue.unwrap(left), UnionValue.unwrap(right), true, work);
         return result == Result.INCOMPARABLE
                 ? null
                 : switch (operator) {
@@ -67,8 +67,8 @@ final class Comparisons {
     }
 
     private static @Nullable Boolean contains(Object collection, Object element, Evaluation work) {
-        Object key = UnionValue.bare(element);
-        Object content = UnionValue.holding(collection, key);
+        Object key = UnionValue.unwrap(element);
+        Object content = UnionValue.containerFor(collection, key);
         if (content instanceof Map<?, ?> map) {
             // JSON writes all keys as strings
             return ExpressionLanguage.EQUALITY.findInMap(map, key).isPresent()
@@ -88,17 +88,17 @@ final class Comparisons {
     }
 
     private static Result equality(Object first, Object second, Evaluation work) {
-        Object left = beside(first, second);
-        Object right = beside(second, first);
+        Object left = alignUnionWrapper(first, second);
+        Object right = alignUnionWrapper(second, first);
         if (left instanceof NullValue
                 || right instanceof NullValue
                 || (left instanceof ExpressionLanguage.TypeName && right instanceof ExpressionLanguage.TypeName)) {
             return Result.equalIf(left.equals(right));
         } else if (left instanceof List<?> one && right instanceof List<?> other) {
-            return elements(one, other, work);
+            return compareElements(one, other, work);
         } else if (left instanceof Map<?, ?> one && right instanceof Map<?, ?> other) {
             return one.keySet().equals(other.keySet())
-                    ? elements(
+                    ? compareElements(
                             List.copyOf(one.values()),
                             one.keySet().stream().map(other::get).toList(),
                             work)
@@ -108,16 +108,16 @@ final class Comparisons {
     }
 
     /** A union keeps its wrapper only if the other side has it too. */
-    private static Object beside(Object value, Object other) {
+    private static Object alignUnionWrapper(Object value, Object other) {
         return value instanceof UnionValue union
                         && other instanceof Map<?, ?> map
                         && map.size() == 1
                         && (map.containsKey(union.branch()) || !(union.value() instanceof Map))
                 ? Map.of(union.branch(), union.value())
-                : UnionValue.bare(value);
+                : UnionValue.unwrap(value);
     }
 
-    private static Result elements(List<?> left, List<?> right, Evaluation work) {
+    private static Result compareElements(List<?> left, List<?> right, Evaluation work) {
         Result all = Result.equalIf(left.size() == right.size());
         for (int i = 0; all != Result.DIFFERENT && i < left.size(); i++) {
             Result one = equality(left.get(i), right.get(i), work);
@@ -128,14 +128,14 @@ final class Comparisons {
 
     private static Result order(Object left, Object right, boolean needsOrder, Evaluation work) {
         if (left instanceof Number one && right instanceof Number other) {
-            return numbers(one, other, work);
+            return compareNumbers(one, other, work);
         } else if (left instanceof String one && right instanceof String other) {
-            return strings(one, other, needsOrder, work);
+            return compareStrings(one, other, needsOrder, work);
         } else if (left instanceof String text) {
-            Object read = readLike(right, text, work);
+            Object read = coerceToTypeOf(right, text, work);
             return read != null ? order(read, right, needsOrder, work) : Result.INCOMPARABLE;
         } else if (right instanceof String text) {
-            Object read = readLike(left, text, work);
+            Object read = coerceToTypeOf(left, text, work);
             return read != null ? order(left, read, needsOrder, work) : Result.INCOMPARABLE;
         }
         return switch (left) {
@@ -149,8 +149,8 @@ final class Comparisons {
         };
     }
 
-    /** The value that a read would show as this text, if it has the type of the other one. */
-    private static @Nullable Object readLike(Object other, String text, Evaluation work) {
+    /** Parses the text as the type of the other operand. Returns null if that is not possible. */
+    private static @Nullable Object coerceToTypeOf(Object other, String text, Evaluation work) {
         work.spend(FunctionCall.STEPS_PER_CONVERSION + 4L * text.length());
         return switch (other) {
             case Number _ -> TextValues.decimal(text);
@@ -166,7 +166,7 @@ final class Comparisons {
         };
     }
 
-    private static Result numbers(Number left, Number right, Evaluation work) {
+    private static Result compareNumbers(Number left, Number right, Evaluation work) {
         if (left instanceof Long one && right instanceof Long other) {
             return Result.of(Long.compare(one, other));
         }
@@ -185,21 +185,21 @@ final class Comparisons {
         return first != null && second != null ? Result.of(first.compareTo(second)) : Result.EQUAL;
     }
 
-    private static Result strings(String left, String right, boolean needsOrder, Evaluation work) {
+    private static Result compareStrings(String left, String right, boolean needsOrder, Evaluation work) {
         Instant second = TextValues.time(right);
         Instant first = TextValues.time(left);
         if (first != null || second != null) {
             work.spend(FunctionCall.STEPS_PER_CONVERSION);
             if (first != null && second != null) {
-                // a day is neither equal nor unequal to a moment
+                // a date and a timestamp can be ordered, but not tested for equality
                 return needsOrder || TextValues.isDate(left) == TextValues.isDate(right)
                         ? Result.of(first.compareTo(second))
                         : Result.INCOMPARABLE;
             }
             String noTime = first == null ? left : right;
             if (needsOrder
-                    ? !START_OF_TIME.matcher(noTime).matches()
-                    : OTHER_NOTATION.matcher(noTime).lookingAt()) {
+                    ? !ISO_TIME_PREFIX.matcher(noTime).matches()
+                    : NON_ISO_DATE.matcher(noTime).lookingAt()) {
                 return Result.INCOMPARABLE;
             }
         }
@@ -216,6 +216,6 @@ final class Comparisons {
         return left.equals(right)
                 || (left.length() <= MAX_DECOMPOSITION * right.length()
                         && right.length() <= MAX_DECOMPOSITION * left.length()
-                        && TextValues.composed(left).equals(TextValues.composed(right)));
+                        && TextValues.toNfc(left).equals(TextValues.toNfc(right)));
     }
 }

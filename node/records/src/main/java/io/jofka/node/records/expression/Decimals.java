@@ -5,7 +5,7 @@ import java.math.BigDecimal;
 import java.math.MathContext;
 import org.jspecify.annotations.Nullable;
 
-/** Exact arithmetic. A double stands for the decimal that prints it; a number that no double prints is a BigDecimal. */
+/** Exact arithmetic. A double is treated as its shortest decimal form; numbers that need more digits are BigDecimals. */
 final class Decimals {
     private static final MathContext PRECISION = new MathContext(100);
     private static final int MAX_SCALE = 5_000;

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /** One run of an expression on one record: its variables, converted on first use, and the work that it may still do. */
 final class Evaluation {
     /** The steps for a call or an element. One step is about the work for one character. */
-    static final int OPERATION = 32;
+    static final int STEPS_PER_OPERATION = 32;
 
     private static final int MAX_STEPS = 20_000_000;
     private static final int MAX_ITERATIONS = 10_000;

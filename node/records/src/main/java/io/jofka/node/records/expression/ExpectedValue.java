@@ -4,16 +4,16 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/** The parameter {@code equals}: a string, and also JSON if it is that. It compares as {@code ==} does. Thread-safe. */
+/** The parameter {@code equals}: it is read as a string and, if possible, also as JSON. It compares as {@code ==} does. Thread-safe. */
 public final class ExpectedValue {
     private static final PartReader WHOLE = new PartReader(null);
 
-    private final List<Object> readings;
+    private final List<Object> interpretations;
 
     public ExpectedValue(String text) {
         Object json =
                 WHOLE.json(ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8)), false, Evaluation.ofConstants());
-        readings = json instanceof String ? List.of(text) : List.of(json, text);
+        interpretations = json instanceof String ? List.of(text) : List.of(json, text);
     }
 
     /**
@@ -24,7 +24,10 @@ public final class ExpectedValue {
         Evaluation work = Evaluation.ofConstants();
         Object found = WHOLE.json(json, isDecoded, work);
         Boolean isEqual = Comparisons.test(
-                "in", found, UnionValue.bare(found) instanceof String ? readings : readings.subList(0, 1), work);
+                "in",
+                found,
+                UnionValue.unwrap(found) instanceof String ? interpretations : interpretations.subList(0, 1),
+                work);
         if (isEqual == null) {
             throw new ExpressionFailure("'equals' cannot be compared with the " + ExpressionLanguage.typeOf(found)
                     + " at the jsonPointer. Write it as a read shows it.");

@@ -79,18 +79,18 @@ final class ExpressionLanguage {
                     SimpleType.TIMESTAMP,
                     SimpleType.STRING);
         }
-        mixed(cel, "_+_", (a, b) -> a + b);
-        mixed(cel, "_-_", (a, b) -> a - b);
-        mixed(cel, "_*_", (a, b) -> a * b);
-        mixed(cel, "_/_", (a, b) -> a / b);
-        onString(cel, "lowerAscii", Ascii::toLowerCase);
-        onString(cel, "upperAscii", Ascii::toUpperCase);
-        onString(cel, "trim", String::strip);
+        declareMixedArithmetic(cel, "_+_", (a, b) -> a + b);
+        declareMixedArithmetic(cel, "_-_", (a, b) -> a - b);
+        declareMixedArithmetic(cel, "_*_", (a, b) -> a * b);
+        declareMixedArithmetic(cel, "_/_", (a, b) -> a / b);
+        declareStringFunction(cel, "lowerAscii", Ascii::toLowerCase);
+        declareStringFunction(cel, "upperAscii", Ascii::toUpperCase);
+        declareStringFunction(cel, "trim", String::strip);
         return cel.build();
     }
 
     @SuppressWarnings("Immutable") // the operators have no state
-    private static void mixed(CelCompilerBuilder cel, String operator, DoubleBinaryOperator function) {
+    private static void declareMixedArithmetic(CelCompilerBuilder cel, String operator, DoubleBinaryOperator function) {
         for (boolean intFirst : List.of(true, false)) {
             String id = intFirst ? "int" + operator + "double" : "double" + operator + "int";
             declare(
@@ -109,7 +109,8 @@ final class ExpressionLanguage {
         }
     }
 
-    private static void onString(CelCompilerBuilder cel, String name, CelFunctionOverload.Unary<String> function) {
+    private static void declareStringFunction(
+            CelCompilerBuilder cel, String name, CelFunctionOverload.Unary<String> function) {
         cel.addFunctionDeclarations(CelFunctionDecl.newFunctionDeclaration(
                 name, CelOverloadDecl.newMemberOverload(name, SimpleType.STRING, SimpleType.STRING)));
         bind(CelFunctionBinding.from(name, String.class, function));

@@ -52,7 +52,7 @@ final class ExpressionPlanner {
         Term term = plan(expr, null);
         ExpressionFailure notBoolean = new ExpressionFailure("Expected true or false" + source.at(expr) + ".");
         return evaluation -> {
-            Object value = UnionValue.bare(term.evaluate(evaluation));
+            Object value = UnionValue.unwrap(term.evaluate(evaluation));
             return value instanceof Boolean || value instanceof ExpressionFailure ? value : notBoolean;
         };
     }
@@ -123,7 +123,7 @@ final class ExpressionPlanner {
         ExpressionFailure ofNull = new ExpressionFailure(reason + ": its parent is null.");
         ExpressionFailure ofOther = new ExpressionFailure(reason + ": its parent is not a JSON object.");
         return evaluation -> {
-            Object parent = UnionValue.holding(operand.evaluate(evaluation), field);
+            Object parent = UnionValue.containerFor(operand.evaluate(evaluation), field);
             if (parent instanceof ExpressionFailure) {
                 return parent;
             }
@@ -144,9 +144,9 @@ final class ExpressionPlanner {
         CelExpr first = arguments.getFirst();
         CelExpr last = arguments.getLast();
         return switch (expr.call().function()) {
-            case "_&&_" -> either(condition(first), condition(last), false);
-            case "_||_" -> either(condition(first), condition(last), true);
-            case "_?_:_" -> choice(condition(first), plan(arguments.get(1), null), plan(last, null));
+            case "_&&_" -> shortCircuit(condition(first), condition(last), false);
+            case "_||_" -> shortCircuit(condition(first), condition(last), true);
+            case "_?_:_" -> ternary(condition(first), plan(arguments.get(1), null), plan(last, null));
             case "@not_strictly_false" -> {
                 Term term = condition(first);
                 yield evaluation -> !Boolean.FALSE.equals(term.evaluate(evaluation));
@@ -155,10 +155,10 @@ final class ExpressionPlanner {
                 source.checkComparable(expr);
                 // No object equals a literal, whatever its fields are.
                 boolean literal = last.getKind() == CelExpr.ExprKind.Kind.CONSTANT;
-                yield standard(expr, List.of(plan(first, literal ? Set.of() : null), plan(last, null)));
+                yield standardFunction(expr, List.of(plan(first, literal ? Set.of() : null), plan(last, null)));
             }
             case "_<_", "_<=_", "_>_", "_>=_" -> function(expr, List.of(), planAll(arguments));
-            case "@in" -> standard(expr, List.of(plan(first, null), plan(last, fieldNamedBy(first))));
+            case "@in" -> standardFunction(expr, List.of(plan(first, null), plan(last, fieldNamedBy(first))));
             case "_[_]" ->
                 function(expr, index(source.at(expr)), List.of(plan(first, fieldNamedBy(last)), plan(last, null)));
             case "matches" ->
@@ -173,7 +173,7 @@ final class ExpressionPlanner {
             default ->
                 first.identOrDefault().name().equals(ACCUMULATOR) && last.getKind() == CelExpr.ExprKind.Kind.LIST
                         ? append(plan(first, null), plan(last, null))
-                        : standard(expr, planAll(arguments));
+                        : standardFunction(expr, planAll(arguments));
         };
     }
 
@@ -190,7 +190,7 @@ final class ExpressionPlanner {
     }
 
     /** One decisive side is enough, even if the other fails. */
-    private static Term either(Term left, Term right, Boolean decisive) {
+    private static Term shortCircuit(Term left, Term right, Boolean decisive) {
         return evaluation -> {
             Object first = left.evaluate(evaluation);
             if (decisive.equals(first)) {
@@ -201,14 +201,14 @@ final class ExpressionPlanner {
         };
     }
 
-    private static Term choice(Term condition, Term then, Term otherwise) {
+    private static Term ternary(Term condition, Term then, Term otherwise) {
         return evaluation -> {
             Object test = condition.evaluate(evaluation);
             return test instanceof Boolean holds ? (holds ? then : otherwise).evaluate(evaluation) : test;
         };
     }
 
-    private Term standard(CelExpr expr, List<Term> arguments) {
+    private Term standardFunction(CelExpr expr, List<Term> arguments) {
         return function(
                 expr,
                 source.overloadIds(expr).stream()
@@ -218,11 +218,12 @@ final class ExpressionPlanner {
     }
 
     private Term function(CelExpr expr, List<CelFunctionBinding> overloads, List<Term> arguments) {
-        return fold(new FunctionCall(expr.call().function(), source.at(expr), overloads, arguments), arguments);
+        return foldConstants(
+                new FunctionCall(expr.call().function(), source.at(expr), overloads, arguments), arguments);
     }
 
     /** Computes a term now if all its inputs are constant, so that a mistyped timestamp is an error of the request. */
-    private Term fold(Term term, List<Term> inputs) {
+    private Term foldConstants(Term term, List<Term> inputs) {
         if (!inputs.stream().allMatch(Constant.class::isInstance)) {
             return term;
         }
@@ -240,9 +241,9 @@ final class ExpressionPlanner {
 
     /** Unlike the library's overloads, these throw nothing for a missing header or element. */
     @SuppressWarnings("Immutable") // failures have no stack trace or other state that changes
-    private static List<CelFunctionBinding> index(String place) {
-        ExpressionFailure noKey = new ExpressionFailure("No such key" + place + ".");
-        ExpressionFailure noElement = new ExpressionFailure("The index" + place + " is out of range.");
+    private static List<CelFunctionBinding> index(String location) {
+        ExpressionFailure noKey = new ExpressionFailure("No such key" + location + ".");
+        ExpressionFailure noElement = new ExpressionFailure("The index" + location + " is out of range.");
         return List.of(
                 CelFunctionBinding.from(
                         "map",
@@ -275,7 +276,7 @@ final class ExpressionPlanner {
     private Term collection(List<CelExpr> elements, Function<List<Object>, Object> build) {
         List<Term> terms = planAll(elements);
         Term collection = evaluation -> {
-            evaluation.spend(2L * Evaluation.OPERATION * (1 + terms.size()));
+            evaluation.spend(2L * Evaluation.STEPS_PER_OPERATION * (1 + terms.size()));
             List<Object> values = new ArrayList<>(terms.size());
             for (Term term : terms) {
                 values.add(term.evaluate(evaluation));
@@ -285,7 +286,7 @@ final class ExpressionPlanner {
             }
             return build.apply(values);
         };
-        return fold(collection, terms);
+        return foldConstants(collection, terms);
     }
 
     private Term map(CelExpr expr) {
@@ -332,8 +333,8 @@ final class ExpressionPlanner {
         ExpressionFailure noCollection =
                 new ExpressionFailure("Expected a list or map" + source.at(macro.iterRange()) + ".");
         return evaluation -> {
-            evaluation.spend(Evaluation.OPERATION);
-            Object over = UnionValue.bare(range.evaluate(evaluation));
+            evaluation.spend(Evaluation.STEPS_PER_OPERATION);
+            Object over = UnionValue.unwrap(range.evaluate(evaluation));
             if (!((over instanceof Map<?, ?> map ? map.keySet() : over) instanceof Collection<?> elements)) {
                 return over instanceof ExpressionFailure ? over : noCollection;
             }

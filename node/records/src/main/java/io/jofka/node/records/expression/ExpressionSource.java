@@ -59,7 +59,7 @@ final class ExpressionSource {
             String hint = first.getMessage().startsWith("undeclared")
                     ? ". The variables are key, value, headers, partition, offset and timestamp"
                     : "";
-            throw problem("is invalid at " + place(first.getSourceLocation()) + ": "
+            throw problem("is invalid at " + formatLocation(first.getSourceLocation()) + ": "
                     + ExpressionLanguage.plainNames(first.getMessage()) + hint + ".");
         }
     }
@@ -124,15 +124,15 @@ final class ExpressionSource {
         return checked.getReferenceOrThrow(call.id()).overloadIds();
     }
 
-    /** The end of a message about this part. */
+    /** The location of a subexpression, as a suffix for error messages. */
     String at(CelExpr expr) {
         return " at "
-                + place(positions
+                + formatLocation(positions
                         .getOffsetLocation(positions.getPositionsMap().getOrDefault(expr.id(), 0))
                         .orElse(CelSourceLocation.NONE));
     }
 
-    private static String place(CelSourceLocation location) {
+    private static String formatLocation(CelSourceLocation location) {
         return (location.getLine() > 1 ? "line " + location.getLine() + ", " : "") + "column "
                 + Math.max(1, location.getColumn() + 1);
     }

@@ -23,14 +23,14 @@ final class FunctionCall implements Term {
 
     private final String name;
     private final boolean isComparison;
-    private final String place;
+    private final String location;
     private final Overload[] overloads;
     private final Term[] arguments;
 
-    FunctionCall(String function, String place, List<CelFunctionBinding> bindings, List<Term> arguments) {
+    FunctionCall(String function, String location, List<CelFunctionBinding> bindings, List<Term> arguments) {
         this.name = function.replace("_", "").replace("@", "");
         this.isComparison = Set.of("==", "!=", "<", "<=", ">", ">=", "in").contains(name);
-        this.place = place;
+        this.location = location;
         this.overloads = bindings.stream()
                 .map(binding -> new Overload(List.copyOf(binding.getArgTypes()), binding))
                 .toArray(Overload[]::new);
@@ -39,7 +39,7 @@ final class FunctionCall implements Term {
 
     @Override
     public Object evaluate(Evaluation evaluation) {
-        evaluation.spend(Evaluation.OPERATION);
+        evaluation.spend(Evaluation.STEPS_PER_OPERATION);
         Object[] values = new Object[arguments.length];
         for (int i = 0; i < values.length; i++) {
             values[i] = arguments[i].evaluate(evaluation);
@@ -48,13 +48,13 @@ final class FunctionCall implements Term {
             }
         }
         if (isComparison) {
-            spend(evaluation, values[0], UnionValue.bare(values[1]));
+            spend(evaluation, values[0], UnionValue.unwrap(values[1]));
             Boolean result = Comparisons.test(name, values[0], values[1], evaluation);
             return result == null ? mismatch(values, evaluation) : result;
         }
         int last = values.length - 1;
-        values[last] = UnionValue.bare(values[last]);
-        values[0] = name.equals("[]") ? UnionValue.holding(values[0], values[last]) : UnionValue.bare(values[0]);
+        values[last] = UnionValue.unwrap(values[last]);
+        values[0] = name.equals("[]") ? UnionValue.containerFor(values[0], values[last]) : UnionValue.unwrap(values[0]);
         if (Decimals.isFraction(values[0]) || Decimals.isFraction(values[last])) {
             evaluation.spend(STEPS_PER_DECIMAL);
             Object exact = Decimals.apply(name, values);
@@ -75,7 +75,7 @@ final class FunctionCall implements Term {
                     && overload.types.getLast().isInstance(values[values.length - 1])) {
                 spend(evaluation, values[0], values[values.length - 1]);
                 Object result = apply(overload.binding, values, evaluation);
-                return result instanceof Boolean found && !found && compose(values)
+                return result instanceof Boolean found && !found && normalizeAccents(values)
                         ? apply(overload.binding, values, evaluation)
                         : result;
             }
@@ -84,7 +84,7 @@ final class FunctionCall implements Term {
     }
 
     /** For a second search of a text, gives its accented letters one spelling. Returns whether that changes anything. */
-    private boolean compose(Object[] values) {
+    private boolean normalizeAccents(Object[] values) {
         if (values.length != 2 || !(values[0] instanceof String text)) {
             return false;
         }
@@ -98,8 +98,8 @@ final class FunctionCall implements Term {
             default -> "";
         };
         Object wanted = values[1];
-        values[0] = TextValues.composed(searched);
-        values[1] = wanted instanceof String part ? TextValues.composed(part) : wanted;
+        values[0] = TextValues.toNfc(searched);
+        values[1] = wanted instanceof String part ? TextValues.toNfc(part) : wanted;
         return !searched.isEmpty() && !(values[0].equals(searched) && values[1].equals(wanted));
     }
 
@@ -107,15 +107,15 @@ final class FunctionCall implements Term {
         evaluation.spend(STEPS_PER_CONVERSION);
         if (isComparison
                 && !name.equals("in")
-                && UnionValue.bare(values[0]) instanceof String
-                && UnionValue.bare(values[1]) instanceof String) {
-            return new ExpressionFailure("Cannot compare these times" + place
+                && UnionValue.unwrap(values[0]) instanceof String
+                && UnionValue.unwrap(values[1]) instanceof String) {
+            return new ExpressionFailure("Cannot compare these times" + location
                     + ". Write them as in 2026-01-31T12:30:00Z, and a whole day as a range with >= and <.");
         }
         String types = ExpressionLanguage.typeOf(values[0])
                 + (values.length == 1 ? "" : " and " + ExpressionLanguage.typeOf(values[1]));
         return new ExpressionFailure(
-                "Cannot apply '" + name + "' to " + ExpressionLanguage.plainNames(types) + place + ".");
+                "Cannot apply '" + name + "' to " + ExpressionLanguage.plainNames(types) + location + ".");
     }
 
     private void spend(Evaluation evaluation, Object first, Object last) {
@@ -144,7 +144,7 @@ final class FunctionCall implements Term {
         } catch (CelEvaluationException | RuntimeException failed) {
             evaluation.spend(STEPS_PER_EXCEPTION);
             Throwable cause = Objects.requireNonNullElse(failed.getCause(), failed);
-            return new ExpressionFailure("'" + name + "' failed" + place + ": "
+            return new ExpressionFailure("'" + name + "' failed" + location + ": "
                     + shorten(Objects.requireNonNullElse(cause.getMessage(), "invalid argument")) + ".");
         }
     }

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The few top-level fields that an expression names. A hash map for each record would be much of a search's garbage. */
+/** The few top-level fields that an expression names. A hash map for each record would dominate the allocations of a search. */
 final class NamedFields extends AbstractMap<String, Object> {
     private final String[] names;
     private final @Nullable Object[] values;

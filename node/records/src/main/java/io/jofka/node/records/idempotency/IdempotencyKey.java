@@ -4,15 +4,15 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * A key as one caller uses it.
+ * An idempotency key, scoped to the principal that sent it.
  *
- * @param principal of the caller; {@link #ANYONE} in records of earlier versions, whose keys apply to all callers
+ * @param principal of the caller; {@link #ANY_PRINCIPAL} in records of earlier versions, whose keys apply to all callers
  */
 public record IdempotencyKey(String principal, String text) {
-    static final String ANYONE = "";
+    static final String ANY_PRINCIPAL = "";
 
-    IdempotencyKey ofAnyone() {
-        return new IdempotencyKey(ANYONE, text);
+    IdempotencyKey withoutPrincipal() {
+        return new IdempotencyKey(ANY_PRINCIPAL, text);
     }
 
     /** FNV-1a, with a final mix that spreads the last characters over the upper bits. */
@@ -25,8 +25,8 @@ public record IdempotencyKey(String principal, String text) {
         return (hash ^ hash >>> 32) * 0x9e3779b97f4a7c15L;
     }
 
-    /** As these restores have copied it. The keys of clients have no spaces. */
-    IdempotencyKey after(List<Long> restores) {
+    /** Appends the restore numbers, separated by spaces, which the keys of clients cannot contain. */
+    IdempotencyKey withRestoreSuffix(List<Long> restores) {
         return new IdempotencyKey(
                 principal, text + restores.stream().map(number -> " " + number).collect(Collectors.joining()));
     }

@@ -8,12 +8,12 @@ import java.util.Set;
 /**
  * Decides how to handle a request with a key, by the records of that key. Pure: no clock, no threads, no I/O.
  *
- * <p>In the topic, a key is <i>absent</i>, <i>started</i> or <i>done</i>; it may also be <i>in work</i> in this process.
+ * <p>In the topic, a key is <i>absent</i>, <i>started</i> or <i>done</i>; it may also be <i>running</i> in this process.
  * A start is stored durably before the first append of the request: after a crash the same producer and sequences are
  * used again, and the log recognizes the batches it already has.
  *
  * <pre>
- *            | absent | started, in work | started, not in work | done
+ *            | absent | started, running | started, not running | done
  * same body  | START  | RUNNING          | RESUME               | REPLAY
  * other body | START  | REUSED           | REUSED               | REUSED
  * </pre>
@@ -21,11 +21,11 @@ import java.util.Set;
  * <p>Several nodes may record a start of the same key, since they do not coordinate. The first start in the topic counts
  * for all of them, and with it the producer.
  *
- * <p>A key that is in work but not yet recorded is RUNNING, whatever the body. Entries older than the expiry time are absent.
+ * <p>A key that is running but not yet recorded is RUNNING, whatever the body. Entries older than the expiry time are absent.
  */
 final class IdempotencyMachine {
     private final long expiryMs;
-    private final Set<IdempotencyKey> inWork = new HashSet<>();
+    private final Set<IdempotencyKey> inFlight = new HashSet<>();
 
     IdempotencyMachine(long expiryMs) {
         this.expiryMs = expiryMs;
@@ -33,10 +33,10 @@ final class IdempotencyMachine {
 
     /** How to handle a request. */
     sealed interface Decision {
-        /** New: record the start, then carry out the request. The key is in work now. */
+        /** New: record the start, then carry out the request. The key is running now. */
         record Start() implements Decision {}
 
-        /** Started before and not finished: carry it out again as the entry says. The key is in work now. */
+        /** Started before and not finished: carry it out again as the entry says. The key is running now. */
         record Resume(KeyEntry entry) implements Decision {}
 
         record Replay(KeyEntry entry) implements Decision {}
@@ -49,8 +49,8 @@ final class IdempotencyMachine {
         record Full() implements Decision {}
     }
 
-    /** The entry that counts among the records of a key, which are in log order. */
-    Optional<KeyEntry> current(List<KeyEntry> records) {
+    /** The effective entry among a key's records in log order: the first start or its end, until that expires. */
+    Optional<KeyEntry> effectiveEntry(List<KeyEntry> records) {
         KeyEntry known = null;
         for (KeyEntry entry : records) {
             if (known == null || isExpired(known, entry.timeMs()) || (known.hasProducerOf(entry) && !known.done())) {
@@ -63,28 +63,28 @@ final class IdempotencyMachine {
     Decision decide(IdempotencyKey key, byte[] digest, Optional<KeyEntry> stored, long nowMs, boolean isFull) {
         KeyEntry entry = stored.filter(one -> !isExpired(one, nowMs)).orElse(null);
         if (entry == null) {
-            if (inWork.contains(key)) {
+            if (inFlight.contains(key)) {
                 return new Decision.Running();
             }
             if (isFull) {
                 return new Decision.Full();
             }
-            inWork.add(key);
+            inFlight.add(key);
             return new Decision.Start();
         }
-        if (!entry.isOf(digest)) {
+        if (!entry.hasDigest(digest)) {
             return new Decision.Reused();
         }
         if (entry.done()) {
             return new Decision.Replay(entry);
         }
-        return inWork.add(key) ? new Decision.Resume(entry) : new Decision.Running();
+        return inFlight.add(key) ? new Decision.Resume(entry) : new Decision.Running();
     }
 
-    /** Decides again once {@code own} is among the records that {@code stored} comes from. The key stays in work. */
+    /** Decides again once {@code own} is among the records that {@code stored} comes from. The key stays running. */
     static Decision confirm(KeyEntry own, Optional<KeyEntry> stored) {
         KeyEntry first = stored.orElse(own);
-        if (!first.isOf(own.digest())) {
+        if (!first.hasDigest(own.digest())) {
             return new Decision.Reused();
         }
         if (first.done()) {
@@ -93,9 +93,9 @@ final class IdempotencyMachine {
         return first.hasProducerOf(own) ? new Decision.Start() : new Decision.Resume(first);
     }
 
-    /** The key is no longer in work, whatever the outcome. */
+    /** The key is no longer running, whatever the outcome. */
     void release(IdempotencyKey key) {
-        inWork.remove(key);
+        inFlight.remove(key);
     }
 
     private boolean isExpired(KeyEntry entry, long nowMs) {

@@ -99,7 +99,7 @@ public final class IdempotencyService {
             TopicImage found =
                     topic.topic().orElseThrow(() -> new Unavailable("their topic could not be created in time"));
             TopicPartition shard = shardOf(key, found);
-            KeyShard keys = keys(shard, found);
+            KeyShard keys = keyShard(shard, found);
             Decision decision = keys.decide(
                     key,
                     digest,
@@ -109,17 +109,17 @@ public final class IdempotencyService {
             try {
                 KeyedRequest begun;
                 if (decision instanceof Decision.Start) {
-                    Lease lease = producers.take(areAllNodesUpgraded());
+                    Lease lease = producers.acquire(areAllNodesUpgraded());
                     KeyEntry entry = KeyEntry.started(
                                     key, digest, lease.producerId(), prepare.apply(lease), partitions, timeMs)
                             .encodedWith(schemas);
                     Ticket ticket = new Ticket(key, shard, entry, Optional.of(lease));
-                    Decision confirmed = record(ticket);
+                    Decision confirmed = recordStart(ticket);
                     begun = confirmed instanceof Decision.Start
                             ? new KeyedRequest.Fresh(ticket)
-                            : act(confirmed, key, shard);
+                            : toKeyedRequest(confirmed, key, shard);
                 } else {
-                    begun = act(decision, key, shard);
+                    begun = toKeyedRequest(decision, key, shard);
                 }
                 mustRelease &= !(begun instanceof KeyedRequest.Fresh || begun instanceof KeyedRequest.Resumed);
                 return begun;
@@ -129,7 +129,7 @@ public final class IdempotencyService {
                 }
             }
         } catch (Unavailable e) {
-            return new KeyedRequest.Refused(e.fault, String.valueOf(e.getMessage()));
+            return new KeyedRequest.Rejected(e.fault, String.valueOf(e.getMessage()));
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
             return shuttingDown();
@@ -141,7 +141,7 @@ public final class IdempotencyService {
         return new TopicPartition(found.id(), hash % found.partitions().size());
     }
 
-    private KeyShard keys(TopicPartition shard, TopicImage found) {
+    private KeyShard keyShard(TopicPartition shard, TopicImage found) {
         shards.forEach((known, keys) -> {
             if (!known.topicId().equals(found.id()) && shards.remove(known, keys)) {
                 keys.releaseMemory();
@@ -163,7 +163,7 @@ public final class IdempotencyService {
         try {
             return found == null
                     ? Optional.empty()
-                    : keys(shardOf(key, found), found)
+                    : keyShard(shardOf(key, found), found)
                             .lookUp(key)
                             .filter(entry -> clock.wallMs() - entry.timeMs() <= config.expiryMs());
         } catch (Unavailable e) {
@@ -178,7 +178,7 @@ public final class IdempotencyService {
      * The key under which a request to these topics is stored. Each restore copies the saved keys under its number, and its topics use only those
      * from then on, so no key confirms a record that the backup lacks. Throws a problem while a topic is being restored, or if only some have the records.
      */
-    public IdempotencyKey scoped(IdempotencyKey key, List<TopicImage> topics) {
+    public IdempotencyKey restoreScopedKey(IdempotencyKey key, List<TopicImage> topics) {
         ClusterImage image = images.current();
         for (TopicImage one : topics) {
             if (image.table(TierTables.RESTORING).rows().containsKey(one.id().toString())
@@ -188,7 +188,7 @@ public final class IdempotencyService {
                         "Topic " + one.name() + " is being restored. If that was interrupted, repeat the restore.");
             }
         }
-        List<IdempotencyKey> keys = copies(key, topics);
+        List<IdempotencyKey> keys = keysForTopics(key, topics);
         IdempotencyKey main = keys.getLast();
         if (keys.size() == 1) {
             return main;
@@ -201,7 +201,7 @@ public final class IdempotencyService {
         }
         List<String> lacking = topics.stream()
                 .filter(one -> {
-                    KeyEntry entry = found.get(key.after(restores(one)));
+                    KeyEntry entry = found.get(key.withRestoreSuffix(restores(one)));
                     return entry == null || (entry.isRestored() && !entry.done());
                 })
                 .map(TopicImage::name)
@@ -223,8 +223,8 @@ public final class IdempotencyService {
                 .toList();
     }
 
-    /** The key as each of the topics knows it. The last, of the latest restore, is the main one. */
-    private List<IdempotencyKey> copies(IdempotencyKey key, List<TopicImage> topics) {
+    /** The key with the restore suffix of each topic. The last, of the latest restore, is the main one. */
+    private List<IdempotencyKey> keysForTopics(IdempotencyKey key, List<TopicImage> topics) {
         if (topics.isEmpty()
                 || images.current().table(TierTables.RESTORE).rows().isEmpty()) {
             return List.of(key);
@@ -234,7 +234,7 @@ public final class IdempotencyService {
                 .distinct()
                 .sorted(Comparator.comparing(
                         (List<Long> restores) -> restores.reversed().toArray(Long[]::new), Arrays::compare))
-                .map(key::after)
+                .map(key::withRestoreSuffix)
                 .toList();
     }
 
@@ -243,7 +243,7 @@ public final class IdempotencyService {
      * Throws a problem if that fails.
      */
     public void copyToTopics(IdempotencyKey key, List<TopicImage> topics, KeyEntry entry) {
-        List<IdempotencyKey> keys = copies(key, topics);
+        List<IdempotencyKey> keys = keysForTopics(key, topics);
         try {
             for (IdempotencyKey copy : keys.subList(0, keys.size() - 1)) {
                 TopicPartition shard = shardOf(copy, topic.topic().orElseThrow(IdempotencyService::notStored));
@@ -256,8 +256,8 @@ public final class IdempotencyService {
         }
     }
 
-    /** What stands for a topic in the digest of a request. */
-    public String identity(TopicImage target) {
+    /** The id that the topic had before any restore. It is part of the digest of a request. */
+    public String originalTopicId(TopicImage target) {
         return TierTables.firstId(images.current(), target.id());
     }
 
@@ -265,7 +265,7 @@ public final class IdempotencyService {
      * Adds records of the keys of a backup. Can be repeated; throws a problem if it fails.
      *
      * @param settledOffset the backup may lack records of the requests that ended at or after it, so those stay unfinished
-     * @param restore see {@link #scoped}
+     * @param restore see {@link #restoreScopedKey}
      */
     public void restore(List<LogRecord> saved, long settledOffset, long restore) {
         try {
@@ -274,7 +274,8 @@ public final class IdempotencyService {
                     .flatMap(record -> KeyShard.Stored.of(record).stream())
                     .filter(one -> one.offset() < settledOffset || !one.entry().done())
                     .filter(one -> clock.wallMs() - one.entry().timeMs() <= config.expiryMs())
-                    .map(one -> new KeyShard.Stored(one.offset(), one.key().after(List.of(restore)), one.entry()))
+                    .map(one -> new KeyShard.Stored(
+                            one.offset(), one.key().withRestoreSuffix(List.of(restore)), one.entry()))
                     // the end of a request replaces its start, which would count towards the limit of keys
                     .collect(Collectors.toMap(
                             one -> List.<Object>of(
@@ -315,18 +316,18 @@ public final class IdempotencyService {
         return new ProblemException(Fault.COORDINATOR_NOT_AVAILABLE, "The idempotency keys could not be stored.");
     }
 
-    /** Whether no node runs a version without principals and epochs for keys. */
+    /** Whether all nodes support idempotency keys with principals and epochs. */
     public boolean areAllNodesUpgraded() {
-        return MetadataLevel.obstacle(images.current(), MetadataLevel.KEY_EPOCHS)
+        return MetadataLevel.upgradeBlocker(images.current(), MetadataLevel.KEY_EPOCHS)
                 .isEmpty();
     }
 
     private static KeyedRequest shuttingDown() {
-        return new KeyedRequest.Refused(Fault.SHUTTING_DOWN, "The node is shutting down.");
+        return new KeyedRequest.Rejected(Fault.SHUTTING_DOWN, "The node is shutting down.");
     }
 
     /** Appends the start and reads it back, together with everything that other nodes have recorded before. */
-    private Decision record(Ticket ticket) throws Unavailable, InterruptedException {
+    private Decision recordStart(Ticket ticket) throws Unavailable, InterruptedException {
         OptionalLong offset = topic.append(ticket.shard(), ticket.key().text(), ticket.entry(), clock.wallMs());
         KeyShard keys = shards.get(ticket.shard());
         if (offset.isEmpty() || keys == null) {
@@ -335,29 +336,29 @@ public final class IdempotencyService {
         return keys.confirm(ticket.key(), ticket.entry(), offset.getAsLong());
     }
 
-    private KeyedRequest act(Decision decision, IdempotencyKey key, TopicPartition shard) {
+    private KeyedRequest toKeyedRequest(Decision decision, IdempotencyKey key, TopicPartition shard) {
         return switch (decision) {
             case Decision.Start() -> throw new IllegalStateException("the start must be recorded first");
             case Decision.Resume(KeyEntry entry)
             when entry.isRestored() ->
-                new KeyedRequest.Refused(
+                new KeyedRequest.Rejected(
                         Fault.DUPLICATE_SEQUENCE,
                         "The first request with this idempotency key was not complete at the backup from which this cluster was restored. Some of its records may be stored.");
             case Decision.Resume(KeyEntry entry)
             when clock.wallMs() - entry.timeMs() > config.resumeMs() ->
-                new KeyedRequest.Refused(
+                new KeyedRequest.Rejected(
                         Fault.DUPLICATE_SEQUENCE,
                         "The first request with this idempotency key did not complete, and is too old to be completed. Some of its records may be stored.");
             case Decision.Resume(KeyEntry entry) ->
                 new KeyedRequest.Resumed(new Ticket(key, shard, entry, Optional.empty()));
             case Decision.Replay(KeyEntry entry) -> new KeyedRequest.Replay(entry);
             case Decision.Running() ->
-                new KeyedRequest.Refused(
+                new KeyedRequest.Rejected(
                         Fault.REQUEST_RUNNING, "A request with this idempotency key is still running.");
             case Decision.Reused() ->
-                new KeyedRequest.Refused(Fault.KEY_REUSED, "This idempotency key was used for another request.");
+                new KeyedRequest.Rejected(Fault.KEY_REUSED, "This idempotency key was used for another request.");
             case Decision.Full() ->
-                new KeyedRequest.Refused(
+                new KeyedRequest.Rejected(
                         Fault.TOO_MANY_REQUESTS,
                         "This partition of the idempotency keys has its share of at most " + config.maxKeys()
                                 + " keys, or the node has no memory for more. Raise jofka.idempotency.max-keys and the heap, or lower jofka.idempotency.retention.");
@@ -368,13 +369,13 @@ public final class IdempotencyService {
      * For a resumed request: its replay if another node has finished it meanwhile, so that its producer may already serve
      * another request; a refusal if that is not known; empty if it is still unfinished.
      */
-    public Optional<KeyedRequest> overtaken(Ticket ticket) {
+    public Optional<KeyedRequest> checkFinishedElsewhere(Ticket ticket) {
         try {
-            return ticket.lease().isEmpty() && record(ticket) instanceof Decision.Replay(KeyEntry done)
+            return ticket.lease().isEmpty() && recordStart(ticket) instanceof Decision.Replay(KeyEntry done)
                     ? Optional.of(new KeyedRequest.Replay(done))
                     : Optional.empty();
         } catch (Unavailable e) {
-            return Optional.of(new KeyedRequest.Refused(e.fault, String.valueOf(e.getMessage())));
+            return Optional.of(new KeyedRequest.Rejected(e.fault, String.valueOf(e.getMessage())));
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
             return Optional.of(shuttingDown());
@@ -387,7 +388,7 @@ public final class IdempotencyService {
             // if the end cannot be recorded the request is still done: a repeat finds its records in the log
             if (topic.append(ticket.shard(), ticket.key().text(), ticket.entry().finished(results), clock.wallMs())
                     .isPresent()) {
-                ticket.lease().ifPresent(producers::giveBack);
+                ticket.lease().ifPresent(producers::release);
             }
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();

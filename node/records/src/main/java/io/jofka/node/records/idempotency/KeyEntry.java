@@ -69,14 +69,14 @@ public record KeyEntry(
 
     /** Whether a version without principals and epochs has stored it. */
     public boolean isOfEarlierVersion() {
-        return principal.equals(IdempotencyKey.ANYONE);
+        return principal.equals(IdempotencyKey.ANY_PRINCIPAL);
     }
 
     public KeyEntry finished(List<PartitionResult> all) {
         return new KeyEntry(digest, producerId, epoch, principal, partitions, timeMs, schemas, true, all);
     }
 
-    /** As another cluster stores it, whose logs do not know the producer. */
+    /** Marks the entry as restored by complementing its producer id, which the restored logs do not know. */
     KeyEntry restored() {
         return new KeyEntry(
                 digest,
@@ -94,7 +94,7 @@ public record KeyEntry(
         return producerId < 0;
     }
 
-    boolean isOf(byte[] other) {
+    boolean hasDigest(byte[] other) {
         return Arrays.equals(digest, other);
     }
 

@@ -197,7 +197,7 @@ final class KeyShard {
     }
 
     private List<Long> offsets(IdempotencyKey key) {
-        return Stream.of(key, key.ofAnyone())
+        return Stream.of(key, key.withoutPrincipal())
                 .flatMap(one -> index.offsets(one.hash()).stream())
                 .sorted()
                 .toList();
@@ -207,10 +207,10 @@ final class KeyShard {
         List<KeyEntry> records = new ArrayList<>();
         for (long offset : offsets(key)) {
             read(offset)
-                    .filter(one -> one.key().equals(key) || one.key().equals(key.ofAnyone()))
+                    .filter(one -> one.key().equals(key) || one.key().equals(key.withoutPrincipal()))
                     .ifPresent(one -> records.add(one.entry()));
         }
-        return machine.current(records);
+        return machine.effectiveEntry(records);
     }
 
     private Optional<Stored> read(long offset) throws Unavailable {

@@ -30,9 +30,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 /** The topic that stores the keys: created on first use, with durable appends. Thread-safe; blocks. */
 final class KeyTopic {
     private static final String RETENTION = "retention.ms";
-    private static final int ATTEMPT_MS = 2_500;
+    private static final int ATTEMPT_TIMEOUT_MS = 2_500;
     private static final long GRACE_MS = 1_000;
-    private static final int PAUSE_MS = 20;
+    private static final int RETRY_BACKOFF_MS = 20;
 
     private final MetadataImages images;
     private final InternalTopic topic;
@@ -84,7 +84,7 @@ final class KeyTopic {
         return config.expiryMs() + 3_600_000;
     }
 
-    /** After the setting was raised. If this fails, the next request tries again. */
+    /** Raises retention.ms to match a longer expiry time. If this fails, the next request tries again. */
     private void extendRetention() {
         if (extending.compareAndSet(false, true)) {
             ConfigOp longer = new ConfigOp(ConfigOp.Kind.SET, RETENTION, Long.toString(retentionMs(config)));
@@ -119,14 +119,14 @@ final class KeyTopic {
             if (leftMs <= 0) {
                 return OptionalLong.empty();
             }
-            switch (append(shard, bytes, (int) Math.min(ATTEMPT_MS, leftMs))) {
+            switch (append(shard, bytes, (int) Math.min(ATTEMPT_TIMEOUT_MS, leftMs))) {
                 case ProduceOutcome.Appended appended -> {
                     return OptionalLong.of(appended.baseOffset());
                 }
-                case ProduceOutcome.Refused _ -> {
+                case ProduceOutcome.Rejected _ -> {
                     return OptionalLong.empty();
                 }
-                case ProduceOutcome.Unknown _ -> images.await(images.current().index() + 1, PAUSE_MS);
+                case ProduceOutcome.Unknown _ -> images.await(images.current().index() + 1, RETRY_BACKOFF_MS);
             }
         }
     }

@@ -15,7 +15,7 @@ public sealed interface KeyedRequest {
     /** Already done; the entry has the results. */
     record Replay(KeyEntry entry) implements KeyedRequest {}
 
-    record Refused(Fault fault, String detail) implements KeyedRequest {}
+    record Rejected(Fault fault, String detail) implements KeyedRequest {}
 
     /**
      * Proof that this caller works on the key.

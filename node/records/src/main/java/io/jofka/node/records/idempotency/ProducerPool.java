@@ -24,7 +24,7 @@ public final class ProducerPool {
     private final int timeoutMs;
     private final BlockingQueue<Lease> idle = new ArrayBlockingQueue<>(MAX_IDLE);
 
-    /** A producer that one request has to itself. */
+    /** A producer id and epoch that one request uses exclusively. */
     public record Lease(long producerId, short epoch) {}
 
     ProducerPool(ProducerIds ids, int timeoutMs) {
@@ -33,7 +33,7 @@ public final class ProducerPool {
     }
 
     /** @param mayReuse whether all nodes understand an epoch above 0 */
-    Lease take(boolean mayReuse) throws Unavailable, InterruptedException {
+    Lease acquire(boolean mayReuse) throws Unavailable, InterruptedException {
         Lease used = mayReuse ? idle.poll() : null;
         if (used != null) {
             return used;
@@ -41,7 +41,7 @@ public final class ProducerPool {
         try {
             return switch (ids.next().get(timeoutMs, TimeUnit.MILLISECONDS)) {
                 case Outcome.Ok<Long>(Long id) -> new Lease(id, (short) 0);
-                case Outcome.Refused<Long>(Fault fault, String detail, String _) ->
+                case Outcome.Rejected<Long>(Fault fault, String detail, String _) ->
                     throw new Unavailable(fault, detail);
             };
         } catch (TimeoutException late) {
@@ -52,7 +52,7 @@ public final class ProducerPool {
     }
 
     /** Called when the end of the request is durable. */
-    void giveBack(Lease lease) {
+    void release(Lease lease) {
         if (lease.epoch() < MAX_USES) {
             boolean _ = idle.offer(new Lease(lease.producerId(), (short) (lease.epoch() + 1)));
         }

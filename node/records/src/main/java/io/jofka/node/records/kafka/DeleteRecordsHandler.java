@@ -47,18 +47,18 @@ record DeleteRecordsHandler(OffsetService service, MetadataImages images) {
         for (var topic : byTopic(request).entrySet()) {
             Optional<TopicImage> known = images.current().topic(topic.getKey());
             boolean permitted = call.permits(ResourceType.TOPIC, topic.getKey());
-            DeleteRecordsTopicResult answers = new DeleteRecordsTopicResult().setName(topic.getKey());
+            DeleteRecordsTopicResult responses = new DeleteRecordsTopicResult().setName(topic.getKey());
             for (DeleteRecordsPartition partition : topic.getValue().values()) {
                 DeleteRecordsPartitionResult answer =
                         new DeleteRecordsPartitionResult().setPartitionIndex(partition.partitionIndex());
-                answers.partitions().add(answer);
+                responses.partitions().add(answer);
                 slots.add(new Slot(
                         answer,
                         permitted
                                 ? delete(known, partition, Math.max(request.timeoutMs(), MIN_TIMEOUT_MS))
-                                : refused(Fault.FORBIDDEN, "the client may not delete records of the topic")));
+                                : rejected(Fault.FORBIDDEN, "the client may not delete records of the topic")));
             }
-            response.topics().add(answers);
+            response.topics().add(responses);
         }
         CompletableFuture<?>[] all = slots.stream().map(Slot::result).toArray(CompletableFuture<?>[]::new);
         return new HandlerReply.Later(CompletableFuture.allOf(all).thenApply(none -> {
@@ -82,32 +82,32 @@ record DeleteRecordsHandler(OffsetService service, MetadataImages images) {
     private CompletableFuture<Outcome<Long>> delete(
             Optional<TopicImage> topic, DeleteRecordsPartition partition, int timeoutMs) {
         if (topic.filter(TopicImage::internal).isPresent()) {
-            return refused(Fault.INVALID_TOPIC, "records of internal topics cannot be deleted");
+            return rejected(Fault.INVALID_TOPIC, "records of internal topics cannot be deleted");
         }
         Optional<TopicPartition> where = RequestedPartitions.find(topic, partition.partitionIndex());
         if (where.isEmpty()) {
-            return refused(Fault.UNKNOWN_TOPIC_OR_PARTITION, "the partition does not exist");
+            return rejected(Fault.UNKNOWN_TOPIC_OR_PARTITION, "the partition does not exist");
         }
         if (partition.offset() < HIGH_WATERMARK) {
-            return refused(Fault.OFFSET_OUT_OF_RANGE, "offset is negative");
+            return rejected(Fault.OFFSET_OUT_OF_RANGE, "offset is negative");
         }
         return service.deleteRecords(where.get(), partition.offset())
                 .copy()
                 .completeOnTimeout(
-                        new Outcome.Refused<>(Fault.OUTCOME_UNKNOWN, "the deletion was not confirmed in time"),
+                        new Outcome.Rejected<>(Fault.OUTCOME_UNKNOWN, "the deletion was not confirmed in time"),
                         timeoutMs,
                         TimeUnit.MILLISECONDS);
     }
 
-    private static CompletableFuture<Outcome<Long>> refused(Fault fault, String detail) {
-        return CompletableFuture.completedFuture(new Outcome.Refused<>(fault, detail));
+    private static CompletableFuture<Outcome<Long>> rejected(Fault fault, String detail) {
+        return CompletableFuture.completedFuture(new Outcome.Rejected<>(fault, detail));
     }
 
     private static void fill(Slot slot) {
         switch (slot.result().resultNow()) {
             case Outcome.Ok<Long>(Long start) ->
                 slot.answer().setLowWatermark(start).setErrorCode(Errors.NONE.code());
-            case Outcome.Refused<Long>(Fault fault, String detail, String _) ->
+            case Outcome.Rejected<Long>(Fault fault, String detail, String _) ->
                 slot.answer()
                         .setLowWatermark(UNKNOWN)
                         .setErrorCode(KafkaErrors.forProduce(fault).code());

@@ -41,17 +41,21 @@ record FetchHandler(
         TrafficListener traffic,
         FetchSessions sessions) {
     private static final short FIRST_VERSION_WITH_IDS = 13;
-    private static final int VERIFIER = -2;
+    private static final int DEBUGGING_REPLICA_ID = -2;
 
     HandlerReply handle(FetchRequestData request, RequestContext call) {
         boolean byId = call.version() >= FIRST_VERSION_WITH_IDS;
-        FetchSessions.Asked asked = sessions.ask(request, byId);
-        return switch (asked) {
-            case FetchSessions.Asked.Refused(Errors error) ->
+        FetchSessions.FetchContext fetchContext = sessions.newContext(request, byId);
+        return switch (fetchContext) {
+            case FetchSessions.FetchContext.Rejected(Errors error) ->
                 new HandlerReply.Now(new FetchResponseData().setErrorCode(error.code()));
-            case FetchSessions.Asked.Everything everything ->
-                fetch(everything.topics(), request, call, response -> sessions.answer(everything, byId, response));
-            case FetchSessions.Asked.Incremental incremental ->
+            case FetchSessions.FetchContext.Full everything ->
+                fetch(
+                        everything.topics(),
+                        request,
+                        call,
+                        response -> sessions.maybeOpenSession(everything, byId, response));
+            case FetchSessions.FetchContext.Incremental incremental ->
                 fetch(
                         incremental.topics(),
                         request,
@@ -61,7 +65,10 @@ record FetchHandler(
     }
 
     private HandlerReply fetch(
-            List<FetchTopic> topics, FetchRequestData request, RequestContext call, Consumer<FetchResponseData> last) {
+            List<FetchTopic> topics,
+            FetchRequestData request,
+            RequestContext call,
+            Consumer<FetchResponseData> applySession) {
         ClusterImage image = images.current();
         List<FetchPosition> positions = new ArrayList<>();
         List<FetchResponseBuilder.Slot> slots = new ArrayList<>();
@@ -78,10 +85,10 @@ record FetchHandler(
             for (FetchPartition partition : topic.partitions()) {
                 Fault fault = permitted ? check(known, partition, request, call) : Fault.FORBIDDEN;
                 if (fault == null) {
-                    slots.add(FetchResponseBuilder.Slot.asked(topicIndex, topic, partition, positions.size()));
+                    slots.add(FetchResponseBuilder.Slot.fetched(topicIndex, topic, partition, positions.size()));
                     positions.add(position(known.orElseThrow(), partition));
                 } else {
-                    slots.add(FetchResponseBuilder.Slot.unknown(topicIndex, topic, partition, fault));
+                    slots.add(FetchResponseBuilder.Slot.failed(topicIndex, topic, partition, fault));
                 }
             }
         }
@@ -96,28 +103,28 @@ record FetchHandler(
                 : call.client()
                         .interruptibly(() -> read(wanted, request, call.client().listener()));
         if (waitMs > 0 && !readable.stream().allMatch(name -> call.permits(ResourceType.TOPIC, name))) {
-            // a right has ended during the wait
-            FetchResponseBuilder.closeRest(outcomes, 0);
-            return fetch(topics, request.setMaxWaitMs(0), call, last);
+            // a permission was revoked during the wait
+            FetchResponseBuilder.closeUnusedSlices(outcomes, 0);
+            return fetch(topics, request.setMaxWaitMs(0), call, applySession);
         }
-        count(positions, outcomes, call.clientId());
+        recordTraffic(positions, outcomes, call.clientId());
         return FetchResponseBuilder.of(
                 slots,
                 outcomes,
                 isolation,
                 call.version(),
                 new BrokerEndpoints(image, call.client().listener()),
-                last);
+                applySession);
     }
 
     private List<FetchOutcome> read(FetchRequest wanted, FetchRequestData request, String listener) {
-        if (comparesReplicas(request)) {
-            return service.fetchHere(wanted);
+        if (isReplicaVerification(request)) {
+            return service.fetchLocal(wanted);
         }
         if (request.rackId().isEmpty()) {
             return service.fetch(wanted);
         }
-        return service.fetchNear(
+        return service.fetchRackAware(
                 wanted,
                 id -> images.current()
                         .node(id)
@@ -126,7 +133,7 @@ record FetchHandler(
                         .isPresent());
     }
 
-    private void count(List<FetchPosition> positions, List<FetchOutcome> outcomes, String client) {
+    private void recordTraffic(List<FetchPosition> positions, List<FetchOutcome> outcomes, String client) {
         for (int i = 0; i < outcomes.size(); i++) {
             if (outcomes.get(i) instanceof FetchOutcome.Data data
                     && !data.slice().isEmpty()) {
@@ -138,8 +145,8 @@ record FetchHandler(
     }
 
     /** Whether the client is kafka-replica-verification, which reads from every replica. Consumers may not. */
-    private static boolean comparesReplicas(FetchRequestData request) {
-        return Math.min(request.replicaId(), request.replicaState().replicaId()) == VERIFIER;
+    private static boolean isReplicaVerification(FetchRequestData request) {
+        return Math.min(request.replicaId(), request.replicaState().replicaId()) == DEBUGGING_REPLICA_ID;
     }
 
     private static @Nullable Fault check(

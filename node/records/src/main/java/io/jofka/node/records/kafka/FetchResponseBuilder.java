@@ -39,17 +39,17 @@ final class FetchResponseBuilder {
     private boolean hasRecords;
 
     /** A partition of the request: the index of its outcome, or -1 and the fault found before the fetch. */
-    record Slot(int topicIndex, FetchTopic topic, FetchPartition partition, int outcome, FetchOutcome refusal) {
-        static Slot asked(int topicIndex, FetchTopic topic, FetchPartition partition, int outcome) {
-            return new Slot(topicIndex, topic, partition, outcome, refused(Fault.INTERNAL));
+    record Slot(int topicIndex, FetchTopic topic, FetchPartition partition, int outcome, FetchOutcome rejection) {
+        static Slot fetched(int topicIndex, FetchTopic topic, FetchPartition partition, int outcome) {
+            return new Slot(topicIndex, topic, partition, outcome, rejected(Fault.INTERNAL));
         }
 
-        static Slot unknown(int topicIndex, FetchTopic topic, FetchPartition partition, Fault fault) {
-            return new Slot(topicIndex, topic, partition, -1, refused(fault));
+        static Slot failed(int topicIndex, FetchTopic topic, FetchPartition partition, Fault fault) {
+            return new Slot(topicIndex, topic, partition, -1, rejected(fault));
         }
 
-        private static FetchOutcome refused(Fault fault) {
-            return new FetchOutcome.Refused(fault, "", PartitionOffsets.UNKNOWN);
+        private static FetchOutcome rejected(Fault fault) {
+            return new FetchOutcome.Rejected(fault, "", PartitionOffsets.UNKNOWN);
         }
     }
 
@@ -62,7 +62,7 @@ final class FetchResponseBuilder {
     /**
      * Takes ownership of the slices. They are part of the reply, or closed if this method throws.
      *
-     * @param last adapts the finished response to the client's fetch session
+     * @param applySession adapts the finished response to the client's fetch session
      */
     static HandlerReply of(
             List<Slot> slots,
@@ -70,24 +70,24 @@ final class FetchResponseBuilder {
             Isolation isolation,
             short version,
             BrokerEndpoints endpoints,
-            Consumer<FetchResponseData> last) {
+            Consumer<FetchResponseData> applySession) {
         FetchResponseBuilder answer = new FetchResponseBuilder(isolation, version, endpoints);
         boolean built = false;
         try {
             answer.build(slots, outcomes);
-            last.accept(answer.response);
+            applySession.accept(answer.response);
             built = true;
             return new HandlerReply.WithSlices(answer.response, answer.slices);
         } finally {
             if (!built) {
                 answer.slices.forEach(SliceRecords::close);
-                closeRest(outcomes, answer.slices.size());
+                closeUnusedSlices(outcomes, answer.slices.size());
             }
         }
     }
 
     /** Closes slices that were not added to the response. Each data outcome has one slice, in order. */
-    static void closeRest(List<FetchOutcome> outcomes, int taken) {
+    static void closeUnusedSlices(List<FetchOutcome> outcomes, int taken) {
         int seen = 0;
         for (FetchOutcome outcome : outcomes) {
             if (outcome instanceof FetchOutcome.Data data && seen++ >= taken) {
@@ -112,7 +112,7 @@ final class FetchResponseBuilder {
                                 .setTopicId(slot.topic().topicId())
                                 .setPartitions(current));
             }
-            current.add(partition(slot, slot.outcome() < 0 ? slot.refusal() : outcomes.get(slot.outcome())));
+            current.add(partition(slot, slot.outcome() < 0 ? slot.rejection() : outcomes.get(slot.outcome())));
         }
     }
 
@@ -127,7 +127,7 @@ final class FetchResponseBuilder {
             case FetchOutcome.Data data -> {
                 SliceRecords records = new SliceRecords(data.slice());
                 slices.add(records);
-                positions(answer, data.offsets()).setRecords(records);
+                setOffsets(answer, data.offsets()).setRecords(records);
                 if (isolation == Isolation.READ_COMMITTED) {
                     answer.setAbortedTransactions(data.aborted().stream()
                             .map(aborted -> new AbortedTransaction()
@@ -138,48 +138,48 @@ final class FetchResponseBuilder {
             }
             case FetchOutcome.Diverged diverged
             when slot.partition().lastFetchedEpoch() > diverged.offsets().leaderEpoch() ->
-                positions(answer, PartitionOffsets.UNKNOWN).setErrorCode(Errors.OFFSET_OUT_OF_RANGE.code());
+                setOffsets(answer, PartitionOffsets.UNKNOWN).setErrorCode(Errors.OFFSET_OUT_OF_RANGE.code());
             case FetchOutcome.Diverged diverged -> {
-                positions(answer, diverged.offsets());
+                setOffsets(answer, diverged.offsets());
                 if (version >= FIRST_VERSION_WITH_DIVERGENCE) {
                     answer.setDivergingEpoch(new EpochEndOffset()
                             .setEpoch(diverged.end().epoch())
                             .setEndOffset(diverged.end().endOffset()));
                 }
             }
-            // Also back to the leader: after an error, older versions of librdkafka stay with the follower.
-            case FetchOutcome.Refused refused
-            when endpoints.leaderError(refused.readReplica()) == Errors.NONE ->
-                positions(answer, refused.offsets()).setPreferredReadReplica(refused.readReplica());
+            // Redirects to the leader too, since after an error, older versions of librdkafka stay with the follower.
+            case FetchOutcome.Rejected rejected
+            when endpoints.leaderError(rejected.readReplica()) == Errors.NONE ->
+                setOffsets(answer, rejected.offsets()).setPreferredReadReplica(rejected.readReplica());
             // As in Kafka. This can last long, and an error keeps some consumers from reading their other partitions.
-            case FetchOutcome.Refused refused
-            when refused.fault() == Fault.NOT_ENOUGH_REPLICAS
-                    || refused.isLoading()
-                    || (refused.needsStore() && hasRecords) -> positions(answer, refused.offsets());
-            case FetchOutcome.Refused refused -> {
-                Errors error = KafkaErrors.forFetch(refused.fault());
-                positions(answer, PartitionOffsets.UNKNOWN).setErrorCode(error.code());
-                leader(slot, answer, error);
+            case FetchOutcome.Rejected rejected
+            when rejected.fault() == Fault.NOT_ENOUGH_REPLICAS
+                    || rejected.isLoading()
+                    || (rejected.needsStore() && hasRecords) -> setOffsets(answer, rejected.offsets());
+            case FetchOutcome.Rejected rejected -> {
+                Errors error = KafkaErrors.forFetch(rejected.fault());
+                setOffsets(answer, PartitionOffsets.UNKNOWN).setErrorCode(error.code());
+                addCurrentLeader(slot, answer, error);
             }
         }
         return answer;
     }
 
     private static boolean isUnknownOrDenied(FetchOutcome outcome) {
-        return outcome instanceof FetchOutcome.Refused refused
-                && (refused.fault() == Fault.UNKNOWN_TOPIC_OR_PARTITION
-                        || refused.fault() == Fault.UNKNOWN_TOPIC_ID
-                        || refused.fault() == Fault.FORBIDDEN);
+        return outcome instanceof FetchOutcome.Rejected rejected
+                && (rejected.fault() == Fault.UNKNOWN_TOPIC_OR_PARTITION
+                        || rejected.fault() == Fault.UNKNOWN_TOPIC_ID
+                        || rejected.fault() == Fault.FORBIDDEN);
     }
 
-    private static PartitionData positions(PartitionData answer, PartitionOffsets offsets) {
+    private static PartitionData setOffsets(PartitionData answer, PartitionOffsets offsets) {
         return answer.setHighWatermark(offsets.highWatermark())
                 .setLastStableOffset(offsets.lastStableOffset())
                 .setLogStartOffset(offsets.logStartOffset());
     }
 
     /** Adds the current leader, so that the client does not need a metadata request (KIP-951). */
-    private void leader(Slot slot, PartitionData answer, Errors error) {
+    private void addCurrentLeader(Slot slot, PartitionData answer, Errors error) {
         boolean moved = error == Errors.NOT_LEADER_OR_FOLLOWER || error == Errors.FENCED_LEADER_EPOCH;
         if (version < FIRST_VERSION_WITH_ENDPOINTS || !moved) {
             return;

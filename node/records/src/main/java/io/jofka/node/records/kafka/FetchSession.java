@@ -44,7 +44,7 @@ final class FetchSession {
         }
 
         /** Whether the consumer needs this data. Remembers the values as sent. */
-        boolean takes(PartitionData sent) {
+        boolean updateIfChanged(PartitionData sent) {
             boolean failed =
                     sent.errorCode() != 0 || sent.divergingEpoch().epoch() >= 0 || sent.preferredReadReplica() >= 0;
             boolean changed = failed
@@ -78,24 +78,24 @@ final class FetchSession {
         for (ForgottenTopic topic : request.forgottenTopicsData()) {
             topic.partitions().forEach(partition -> entries.remove(new Key(topic.topic(), topic.topicId(), partition)));
         }
-        want(request.topics());
+        putPartitions(request.topics());
         return true;
     }
 
-    synchronized void want(Collection<FetchTopic> topics) {
+    synchronized void putPartitions(Collection<FetchTopic> topics) {
         for (FetchTopic topic : topics) {
             for (FetchPartition partition : topic.partitions()) {
                 Key key = new Key(topic.topic(), topic.topicId(), partition.partition());
-                Entry known = entries.putIfAbsent(key, new Entry(kept(partition)));
+                Entry known = entries.putIfAbsent(key, new Entry(copyKnownFields(partition)));
                 if (known != null) {
-                    known.wanted = kept(partition);
+                    known.wanted = copyKnownFields(partition);
                 }
             }
         }
     }
 
     /** Copies the known fields only, because unknown ones may have any size. */
-    private static FetchPartition kept(FetchPartition partition) {
+    private static FetchPartition copyKnownFields(FetchPartition partition) {
         return new FetchPartition()
                 .setPartition(partition.partition())
                 .setCurrentLeaderEpoch(partition.currentLeaderEpoch())
@@ -129,7 +129,8 @@ final class FetchSession {
         response.setSessionId(id);
         for (Iterator<FetchableTopicResponse> topics = response.responses().iterator(); topics.hasNext(); ) {
             FetchableTopicResponse topic = topics.next();
-            topic.partitions().removeIf(partition -> !hasChanged(topic, partition) && !all && isLeftOut(partition));
+            topic.partitions()
+                    .removeIf(partition -> !hasChanged(topic, partition) && !all && closeOmittedRecords(partition));
             if (topic.partitions().isEmpty()) {
                 topics.remove();
             }
@@ -137,7 +138,7 @@ final class FetchSession {
     }
 
     /** Closes the records of a partition that is not sent, because no other code will. */
-    private static boolean isLeftOut(PartitionData partition) {
+    private static boolean closeOmittedRecords(PartitionData partition) {
         if (partition.records() instanceof SliceRecords slice) {
             slice.close();
         }
@@ -150,7 +151,7 @@ final class FetchSession {
         if (entry == null) {
             return true;
         }
-        boolean changed = entry.takes(sent);
+        boolean changed = entry.updateIfChanged(sent);
         if (sent.records() != null && sent.records().sizeInBytes() > 0) {
             entries.remove(key);
             entries.put(key, entry);

@@ -19,30 +19,30 @@ import org.jspecify.annotations.Nullable;
  */
 final class FetchSessions {
     /** Fewer partitions fit into one or two packets. */
-    static final int FEWEST_PARTITIONS = 20;
+    static final int MIN_PARTITIONS = 20;
 
     private static final int MAX_NAME_LENGTH = 249;
-    private static final int BEGIN = 0;
-    private static final int END = -1;
+    private static final int INITIAL_EPOCH = 0;
+    private static final int FINAL_EPOCH = -1;
     private static final long IDLE_NANOS = TimeUnit.MINUTES.toNanos(2);
 
     private final int maxPartitions;
     private final Clock clock;
     private final RandomSource random;
-    private final Map<Integer, Held> sessions = new HashMap<>();
-    private int taken;
+    private final Map<Integer, CacheEntry> sessions = new HashMap<>();
+    private int cachedPartitions;
 
     /** A session, the number of partitions it counts for, and the time of its last use. */
-    private record Held(FetchSession session, int partitions, long usedNanos) {}
+    private record CacheEntry(FetchSession session, int partitions, long usedNanos) {}
 
     /** What a request fetches. */
-    sealed interface Asked {
-        record Refused(Errors error) implements Asked {}
+    sealed interface FetchContext {
+        record Rejected(Errors error) implements FetchContext {}
 
-        /** All partitions in the request. {@code opens} requests a session. */
-        record Everything(List<FetchTopic> topics, boolean opens) implements Asked {}
+        /** All partitions in the request. {@code opensSession} requests a session. */
+        record Full(List<FetchTopic> topics, boolean opensSession) implements FetchContext {}
 
-        record Incremental(FetchSession session, List<FetchTopic> topics) implements Asked {}
+        record Incremental(FetchSession session, List<FetchTopic> topics) implements FetchContext {}
     }
 
     /** @param maxPartitions maximum number of partitions in all sessions together; each takes about 250 bytes */
@@ -57,39 +57,39 @@ final class FetchSessions {
         return Math.clamp(bytes / 256, 10_000, 1_000_000);
     }
 
-    Asked ask(FetchRequestData request, boolean byId) {
+    FetchContext newContext(FetchRequestData request, boolean byId) {
         int epoch = request.sessionEpoch();
-        if (epoch == BEGIN || epoch == END) {
+        if (epoch == INITIAL_EPOCH || epoch == FINAL_EPOCH) {
             remove(request.sessionId());
-            return new Asked.Everything(request.topics(), epoch == BEGIN);
+            return new FetchContext.Full(request.topics(), epoch == INITIAL_EPOCH);
         }
         FetchSession session = find(request.sessionId());
         if (session == null || !isCacheable(request.topics())) {
             remove(request.sessionId());
-            return new Asked.Refused(Errors.FETCH_SESSION_ID_NOT_FOUND);
+            return new FetchContext.Rejected(Errors.FETCH_SESSION_ID_NOT_FOUND);
         }
         if (session.byId != byId) {
-            return new Asked.Refused(Errors.FETCH_SESSION_TOPIC_ID_ERROR);
+            return new FetchContext.Rejected(Errors.FETCH_SESSION_TOPIC_ID_ERROR);
         }
         if (!session.update(request)) {
-            return new Asked.Refused(Errors.INVALID_FETCH_SESSION_EPOCH);
+            return new FetchContext.Rejected(Errors.INVALID_FETCH_SESSION_EPOCH);
         }
         if (session.size() == 0) {
             remove(session.id);
-            return new Asked.Everything(List.of(), false);
+            return new FetchContext.Full(List.of(), false);
         }
-        return hold(session)
-                ? new Asked.Incremental(session, session.topics())
-                : new Asked.Refused(Errors.FETCH_SESSION_ID_NOT_FOUND);
+        return tryCache(session)
+                ? new FetchContext.Incremental(session, session.topics())
+                : new FetchContext.Rejected(Errors.FETCH_SESSION_ID_NOT_FOUND);
     }
 
     /** Opens a session for the partitions in the response if the client requested one and there is room. */
-    void answer(Asked.Everything asked, boolean byId, FetchResponseData response) {
-        int partitions = asked.topics().stream()
+    void maybeOpenSession(FetchContext.Full context, boolean byId, FetchResponseData response) {
+        int partitions = context.topics().stream()
                 .mapToInt(topic -> topic.partitions().size())
                 .sum();
-        if (asked.opens() && partitions >= FEWEST_PARTITIONS && isCacheable(asked.topics())) {
-            open(asked.topics(), byId, response);
+        if (context.opensSession() && partitions >= MIN_PARTITIONS && isCacheable(context.topics())) {
+            open(context.topics(), byId, response);
         }
     }
 
@@ -102,41 +102,41 @@ final class FetchSessions {
 
     private void open(List<FetchTopic> topics, boolean byId, FetchResponseData response) {
         FetchSession session = new FetchSession(1 + random.nextInt(Integer.MAX_VALUE - 1), byId);
-        session.want(topics);
-        if (find(session.id) == null && hold(session)) {
+        session.putPartitions(topics);
+        if (find(session.id) == null && tryCache(session)) {
             session.updateResponse(response, true);
         }
     }
 
     private synchronized @Nullable FetchSession find(int id) {
-        Held held = sessions.get(id);
-        return held == null ? null : held.session();
+        CacheEntry entry = sessions.get(id);
+        return entry == null ? null : entry.session();
     }
 
     private synchronized void remove(int id) {
-        Held held = sessions.remove(id);
-        taken -= held == null ? 0 : held.partitions();
+        CacheEntry entry = sessions.remove(id);
+        cachedPartitions -= entry == null ? 0 : entry.partitions();
     }
 
     /**
      * Stores the session with its current size, evicting idle ones if necessary. Removes it and returns false if there
      * is no room.
      */
-    private synchronized boolean hold(FetchSession session) {
+    private synchronized boolean tryCache(FetchSession session) {
         long now = clock.nanos();
         int size = session.size();
         remove(session.id);
-        if (taken + size > maxPartitions) {
-            List<Held> idle = sessions.values().stream()
-                    .filter(held -> now - held.usedNanos() > IDLE_NANOS)
+        if (cachedPartitions + size > maxPartitions) {
+            List<CacheEntry> idle = sessions.values().stream()
+                    .filter(entry -> now - entry.usedNanos() > IDLE_NANOS)
                     .toList();
-            idle.forEach(held -> remove(held.session().id));
+            idle.forEach(entry -> remove(entry.session().id));
         }
-        if (taken + size > maxPartitions) {
+        if (cachedPartitions + size > maxPartitions) {
             return false;
         }
-        sessions.put(session.id, new Held(session, size, now));
-        taken += size;
+        sessions.put(session.id, new CacheEntry(session, size, now));
+        cachedPartitions += size;
         return true;
     }
 }

@@ -37,8 +37,8 @@ import org.apache.kafka.common.requests.ListOffsetsRequest;
 record ListOffsetsHandler(OffsetService service, MetadataImages images) {
     private static final short FIRST_VERSION_WITH_EPOCH = 4;
     private static final long NONE = -1;
-    private static final List<Long> SPECIAL = List.of(-1L, -2L, -3L, -4L, -5L, -6L);
-    private static final List<Integer> SPECIAL_SINCE = List.of(0, 0, 7, 8, 9, 11);
+    private static final List<Long> SPECIAL_TIMESTAMPS = List.of(-1L, -2L, -3L, -4L, -5L, -6L);
+    private static final List<Integer> SPECIAL_MIN_VERSIONS = List.of(0, 0, 7, 8, 9, 11);
     private static final Map<Long, Query> TIERED = Map.of(
             ListOffsetsRequest.EARLIEST_LOCAL_TIMESTAMP,
             Query.Tiered.EARLIEST_LOCAL,
@@ -62,13 +62,13 @@ record ListOffsetsHandler(OffsetService service, MetadataImages images) {
         for (var topic : request.topics()) {
             Optional<TopicImage> known = image.topic(topic.name());
             boolean permitted = call.permits(ResourceType.TOPIC, topic.name());
-            ListOffsetsTopicResponse answers = new ListOffsetsTopicResponse().setName(topic.name());
-            response.topics().add(answers);
+            ListOffsetsTopicResponse responses = new ListOffsetsTopicResponse().setName(topic.name());
+            response.topics().add(responses);
             for (ListOffsetsPartitionResponse answer : ParallelLookups.map(
                     isTiered(known),
                     topic.partitions(),
                     partition -> permitted
-                            ? answer(known, partition, isolation, call.version())
+                            ? response(known, partition, isolation, call.version())
                             : new ListOffsetsPartitionResponse()
                                     .setPartitionIndex(partition.partitionIndex())
                                     .setErrorCode(Errors.TOPIC_AUTHORIZATION_FAILED.code()))) {
@@ -77,7 +77,7 @@ record ListOffsetsHandler(OffsetService service, MetadataImages images) {
                 if (first == null) {
 
                     answered.put(key, answer);
-                    answers.partitions().add(answer);
+                    responses.partitions().add(answer);
                 } else if (permitted) {
                     first.setErrorCode(Errors.INVALID_REQUEST.code())
                             .setOffset(NONE)
@@ -89,14 +89,14 @@ record ListOffsetsHandler(OffsetService service, MetadataImages images) {
         return new HandlerReply.Now(response);
     }
 
-    private ListOffsetsPartitionResponse answer(
+    private ListOffsetsPartitionResponse response(
             Optional<TopicImage> topic, ListOffsetsPartition partition, Optional<Isolation> isolation, short version) {
         ListOffsetsPartitionResponse answer =
                 new ListOffsetsPartitionResponse().setPartitionIndex(partition.partitionIndex());
         if (isolation.isEmpty()) {
             return answer.setErrorCode(Errors.INVALID_REQUEST.code());
         }
-        if (unsupported(partition.timestamp(), version)) {
+        if (isUnsupported(partition.timestamp(), version)) {
             return answer.setErrorCode(Errors.UNSUPPORTED_VERSION.code());
         }
         Optional<TopicPartition> where = RequestedPartitions.find(topic, partition.partitionIndex());
@@ -109,18 +109,18 @@ record ListOffsetsHandler(OffsetService service, MetadataImages images) {
         switch (service.find(where.get(), query.orElseGet(Query.Earliest::new), isolation.get(), epoch)) {
             case Outcome.Ok<TimestampedOffset> _ when query.isEmpty() -> {}
             case Outcome.Ok<TimestampedOffset>(TimestampedOffset found) -> {
-                answer.setOffset(found.offset()).setTimestamp(shownTime(query.get(), found));
+                answer.setOffset(found.offset()).setTimestamp(responseTimestamp(query.get(), found));
                 if (version >= FIRST_VERSION_WITH_EPOCH && found.offset() >= 0) {
                     answer.setLeaderEpoch(found.leaderEpoch());
                 }
             }
-            case Outcome.Refused<TimestampedOffset>(Fault fault, String detail, String _) ->
+            case Outcome.Rejected<TimestampedOffset>(Fault fault, String detail, String _) ->
                 answer.setErrorCode(KafkaErrors.forFetch(fault).code());
         }
         return answer;
     }
 
-    private static long shownTime(Query query, TimestampedOffset found) {
+    private static long responseTimestamp(Query query, TimestampedOffset found) {
         return switch (query) {
             case Query.Earliest earliest -> NONE;
             case Query.Latest latest -> NONE;
@@ -157,8 +157,8 @@ record ListOffsetsHandler(OffsetService service, MetadataImages images) {
         return Optional.of(new Query.AtTime(timestamp));
     }
 
-    private static boolean unsupported(long timestamp, short version) {
-        int special = SPECIAL.indexOf(timestamp);
-        return timestamp < 0 && (special < 0 || version < SPECIAL_SINCE.get(special));
+    private static boolean isUnsupported(long timestamp, short version) {
+        int special = SPECIAL_TIMESTAMPS.indexOf(timestamp);
+        return timestamp < 0 && (special < 0 || version < SPECIAL_MIN_VERSIONS.get(special));
     }
 }

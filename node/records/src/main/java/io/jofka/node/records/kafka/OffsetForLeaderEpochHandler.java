@@ -32,22 +32,23 @@ record OffsetForLeaderEpochHandler(OffsetService service, MetadataImages images)
         for (var topic : request.topics()) {
             Optional<TopicImage> known = image.topic(topic.topic());
             boolean permitted = call.permits(ResourceType.TOPIC, topic.topic());
-            OffsetForLeaderTopicResult answers = new OffsetForLeaderTopicResult().setTopic(topic.topic());
+            OffsetForLeaderTopicResult responses = new OffsetForLeaderTopicResult().setTopic(topic.topic());
             for (OffsetForLeaderPartition partition : topic.partitions()) {
-                answers.partitions()
+                responses
+                        .partitions()
                         .add(
                                 permitted
-                                        ? answer(known, partition)
+                                        ? response(known, partition)
                                         : new EpochEndOffset()
                                                 .setPartition(partition.partition())
                                                 .setErrorCode(Errors.TOPIC_AUTHORIZATION_FAILED.code()));
             }
-            response.topics().add(answers);
+            response.topics().add(responses);
         }
         return new HandlerReply.Now(response);
     }
 
-    private EpochEndOffset answer(Optional<TopicImage> topic, OffsetForLeaderPartition partition) {
+    private EpochEndOffset response(Optional<TopicImage> topic, OffsetForLeaderPartition partition) {
         EpochEndOffset answer = new EpochEndOffset().setPartition(partition.partition());
         Optional<TopicPartition> where = RequestedPartitions.find(topic, partition.partition());
         if (where.isEmpty()) {
@@ -58,7 +59,7 @@ record OffsetForLeaderEpochHandler(OffsetService service, MetadataImages images)
         switch (service.endOffsetFor(where.get(), partition.leaderEpoch(), current)) {
             case Outcome.Ok<Log.EpochEnd>(Log.EpochEnd(int epoch, long endOffset)) ->
                 answer.setLeaderEpoch(epoch).setEndOffset(endOffset);
-            case Outcome.Refused<Log.EpochEnd>(Fault fault, String detail, String _) ->
+            case Outcome.Rejected<Log.EpochEnd>(Fault fault, String detail, String _) ->
                 answer.setErrorCode(KafkaErrors.forFetch(fault).code());
         }
         return answer;

@@ -43,8 +43,8 @@ final class ProduceHandler {
     private static final int MAX_TIMEOUT_MS = 60_000;
     private static final short FIRST_VERSION_WITH_ZSTD = 7;
     private static final short FIRST_VERSION_WITH_IDS = 13;
-    /** From here on, records add their partition to the transaction (KIP-890). */
-    private static final short FIRST_VERSION_THAT_ADDS = 12;
+    /** From this version on, a produce request adds its partition to the transaction (KIP-890). */
+    private static final short FIRST_VERSION_WITH_TXN_V2 = 12;
 
     private final ProduceService service;
     private final MetadataImages images;
@@ -63,7 +63,7 @@ final class ProduceHandler {
     record Slot(
             int topicIndex,
             TopicProduceData topic,
-            Optional<TopicImage> known,
+            Optional<TopicImage> topicImage,
             PartitionProduceData data,
             CompletableFuture<ProduceOutcome> outcome) {
         int partition() {
@@ -72,7 +72,7 @@ final class ProduceHandler {
 
         /** Empty if the topic or the partition does not exist. */
         Optional<TopicPartition> target() {
-            return RequestedPartitions.find(known, partition());
+            return RequestedPartitions.find(topicImage, partition());
         }
 
         ByteBuffer batches() {
@@ -84,14 +84,14 @@ final class ProduceHandler {
         }
 
         /** Whether the batches were rejected because the partition's queue was full. */
-        boolean isFull() {
+        boolean isQueueFull() {
             return outcome.isDone()
-                    && outcome.resultNow() instanceof ProduceOutcome.Refused refused
-                    && refused.fault() == Fault.OVERLOADED;
+                    && outcome.resultNow() instanceof ProduceOutcome.Rejected rejected
+                    && rejected.fault() == Fault.OVERLOADED;
         }
 
         Slot with(CompletableFuture<ProduceOutcome> another) {
-            return new Slot(topicIndex, topic, known, data, another);
+            return new Slot(topicIndex, topic, topicImage, data, another);
         }
     }
 
@@ -113,12 +113,12 @@ final class ProduceHandler {
             for (PartitionProduceData partition : topic.partitionData()) {
                 CompletableFuture<ProduceOutcome> outcome = permitted
                         ? produce(request, call, known, partition, timeoutMs)
-                        : refused(Fault.FORBIDDEN, "the client may not write to the topic");
+                        : rejected(Fault.FORBIDDEN, "the client may not write to the topic");
                 Slot slot = new Slot(topicIndex, topic, known, partition, outcome);
                 if (slot.hasFailed()) {
-                    notStored(slot, check(call));
+                    reportNotStored(slot, orderCheck(call));
                 }
-                full |= slot.isFull();
+                full |= slot.isQueueFull();
                 slots.add(slot);
             }
         }
@@ -148,25 +148,26 @@ final class ProduceHandler {
             this.reserveMs = timeoutMs / 4;
         }
 
-        private int leftMs() {
+        private int remainingMs() {
             return (int) TimeUnit.NANOSECONDS.toMillis(endNanos - clock.nanos());
         }
 
         Slot retry(Slot slot) {
             Slot last = slot;
-            while (last.isFull() && leftMs() > reserveMs && hasRoom(slot)) {
-                last = slot.with(produce(request, call, slot.known(), slot.data(), Math.max(1, leftMs())));
+            while (last.isQueueFull() && remainingMs() > reserveMs && awaitQueueCapacity(slot)) {
+                last = slot.with(produce(request, call, slot.topicImage(), slot.data(), Math.max(1, remainingMs())));
             }
             return last;
         }
 
         /** Waits for room in the queue. Returns false on timeout or if the node is stopping. */
-        private boolean hasRoom(Slot slot) {
+        private boolean awaitQueueCapacity(Slot slot) {
             TopicPartition partition =
-                    new TopicPartition(slot.known().orElseThrow().id(), slot.partition());
+                    new TopicPartition(slot.topicImage().orElseThrow().id(), slot.partition());
             return call.client().interruptibly(() -> {
                 try {
-                    service.room(partition).get(Math.max(1, leftMs() - reserveMs), TimeUnit.MILLISECONDS);
+                    service.whenQueueDrained(partition)
+                            .get(Math.max(1, remainingMs() - reserveMs), TimeUnit.MILLISECONDS);
                     return true;
                 } catch (TimeoutException | ExecutionException e) {
                     return false;
@@ -184,14 +185,14 @@ final class ProduceHandler {
             done &= slot.outcome().isDone();
         }
         if (done) {
-            return answer(request, call, slots);
+            return response(request, call, slots);
         }
         if (slots.size() == 1) {
             return new HandlerReply.Later(
-                    slots.getFirst().outcome().thenApply(outcome -> answer(request, call, slots)));
+                    slots.getFirst().outcome().thenApply(outcome -> response(request, call, slots)));
         }
         CompletableFuture<?>[] all = slots.stream().map(Slot::outcome).toArray(CompletableFuture<?>[]::new);
-        return new HandlerReply.Later(CompletableFuture.allOf(all).thenApply(none -> answer(request, call, slots)));
+        return new HandlerReply.Later(CompletableFuture.allOf(all).thenApply(none -> response(request, call, slots)));
     }
 
     private CompletableFuture<ProduceOutcome> produce(
@@ -203,28 +204,29 @@ final class ProduceHandler {
         String transactionalId = request.transactionalId();
         if (known.isEmpty()) {
             return call.version() >= FIRST_VERSION_WITH_IDS
-                    ? refused(Fault.UNKNOWN_TOPIC_ID, "the topic id does not exist")
-                    : refused(Fault.UNKNOWN_TOPIC_OR_PARTITION, "the topic does not exist");
+                    ? rejected(Fault.UNKNOWN_TOPIC_ID, "the topic id does not exist")
+                    : rejected(Fault.UNKNOWN_TOPIC_OR_PARTITION, "the topic does not exist");
         }
         TopicImage topic = known.get();
         if (topic.partition(partition.index()).isEmpty()) {
-            return refused(Fault.UNKNOWN_TOPIC_OR_PARTITION, "the partition does not exist");
+            return rejected(Fault.UNKNOWN_TOPIC_OR_PARTITION, "the partition does not exist");
         }
         if (request.acks() < -1 || request.acks() > 1) {
-            return refused(Fault.INVALID_PARAMETER, "acks must be 0, 1 or -1");
+            return rejected(Fault.INVALID_PARAMETER, "acks must be 0, 1 or -1");
         }
         if (topic.internal()) {
-            return refused(Fault.INVALID_TOPIC, "only nodes can write to internal topics");
+            return rejected(Fault.INVALID_TOPIC, "only nodes can write to internal topics");
         }
         ByteBuffer batches = batches(partition);
         if (batches.remaining() < BatchFields.LOG_OVERHEAD
                 || BatchFields.sizeAt(batches, batches.position()) > batches.remaining()) {
-            return refused(Fault.INVALID_RECORD, "a produce request must have a whole record batch for each partition");
+            return rejected(
+                    Fault.INVALID_RECORD, "a produce request must have a whole record batch for each partition");
         }
         if (call.version() < FIRST_VERSION_WITH_ZSTD && isZstd(batches)) {
-            return refused(Fault.UNSUPPORTED_COMPRESSION, "zstd requires produce version 7 or newer");
+            return rejected(Fault.UNSUPPORTED_COMPRESSION, "zstd requires produce version 7 or newer");
         }
-        boolean adds = transactionalId != null && call.version() >= FIRST_VERSION_THAT_ADDS;
+        boolean addsPartition = transactionalId != null && call.version() >= FIRST_VERSION_WITH_TXN_V2;
         return service.produce(
                 new TopicPartition(topic.id(), partition.index()),
                 batches,
@@ -232,9 +234,9 @@ final class ProduceHandler {
                         // otherwise a transaction could be committed and still lose records
                         isTransactional(batches) ? Acks.ALL : acks(request.acks()),
                         timeoutMs,
-                        Optional.ofNullable(transactionalId).map(id -> new Transaction(id, adds)),
+                        Optional.ofNullable(transactionalId).map(id -> new Transaction(id, addsPartition)),
                         // such a producer starts each transaction with sequence 0
-                        adds && isTransactional(batches) ? Optional.empty() : Optional.of(check(call))));
+                        addsPartition && isTransactional(batches) ? Optional.empty() : Optional.of(orderCheck(call))));
     }
 
     private static ByteBuffer batches(PartitionProduceData data) {
@@ -266,44 +268,44 @@ final class ProduceHandler {
                 : 0;
     }
 
-    private static CompletableFuture<ProduceOutcome> refused(Fault fault, String detail) {
-        return CompletableFuture.completedFuture(new ProduceOutcome.Refused(fault, detail));
+    private static CompletableFuture<ProduceOutcome> rejected(Fault fault, String detail) {
+        return CompletableFuture.completedFuture(new ProduceOutcome.Rejected(fault, detail));
     }
 
-    private BatchOrder.Check check(RequestContext call) {
+    private BatchOrder.Check orderCheck(RequestContext call) {
         return new BatchOrder.Check(
                 order, call.client().openedNanos(), call.pipelined() ? Arrival.PIPELINED : Arrival.ALONE);
     }
 
-    private static void notStored(Slot slot, BatchOrder.Check check) {
+    private static void reportNotStored(Slot slot, BatchOrder.Check check) {
         slot.target()
                 .ifPresentOrElse(
                         target -> check.notStored(target, slot.batches()),
                         () -> check.notStored(slot.partition(), slot.batches()));
     }
 
-    private HandlerReply answer(ProduceRequestData request, RequestContext call, List<Slot> slots) {
-        ProduceResponseBuilder answer = new ProduceResponseBuilder(
+    private HandlerReply response(ProduceRequestData request, RequestContext call, List<Slot> slots) {
+        ProduceResponseBuilder response = new ProduceResponseBuilder(
                 call.version(), request, call.client().listener());
         for (Slot slot : slots) {
             if (slot.hasFailed()) {
-                notStored(slot, check(call));
+                reportNotStored(slot, orderCheck(call));
             }
-            answer.add(slot.hasFailed() ? withConfirmedGap(slot) : slot, images);
+            response.add(slot.hasFailed() ? withConfirmedGap(slot) : slot, images);
         }
         if (request.acks() != 0) {
-            return new HandlerReply.Now(answer.response());
+            return new HandlerReply.Now(response.response());
         }
-        answer.failure().ifPresent(reason -> call.client().disconnect("produce with acks=0 failed: " + reason));
+        response.failure().ifPresent(reason -> call.client().disconnect("produce with acks=0 failed: " + reason));
         return HandlerReply.NONE;
     }
 
     /** See {@link BatchOrder#confirmsGap}. */
     private Slot withConfirmedGap(Slot slot) {
-        return slot.outcome().resultNow() instanceof ProduceOutcome.Refused gap
+        return slot.outcome().resultNow() instanceof ProduceOutcome.Rejected gap
                         && gap.fault() == Fault.SEQUENCE_GAP
                         && !order.confirmsGap(slot.target().orElseThrow(), slot.batches())
-                ? slot.with(refused(Fault.LEADER_NOT_AVAILABLE, gap.detail()))
+                ? slot.with(rejected(Fault.LEADER_NOT_AVAILABLE, gap.detail()))
                 : slot;
     }
 }

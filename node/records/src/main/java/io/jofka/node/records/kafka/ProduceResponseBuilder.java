@@ -68,18 +68,18 @@ final class ProduceResponseBuilder {
                 answer.setBaseOffset(appended.baseOffset())
                         .setLogAppendTimeMs(appendTimeMs(slot, appended))
                         .setLogStartOffset(appended.logStartOffset());
-            case ProduceOutcome.Refused refused -> {
-                fail(slot, answer, refused.fault(), refused.detail());
-                if (hasLogStart(slot, refused.fault())) {
-                    answer.setLogStartOffset(refused.logStartOffset());
+            case ProduceOutcome.Rejected rejected -> {
+                fail(slot, answer, rejected.fault(), rejected.detail());
+                if (hasLogStart(slot, rejected.fault())) {
+                    answer.setLogStartOffset(rejected.logStartOffset());
                 }
-                for (var error : refused.recordErrors()) {
+                for (var error : rejected.recordErrors()) {
                     answer.recordErrors()
                             .add(new BatchIndexAndErrorMessage()
                                     .setBatchIndex(error.batchIndex())
                                     .setBatchIndexErrorMessage(error.detail()));
                 }
-                leader(slot, answer, images.current());
+                addCurrentLeader(slot, answer, images.current());
             }
             case ProduceOutcome.Unknown unknown -> fail(slot, answer, unknown.fault(), unknown.detail());
         }
@@ -94,7 +94,7 @@ final class ProduceResponseBuilder {
         return batch.getLong(batch.position() + BatchFields.MAX_TIMESTAMP);
     }
 
-    /** Whether Kafka sends the log start offset with this error. It fences transactional producers before it looks. */
+    /** Whether Kafka sends the log start offset with this error. It rejects transactional producers before reading it. */
     private static boolean hasLogStart(ProduceHandler.Slot slot, Fault fault) {
         return switch (fault) {
             case SEQUENCE_GAP, DUPLICATE_SEQUENCE, INVALID_RECORD, INVALID_TIMESTAMP, NOT_ENOUGH_REPLICAS -> true;
@@ -124,7 +124,7 @@ final class ProduceResponseBuilder {
     }
 
     /** Adds the current leader, so that the client does not need a metadata request (KIP-951). */
-    private void leader(ProduceHandler.Slot slot, PartitionProduceResponse answer, ClusterImage image) {
+    private void addCurrentLeader(ProduceHandler.Slot slot, PartitionProduceResponse answer, ClusterImage image) {
         if (version < FIRST_VERSION_WITH_LEADERS || answer.errorCode() != Errors.NOT_LEADER_OR_FOLLOWER.code()) {
             return;
         }

@@ -43,21 +43,21 @@ public record BatchAppends(ProduceService log, DataMetrics metrics) {
 
     CompletableFuture<ProduceOutcome> start(
             TopicTarget target, int partition, java.nio.ByteBuffer batches, ProduceOptions options) {
-        CallerAccess.current().use(QuotaKey.PRODUCER_BYTE_RATE, batches.remaining());
-        return again(target, partition, batches, options);
+        CallerAccess.current().recordUsage(QuotaKey.PRODUCER_BYTE_RATE, batches.remaining());
+        return startWithoutQuota(target, partition, batches, options);
     }
 
     /** Starts an append again that was rejected. It counts once for the quota of the caller. */
-    CompletableFuture<ProduceOutcome> again(
+    CompletableFuture<ProduceOutcome> startWithoutQuota(
             TopicTarget target, int partition, java.nio.ByteBuffer batches, ProduceOptions options) {
         int bytes = batches.remaining();
         CompletableFuture<ProduceOutcome> started =
                 log.produce(new TopicPartition(target.topic().id(), partition), batches, options);
-        CompletableFuture<Void> _ = started.thenAccept(outcome -> count(outcome, bytes));
+        CompletableFuture<Void> _ = started.thenAccept(outcome -> recordMetrics(outcome, bytes));
         return started;
     }
 
-    private void count(ProduceOutcome outcome, int bytes) {
+    private void recordMetrics(ProduceOutcome outcome, int bytes) {
         if (outcome instanceof ProduceOutcome.Appended appended && !appended.duplicate()) {
             metrics.appended(appended.lastOffset() - appended.baseOffset() + 1, bytes);
         }

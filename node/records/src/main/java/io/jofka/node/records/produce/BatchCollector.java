@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 public final class BatchCollector {
     private final TopicTarget target;
     private final int fixedPartition;
-    private final PartitionChooser placement;
+    private final PartitionChooser partitioner;
     private final boolean oneBatch;
     private final long nowMs;
     private final List<RecordHeader> trace;
@@ -35,7 +35,7 @@ public final class BatchCollector {
 
     /**
      * @param fixedPartition the only partition allowed, or -1
-     * @param placement chooses the partition of records that name none
+     * @param partitioner chooses the partition of records that name none
      * @param oneBatch whether each partition's records must fit into one batch, as sequence numbers require
      * @param nowMs timestamp for records without one
      * @param trace headers for records that do not have them
@@ -43,14 +43,14 @@ public final class BatchCollector {
     public BatchCollector(
             TopicTarget target,
             int fixedPartition,
-            PartitionChooser placement,
+            PartitionChooser partitioner,
             boolean oneBatch,
             long nowMs,
             List<RecordHeader> trace,
             RecordEncoding encoding) {
         this.target = target;
         this.fixedPartition = fixedPartition;
-        this.placement = placement;
+        this.partitioner = partitioner;
         this.oneBatch = oneBatch;
         this.nowMs = nowMs;
         this.trace = trace;
@@ -91,7 +91,7 @@ public final class BatchCollector {
                             + " bytes for each partition; this record no longer fits.");
             return;
         }
-        slot(into, index, time);
+        addSlot(into, index, time);
     }
 
     /** Returns false if the delay is invalid. */
@@ -119,7 +119,7 @@ public final class BatchCollector {
 
     private int partitionOf(RecordFields record, RecordLocation location, RecordErrors errors) {
         if (record.partition < 0) {
-            return fixedPartition >= 0 ? fixedPartition : placement.choose(record.key, record.sizeBytes());
+            return fixedPartition >= 0 ? fixedPartition : partitioner.choose(record.key, record.sizeBytes());
         }
         if (record.partition >= target.partitions()) {
             errors.add(
@@ -166,7 +166,7 @@ public final class BatchCollector {
         return opened;
     }
 
-    private void slot(PartitionBatchBuilder into, int index, long time) {
+    private void addSlot(PartitionBatchBuilder into, int index, long time) {
         if (size == slotBatch.length) {
             int larger = size * 4;
             slotBatch = Arrays.copyOf(slotBatch, larger);
@@ -180,12 +180,12 @@ public final class BatchCollector {
     }
 
     /** Sets the producer in the header of every batch. Allowed only if each partition has a single batch. */
-    void writtenBy(Producer producer) {
-        batches.forEach(of -> of.writtenBy(producer));
+    void setProducer(Producer producer) {
+        batches.forEach(of -> of.setProducer(producer));
     }
 
     /** Replaces the timestamps of the records in one partition by those that were stored before. */
-    void storedAt(int batch, long[] timesMs) {
+    void useStoredTimestamps(int batch, long[] timesMs) {
         for (int slot = 0; slot < size; slot++) {
             if (slotBatch[slot] == batch && slotIndex[slot] < timesMs.length) {
                 slotTime[slot] = timesMs[slotIndex[slot]];

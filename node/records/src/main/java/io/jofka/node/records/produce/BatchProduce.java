@@ -51,13 +51,13 @@ record BatchProduce(DataContext context, BatchAppends appends, TransactionAppend
         switch (outcome) {
             case ProduceOutcome.Appended appended -> send(call, appended);
             case ProduceOutcome.Unknown unknown -> throw new ProblemException(ProduceResults.unknown(unknown));
-            case ProduceOutcome.Refused refused -> {
-                List<Problem.Pointer> pointers = refused.recordErrors().stream()
+            case ProduceOutcome.Rejected rejected -> {
+                List<Problem.Pointer> pointers = rejected.recordErrors().stream()
                         .map(e -> new Problem.Pointer(
-                                "/records/" + e.batchIndex(), refused.fault().name(), e.detail()))
+                                "/records/" + e.batchIndex(), rejected.fault().name(), e.detail()))
                         .toList();
                 throw new ProblemException(
-                        Problem.of(refused.fault(), refused.detail()).errors(pointers));
+                        Problem.of(rejected.fault(), rejected.detail()).errors(pointers));
             }
         }
     }
@@ -88,7 +88,7 @@ record BatchProduce(DataContext context, BatchAppends appends, TransactionAppend
         JsonOut out = new JsonOut(160);
         out.ascii("{\"partition\":").number(call.partition());
         if (call.options().acks() == Acks.NONE) {
-            context.answers().json(call.response(), Status.ACCEPTED_202, out.raw('}'));
+            context.responses().json(call.response(), Status.ACCEPTED_202, out.raw('}'));
             return;
         }
         out.ascii(",\"baseOffset\":").number(appended.baseOffset());
@@ -98,6 +98,6 @@ record BatchProduce(DataContext context, BatchAppends appends, TransactionAppend
             out.ascii(",\"logAppendTimeMs\":").number(appended.logAppendTimeMs());
         }
         out.ascii(appended.duplicate() ? ",\"duplicate\":true}" : ",\"duplicate\":false}");
-        context.answers().json(call.response(), Status.OK_200, out);
+        context.responses().json(call.response(), Status.OK_200, out);
     }
 }

@@ -16,10 +16,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class BodyChunks implements AutoCloseable {
     private static final int CHUNK_BYTES = 64 << 10;
-    private static final int AHEAD = 4;
+    private static final int READ_AHEAD_CHUNKS = 4;
     private static final long JOIN_MS = 5_000;
 
-    private final BlockingQueue<Chunk> queue = new ArrayBlockingQueue<>(AHEAD);
+    private final BlockingQueue<Chunk> queue = new ArrayBlockingQueue<>(READ_AHEAD_CHUNKS);
     private final InputStream in;
     private final Thread reader;
     private volatile boolean ended;
@@ -36,7 +36,7 @@ final class BodyChunks implements AutoCloseable {
         record End() implements Chunk {}
 
         /** The encoding is corrupt or a limit was exceeded. */
-        record Refused(ProblemException refusal) implements Chunk {}
+        record Rejected(ProblemException refusal) implements Chunk {}
 
         /** The connection was lost. */
         record Lost(RuntimeException cause) implements Chunk {}
@@ -76,8 +76,8 @@ final class BodyChunks implements AutoCloseable {
                     queue.put(new Chunk.Bytes(Arrays.copyOf(buffer, count), count));
                 }
             }
-        } catch (ProblemException refusal) {
-            return new Chunk.Refused(refusal);
+        } catch (ProblemException rejection) {
+            return new Chunk.Rejected(rejection);
         } catch (RuntimeException lost) {
             return new Chunk.Lost(lost);
         }

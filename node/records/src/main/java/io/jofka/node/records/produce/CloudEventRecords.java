@@ -54,7 +54,7 @@ record CloudEventRecords(DataLimits limits, boolean batch) implements RecordSour
         if (errors.isEmpty() && records.size() == 0 && !batch) {
             errors.add(Fault.INVALID_RECORD, "", "At least one event is required.");
         }
-        errors.refuseIfAny();
+        errors.rejectIfAny();
     }
 
     private void events(JsonScanner json, byte[] body, BatchCollector records, RecordErrors errors) {
@@ -112,7 +112,7 @@ record CloudEventRecords(DataLimits limits, boolean batch) implements RecordSour
                     "An event must have id, source and type, each a non-empty string, and specversion 1.0.");
             return;
         }
-        record.keyInput.given(PartInput.Form.TEXT, pointer + "/partitionkey");
+        record.keyInput.setSource(PartInput.Form.TEXT, pointer + "/partitionkey");
         if (records.hasTypedValues()) {
             toBinaryMode(
                     new JsonScanner(body, start, json.position(), limits.maxJsonDepth()),

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 public record CopiedRecord(TopicPartition source, LogRecord record, int partition) {
     private static final int IDENTITY_BYTES = 32;
 
-    /** What tells these records from all others. */
+    /** Encodes the source offsets and target partitions, which identify the request for idempotency. */
     static ByteBuffer identity(List<CopiedRecord> records) {
         ByteBuffer out = ByteBuffer.allocate(IDENTITY_BYTES * records.size());
         for (CopiedRecord one : records) {
@@ -60,7 +60,7 @@ public record CopiedRecord(TopicPartition source, LogRecord record, int partitio
         boolean namesSchema = (bytes.length > 0 && bytes[0] == 0) || input.part.idIn(record.headers()) != null;
         if (!namesSchema && Utf8.isValid(bytes, 0, bytes.length)) {
             boolean isJson = JsonText.isObjectOrArray(bytes, 0, bytes.length, maxJsonDepth);
-            input.given(isJson ? PartInput.Form.JSON : PartInput.Form.TEXT, "");
+            input.setSource(isJson ? PartInput.Form.JSON : PartInput.Form.TEXT, "");
         }
         return ByteBuffer.wrap(bytes);
     }

@@ -38,7 +38,8 @@ import java.util.stream.Stream;
  * follow from what was stored when the key was first used. A retry after a crash therefore builds the same batches,
  * which the log recognizes as duplicates. Thread-safe.
  */
-public record IdempotentProduce(IdempotencyService idempotency, Clock clock, BatchAppends appends, Answer answer) {
+public record IdempotentProduce(
+        IdempotencyService idempotency, Clock clock, BatchAppends appends, Responder responder) {
     public static final HeaderName KEY = HeaderNames.create("Idempotency-Key");
     private static final Header REPLAYED = HeaderValues.createCached(HeaderNames.create("Idempotent-Replayed"), "true");
     private static final int MAX_KEY = 255;
@@ -48,7 +49,7 @@ public record IdempotentProduce(IdempotencyService idempotency, Clock clock, Bat
 
     /** Takes the outcomes of a request, which may be those of an earlier one with its key. */
     @FunctionalInterface
-    public interface Answer {
+    public interface Responder {
         void send(ProduceCall call, BatchCollector records, List<ProduceOutcome> outcomes);
     }
 
@@ -64,7 +65,7 @@ public record IdempotentProduce(IdempotencyService idempotency, Clock clock, Bat
         String key = key(call.request());
         check(call);
         TopicTarget target = call.target();
-        IdempotencyKey scoped = idempotency.scoped(ofCaller(key), List.of(target.topic()));
+        IdempotencyKey scoped = idempotency.restoreScopedKey(ofCaller(key), List.of(target.topic()));
         long now = clock.wallMs();
 
         // Read the records before storing the key: a rejected request must leave no trace.
@@ -78,7 +79,7 @@ public record IdempotentProduce(IdempotencyService idempotency, Clock clock, Bat
             case KeyedRequest.Resumed(Ticket ticket) -> {
                 boolean read = false;
                 try {
-                    BatchCollector rebuilt = rebuilt(call, key, source, ticket.entry());
+                    BatchCollector rebuilt = rebuildBatches(call, key, source, ticket.entry());
                     read = true;
                     append(call, rebuilt, ticket);
                 } finally {
@@ -87,8 +88,8 @@ public record IdempotentProduce(IdempotencyService idempotency, Clock clock, Bat
                     }
                 }
             }
-            case KeyedRequest.Replay(KeyEntry entry) -> replay(call, rebuilt(call, key, source, entry), entry);
-            case KeyedRequest.Refused(Fault fault, String detail) -> throw new ProblemException(fault, detail);
+            case KeyedRequest.Replay(KeyEntry entry) -> replay(call, rebuildBatches(call, key, source, entry), entry);
+            case KeyedRequest.Rejected(Fault fault, String detail) -> throw new ProblemException(fault, detail);
         }
     }
 
@@ -112,7 +113,7 @@ public record IdempotentProduce(IdempotencyService idempotency, Clock clock, Bat
         String schemas = call.encoding().choices();
         KeyedRequest begun =
                 idempotency.begin(key, digest(call, isUpgraded ? content : query, body), partitions, nowMs, schemas);
-        return begun instanceof KeyedRequest.Refused refused && refused.fault() == Fault.KEY_REUSED
+        return begun instanceof KeyedRequest.Rejected rejected && rejected.fault() == Fault.KEY_REUSED
                 ? idempotency.begin(key, digest(call, isUpgraded ? query : content, body), partitions, nowMs, schemas)
                 : begun;
     }
@@ -149,9 +150,9 @@ public record IdempotentProduce(IdempotencyService idempotency, Clock clock, Bat
         return call.collector(placement, true, timeMs, call.encoding().of(call.target()));
     }
 
-    private static BatchCollector rebuilt(
+    private static BatchCollector rebuildBatches(
             ProduceCall call, String key, Consumer<BatchCollector> source, KeyEntry entry) {
-        call.encoding().repeat(entry);
+        call.encoding().reuseSchemasOf(entry);
         BatchCollector records = records(call, key, entry.partitions(), entry.timeMs());
         source.accept(records);
         return records;
@@ -160,7 +161,7 @@ public record IdempotentProduce(IdempotencyService idempotency, Clock clock, Bat
     private void append(ProduceCall call, BatchCollector records, Ticket ticket) {
         boolean ended = false;
         try {
-            records.writtenBy(
+            records.setProducer(
                     new Producer(ticket.entry().producerId(), ticket.entry().epoch(), 0));
             List<ProduceOutcome> outcomes = appends.append(call.target(), records, call.options());
             List<PartitionResult> results = results(records, outcomes);
@@ -168,18 +169,18 @@ public record IdempotentProduce(IdempotencyService idempotency, Clock clock, Bat
                 ended = true;
                 idempotency.finish(ticket, results);
             } else {
-                Optional<KeyedRequest> overtaken = idempotency.overtaken(ticket);
+                Optional<KeyedRequest> overtaken = idempotency.checkFinishedElsewhere(ticket);
                 ended = true;
                 idempotency.release(ticket);
                 if (overtaken.orElse(null) instanceof KeyedRequest.Replay(KeyEntry done)) {
                     replay(call, records, done);
                     return;
                 }
-                if (overtaken.orElse(null) instanceof KeyedRequest.Refused(Fault fault, String detail)) {
+                if (overtaken.orElse(null) instanceof KeyedRequest.Rejected(Fault fault, String detail)) {
                     throw new ProblemException(fault, detail);
                 }
             }
-            answer.send(call, records, outcomes);
+            responder.send(call, records, outcomes);
         } finally {
             if (!ended) {
                 idempotency.release(ticket);
@@ -213,14 +214,14 @@ public record IdempotentProduce(IdempotencyService idempotency, Clock clock, Bat
             outcomes.add(new Appended(result.baseOffset(), result.lastOffset(), result.logAppendTimeMs(), -1, false));
         }
         call.response().header(REPLAYED);
-        answer.send(call, records, outcomes);
+        responder.send(call, records, outcomes);
     }
 
     private byte[] digest(ProduceCall call, String parameters, ByteBuffer body) {
         try {
             MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            String head = idempotency.identity(call.target().topic()) + "\n" + call.partition() + "\n"
-                    + MediaTypes.bare(call.request().headers()) + "\n"
+            String head = idempotency.originalTopicId(call.target().topic()) + "\n" + call.partition() + "\n"
+                    + MediaTypes.withoutParameters(call.request().headers()) + "\n"
                     + parameters + "\n";
             digest.update(head.getBytes(StandardCharsets.UTF_8));
             digest.update(body.duplicate());

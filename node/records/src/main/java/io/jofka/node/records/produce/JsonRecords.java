@@ -32,7 +32,7 @@ final class JsonRecords implements RecordSource {
         } catch (JsonFault fault) {
             throw array.malformed(fault);
         }
-        errors.refuseIfAny();
+        errors.rejectIfAny();
     }
 
     private static void envelope(

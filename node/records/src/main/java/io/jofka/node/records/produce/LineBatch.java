@@ -18,7 +18,7 @@ import java.util.concurrent.CompletableFuture;
 final class LineBatch {
     private final BatchCollector records;
     private final List<Problem> problems = new ArrayList<>(0);
-    private final List<CompletableFuture<ProduceOutcome>> appending = new ArrayList<>(2);
+    private final List<CompletableFuture<ProduceOutcome>> pendingAppends = new ArrayList<>(2);
     private long[] numbers = new long[64];
     private int[] slots = new int[64];
     private int size;
@@ -42,11 +42,11 @@ final class LineBatch {
     }
 
     /** Adds a line whose record was just added to the collector. */
-    void stored(long number, int lineBytes) {
+    void addRecord(long number, int lineBytes) {
         add(number, records.size() - 1, lineBytes);
     }
 
-    void failed(long number, Problem problem, int lineBytes) {
+    void addFailure(long number, Problem problem, int lineBytes) {
         problems.add(problem);
         add(number, -problems.size(), lineBytes);
     }
@@ -76,19 +76,19 @@ final class LineBatch {
     }
 
     void start(TopicTarget target, BatchAppends appends, ProduceOptions options) {
-        CallerAccess.current().pace(QuotaKey.PRODUCER_BYTE_RATE);
+        CallerAccess.current().awaitQuota(QuotaKey.PRODUCER_BYTE_RATE);
         for (PartitionBatchBuilder batches : records.batches()) {
             if (batches.count() > 0) {
-                appending.add(appends.start(target, batches, options));
+                pendingAppends.add(appends.start(target, batches, options));
             } else {
-                appending.add(
+                pendingAppends.add(
                         CompletableFuture.completedFuture(new ProduceOutcome.Unknown(Fault.INTERNAL, "no record")));
             }
         }
     }
 
     /** In the order of {@link BatchCollector#batches}. */
-    List<CompletableFuture<ProduceOutcome>> appending() {
-        return appending;
+    List<CompletableFuture<ProduceOutcome>> pendingAppends() {
+        return pendingAppends;
     }
 }

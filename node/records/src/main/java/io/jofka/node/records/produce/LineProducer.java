@@ -24,12 +24,12 @@ import java.util.regex.Pattern;
 final class LineProducer {
     private static final int BATCH_BYTES = 256 << 10;
     private static final int BATCH_LINES = 5_000;
-    private static final int IN_FLIGHT = 4;
+    private static final int MAX_IN_FLIGHT = 4;
     private static final Pattern END_OF_DUMP = Pattern.compile("\\{\"cursor\":\"[^\"]*\",\"atEnd\":true}\\s*");
     /** How long a partial batch waits for more lines. */
     private static final int LINGER_MS = 1;
     /** Time without data after which the client is considered gone. */
-    private static final int SILENCE_MS = 60_000;
+    private static final int IDLE_TIMEOUT_MS = 60_000;
 
     private final ProduceCall call;
     private final DataLimits limits;
@@ -67,22 +67,22 @@ final class LineProducer {
     }
 
     void run(BodyChunks chunks) {
-        LineSplitter lines = new LineSplitter(limits.maxLineBytes(), this::line, this::tooLong);
+        LineSplitter lines = new LineSplitter(limits.maxLineBytes(), this::processLine, this::rejectLongLine);
         try {
             while (true) {
                 boolean idle = open.size() == 0 && inFlight.isEmpty();
-                Chunk chunk = chunks.next(idle ? SILENCE_MS : LINGER_MS);
+                Chunk chunk = chunks.next(idle ? IDLE_TIMEOUT_MS : LINGER_MS);
                 if (chunk == null) {
                     if (idle) {
                         results.problem(Problem.of(Fault.MALFORMED_REQUEST, "No line was received for a minute."));
                         return;
                     }
                     send();
-                    settle(0);
+                    awaitInFlight(0);
                     results.flush();
                     continue;
                 }
-                if (end(chunk, lines)) {
+                if (processChunk(chunk, lines)) {
                     return;
                 }
             }
@@ -92,17 +92,17 @@ final class LineProducer {
     }
 
     /** Processes a chunk. Returns whether it was the last one. */
-    private boolean end(Chunk chunk, LineSplitter lines) {
+    private boolean processChunk(Chunk chunk, LineSplitter lines) {
         switch (chunk) {
             case Chunk.Bytes bytes -> {
                 lines.take(bytes.bytes(), bytes.length());
                 return false;
             }
             case Chunk.End end -> lines.end();
-            case Chunk.Refused refused -> {
+            case Chunk.Rejected rejected -> {
                 send();
-                settle(0);
-                results.problem(refused.refusal().problem());
+                awaitInFlight(0);
+                results.problem(rejected.refusal().problem());
             }
             case Chunk.Lost lost -> {
                 send();
@@ -110,12 +110,12 @@ final class LineProducer {
             }
         }
         send();
-        settle(0);
+        awaitInFlight(0);
         results.summary(line);
         return true;
     }
 
-    private void line(byte[] bytes, int from, int to) {
+    private void processLine(byte[] bytes, int from, int to) {
         line++;
         if (open.size() == 0) {
             // The default timestamp of a batch is the arrival of its first line.
@@ -135,14 +135,14 @@ final class LineProducer {
             }
             if (errors.isEmpty()) {
                 // the defaults of a schema can make a record much larger than its line
-                open.stored(line, Math.max(size, fields.sizeBytes()));
+                open.addRecord(line, Math.max(size, fields.sizeBytes()));
             } else {
-                open.failed(line, errors.problem(), size);
+                open.addFailure(line, errors.problem(), size);
             }
         } catch (ProblemException noSchema) {
-            open.failed(line, noSchema.problem(), size);
+            open.addFailure(line, noSchema.problem(), size);
         } catch (JsonFault fault) {
-            open.failed(
+            open.addFailure(
                     line,
                     Problem.of(
                             Fault.MALFORMED_REQUEST,
@@ -150,7 +150,7 @@ final class LineProducer {
                                     + ")."),
                     size);
         }
-        full();
+        sendIfFull();
     }
 
     /** The last line of a complete read as NDJSON, which is no record. */
@@ -162,21 +162,21 @@ final class LineProducer {
                         .matches();
     }
 
-    private void tooLong() {
+    private void rejectLongLine() {
         line++;
-        open.failed(
+        open.addFailure(
                 line,
                 Problem.of(
                         Fault.RECORD_TOO_LARGE,
                         "The line is longer than the limit of " + limits.maxLineBytes() + " bytes."),
                 0);
-        full();
+        sendIfFull();
     }
 
-    private void full() {
+    private void sendIfFull() {
         if (open.bytes() >= BATCH_BYTES || open.size() >= BATCH_LINES) {
             send();
-            settle(IN_FLIGHT);
+            awaitInFlight(MAX_IN_FLIGHT);
         }
     }
 
@@ -190,11 +190,12 @@ final class LineProducer {
     }
 
     /** Waits, oldest batch first, until at most {@code maxInFlight} batches are in flight. */
-    private void settle(int maxInFlight) {
+    private void awaitInFlight(int maxInFlight) {
         while (inFlight.size() > maxInFlight) {
             LineBatch batch = inFlight.remove();
-            List<ProduceOutcome> outcomes = new ArrayList<>(batch.appending().size());
-            for (CompletableFuture<ProduceOutcome> outcome : batch.appending()) {
+            List<ProduceOutcome> outcomes =
+                    new ArrayList<>(batch.pendingAppends().size());
+            for (CompletableFuture<ProduceOutcome> outcome : batch.pendingAppends()) {
                 outcomes.add(BatchAppends.await(outcome, call.options()));
             }
             results.add(batch, outcomes);

@@ -10,19 +10,19 @@ import java.util.List;
 
 /** Writes the response lines of a stream, in large pieces while the client is sending. Single-threaded. */
 final class LineResults {
-    private static final int PIECE_BYTES = 64 << 10;
-    private static final int FIRST_BYTES = 4 << 10;
+    private static final int CHUNK_BYTES = 64 << 10;
+    private static final int INITIAL_BUFFER_BYTES = 4 << 10;
 
     private final ProduceCall call;
-    private final ResponseSender answers;
+    private final ResponseSender responses;
     private final ResponseQueue to;
-    private final JsonOut out = new JsonOut(FIRST_BYTES);
+    private final JsonOut out = new JsonOut(INITIAL_BUFFER_BYTES);
     private long stored;
     private long failed;
 
-    LineResults(ProduceCall call, ResponseSender answers, ResponseQueue to) {
+    LineResults(ProduceCall call, ResponseSender responses, ResponseQueue to) {
         this.call = call;
-        this.answers = answers;
+        this.responses = responses;
         this.to = to;
     }
 
@@ -39,36 +39,36 @@ final class LineResults {
                 int partition = records.batches().get(of).partition();
                 if (outcomes.get(of) instanceof Appended appended) {
                     stored++;
-                    stored(partition, appended, records.indexOf(slot), records.timeOf(slot));
+                    writeStored(partition, appended, records.indexOf(slot), records.timeOf(slot));
                 } else {
-                    problemMember(ProduceResults.slotProblem(outcomes.get(of), records.indexOf(slot)));
+                    problemMember(ProduceResults.recordProblem(outcomes.get(of), records.indexOf(slot)));
                 }
             }
             out.ascii("}\n");
-            if (out.length() >= PIECE_BYTES) {
+            if (out.length() >= CHUNK_BYTES) {
                 flush();
             }
         }
     }
 
-    private void stored(int partition, Appended appended, int index, long timeMs) {
+    private void writeStored(int partition, Appended appended, int index, long timeMs) {
         if (call.options().acks() == Acks.NONE) {
             out.ascii("\"partition\":").number(partition);
         } else {
-            ProduceResults.storedMembers(out, partition, appended, index, timeMs);
+            ProduceResults.writeStoredMembers(out, partition, appended, index, timeMs);
         }
     }
 
     private void problemMember(Problem problem) {
         failed++;
         out.ascii("\"problem\":");
-        answers.slot(call.request(), out, problem);
+        responses.writeItemProblem(call.request(), out, problem);
     }
 
     /** Reports a fault of the stream itself rather than of a line. */
     void problem(Problem problem) {
         out.ascii("{\"problem\":");
-        answers.slot(call.request(), out, problem);
+        responses.writeItemProblem(call.request(), out, problem);
         out.ascii("}\n");
         flush();
     }

@@ -19,7 +19,7 @@ record NdjsonProduce(DataContext context, StickyPartitions sticky, BatchAppends 
     private static final Header TYPE = HeaderValues.createCached(HeaderNames.CONTENT_TYPE, MediaTypes.NDJSON);
     private static final Header NO_STORE = HeaderValues.createCached(HeaderNames.CACHE_CONTROL, "no-store");
     /** Maximum memory of one stream: chunks, the batch being filled, batches in flight and responses. */
-    private static final int HELD_BYTES = 4 << 20;
+    private static final int RESERVED_BYTES = 4 << 20;
 
     void serve(ProduceCall call) {
         if (call.producer() != null) {
@@ -33,7 +33,7 @@ record NdjsonProduce(DataContext context, StickyPartitions sticky, BatchAppends 
                     Fault.INVALID_PARAMETER,
                     "NDJSON streams do not support Idempotency-Key; send the records as JSON instead.");
         }
-        if (TransactionalProduce.isAsked(call)) {
+        if (TransactionalProduce.isTransactional(call)) {
             throw new ProblemException(
                     Fault.INVALID_PARAMETER,
                     "NDJSON streams cannot be part of a transaction; send the records as JSON instead.");
@@ -41,8 +41,8 @@ record NdjsonProduce(DataContext context, StickyPartitions sticky, BatchAppends 
         if (!request.content().hasEntity()) {
             throw new ProblemException(Fault.MALFORMED_REQUEST, "The body is empty.");
         }
-        long reservedBytes = HELD_BYTES + 2L * context.limits().maxLineBytes();
-        context.admission().bodies().enter(reservedBytes);
+        long reservedBytes = RESERVED_BYTES + 2L * context.limits().maxLineBytes();
+        context.admission().bodies().acquire(reservedBytes);
         try {
             call.response().header(TYPE);
             call.response().header(NO_STORE);
@@ -52,14 +52,14 @@ record NdjsonProduce(DataContext context, StickyPartitions sticky, BatchAppends 
                             call.response().outputStream(),
                             context.streams(),
                             context.admission().bodies(),
-                            context.limits().maxAnswerBacklogBytes());
+                            context.limits().maxResponseBacklogBytes());
                     BodyChunks chunks = BodyChunks.start(request)) {
-                LineResults results = new LineResults(call, context.answers(), backlog);
+                LineResults results = new LineResults(call, context.responses(), backlog);
                 new LineProducer(call, context.limits(), context.clock(), placement, appends, results).run(chunks);
                 backlog.finish();
             }
         } finally {
-            context.admission().bodies().leave(reservedBytes);
+            context.admission().bodies().release(reservedBytes);
         }
     }
 }

@@ -25,7 +25,7 @@ final class PartInput {
     @Nullable
     String message;
 
-    /** Its place in the request, if that has no record objects. */
+    /** Its location for error messages, in requests that have no JSON record objects. */
     @Nullable
     String pointer;
 
@@ -40,7 +40,7 @@ final class PartInput {
         pointer = null;
     }
 
-    void given(Form as, String at) {
+    void setSource(Form as, String at) {
         form = as;
         pointer = at;
     }

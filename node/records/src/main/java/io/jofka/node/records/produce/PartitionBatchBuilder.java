@@ -58,13 +58,13 @@ public final class PartitionBatchBuilder {
         open.reset();
     }
 
-    void writtenBy(Producer producer) {
+    void setProducer(Producer producer) {
         open.producer(producer.id(), producer.epoch(), producer.sequence());
     }
 
-    /** Like {@link #writtenBy}, in the producer's open transaction. */
-    public void writtenInTransactionBy(Producer producer) {
-        writtenBy(producer);
+    /** Like {@link #setProducer}, in the producer's open transaction. */
+    public void setTransactionalProducer(Producer producer) {
+        setProducer(producer);
         open.transactional();
     }
 

@@ -49,7 +49,7 @@ public record ProduceCall(
             case "1" -> Acks.LEADER;
             default -> Acks.ALL;
         };
-        int timeoutMs = params.whole("timeoutMs", 1, MAX_TIMEOUT_MS, DEFAULT_TIMEOUT_MS);
+        int timeoutMs = params.integer("timeoutMs", 1, MAX_TIMEOUT_MS, DEFAULT_TIMEOUT_MS);
         Producer producer = Producer.of(request.headers());
         if (producer != null && partition < 0) {
             throw new ProblemException(
@@ -76,7 +76,7 @@ public record ProduceCall(
     }
 
     /** The same call, whose records get the trace of the request. */
-    ProduceCall traced() {
+    ProduceCall withTraceHeaders() {
         return new ProduceCall(
                 request, response, target, partition, options, producer, TraceHeaders.of(request), encoding);
     }

@@ -6,7 +6,7 @@ import io.jofka.api.fault.Fault;
 import io.jofka.node.broker.ProduceOutcome;
 import io.jofka.node.broker.ProduceOutcome.Appended;
 import io.jofka.node.broker.ProduceOutcome.RecordError;
-import io.jofka.node.broker.ProduceOutcome.Refused;
+import io.jofka.node.broker.ProduceOutcome.Rejected;
 import io.jofka.node.broker.ProduceOutcome.Unknown;
 import io.jofka.node.broker.ProduceService.Acks;
 import io.jofka.node.rest.Problem;
@@ -17,7 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Responds with the result of each record, in the order of the request. Thread-safe. */
-public record ProduceResults(ResponseSender answers) {
+public record ProduceResults(ResponseSender responses) {
     private static final int RESULT_BYTES = 64;
 
     /**
@@ -29,14 +29,14 @@ public record ProduceResults(ResponseSender answers) {
 
     /** @param cursor for the next request of the transaction; empty if there is none */
     void send(ProduceCall call, BatchCollector records, List<ProduceOutcome> outcomes, String cursor) {
-        int failed = failed(records, outcomes);
+        int failed = countFailed(records, outcomes);
         if (failed > 0 && failed == records.size()) {
-            throw new ProblemException(wholeProblem(records, outcomes));
+            throw new ProblemException(requestProblem(records, outcomes));
         }
         JsonOut out = new JsonOut(RESULT_BYTES * Math.min(records.size(), 1_000) + RESULT_BYTES);
         Status status = Status.OK_200;
         if (call.options().acks() == Acks.NONE) {
-            accepted(out, records);
+            writeAccepted(out, records);
             status = Status.ACCEPTED_202;
         } else {
             results(out, call.request(), records, outcomes, failed);
@@ -46,17 +46,17 @@ public record ProduceResults(ResponseSender answers) {
             out.raw('}');
             status = failed > 0 ? Status.MULTI_STATUS_207 : status;
         }
-        answers.json(call.response(), status, out);
+        responses.json(call.response(), status, out);
     }
 
     /** Throws a problem unless all records are stored. */
     static void requireStored(BatchCollector records, List<ProduceOutcome> outcomes) {
-        int failed = failed(records, outcomes);
+        int failed = countFailed(records, outcomes);
         if (failed == 0) {
             return;
         }
         if (failed == records.size()) {
-            throw new ProblemException(wholeProblem(records, outcomes).errors(List.of()));
+            throw new ProblemException(requestProblem(records, outcomes).errors(List.of()));
         }
         ProduceOutcome first = outcomes.stream()
                 .filter(outcome -> !(outcome instanceof Appended))
@@ -65,10 +65,10 @@ public record ProduceResults(ResponseSender answers) {
         throw new ProblemException(
                 Fault.OUTCOME_UNKNOWN,
                 "Only some of the records were stored; a retry with the same Idempotency-Key stores the others. "
-                        + slotProblem(first, -1).detail());
+                        + recordProblem(first, -1).detail());
     }
 
-    private static int failed(BatchCollector records, List<ProduceOutcome> outcomes) {
+    private static int countFailed(BatchCollector records, List<ProduceOutcome> outcomes) {
         int failed = 0;
         for (int i = 0; i < outcomes.size(); i++) {
             if (!(outcomes.get(i) instanceof Appended)) {
@@ -78,7 +78,7 @@ public record ProduceResults(ResponseSender answers) {
         return failed;
     }
 
-    private static void accepted(JsonOut out, BatchCollector records) {
+    private static void writeAccepted(JsonOut out, BatchCollector records) {
         out.ascii("{\"results\":[");
         for (int slot = 0; slot < records.size(); slot++) {
             out.ascii(slot == 0 ? "{\"partition\":" : ",{\"partition\":")
@@ -102,11 +102,11 @@ public record ProduceResults(ResponseSender answers) {
             if (outcome instanceof Appended appended) {
                 duplicate &= appended.duplicate();
                 out.raw('{');
-                storedMembers(out, partition, appended, records.indexOf(slot), records.timeOf(slot));
+                writeStoredMembers(out, partition, appended, records.indexOf(slot), records.timeOf(slot));
                 out.raw('}');
             } else {
                 out.ascii("{\"partition\":").number(partition).ascii(",\"problem\":");
-                answers.slot(request, out, slotProblem(outcome, records.indexOf(slot)));
+                responses.writeItemProblem(request, out, recordProblem(outcome, records.indexOf(slot)));
                 out.raw('}');
             }
         }
@@ -117,7 +117,7 @@ public record ProduceResults(ResponseSender answers) {
     }
 
     /** Writes the members that describe where a record was stored. */
-    public static void storedMembers(JsonOut out, int partition, Appended appended, int index, long timeMs) {
+    public static void writeStoredMembers(JsonOut out, int partition, Appended appended, int index, long timeMs) {
         out.ascii("\"partition\":").number(partition);
         out.ascii(",\"offset\":").number(appended.baseOffset() + index);
         out.ascii(",\"timestampMs\":").number(appended.logAppendTimeMs() >= 0 ? appended.logAppendTimeMs() : timeMs);
@@ -127,17 +127,17 @@ public record ProduceResults(ResponseSender answers) {
      * The problem of one record in a partition that failed; {@code index} is its index in the partition. An unknown
      * outcome is always reported as such, because every other problem promises that nothing was stored.
      */
-    public static Problem slotProblem(ProduceOutcome outcome, int index) {
+    public static Problem recordProblem(ProduceOutcome outcome, int index) {
         return switch (outcome) {
             case Appended appended -> throw new IllegalStateException("stored at " + appended.baseOffset());
             case Unknown unknown -> unknown(unknown);
-            case Refused refused -> {
-                for (RecordError error : refused.recordErrors()) {
+            case Rejected rejected -> {
+                for (RecordError error : rejected.recordErrors()) {
                     if (error.batchIndex() == index) {
-                        yield Problem.of(refused.fault(), error.detail());
+                        yield Problem.of(rejected.fault(), error.detail());
                     }
                 }
-                yield Problem.of(refused.fault(), refused.detail());
+                yield Problem.of(rejected.fault(), rejected.detail());
             }
         };
     }
@@ -149,17 +149,17 @@ public record ProduceResults(ResponseSender answers) {
     /**
      * If one outcome is unknown, the whole request is, because any other problem would promise that nothing was stored.
      */
-    private static Problem wholeProblem(BatchCollector records, List<ProduceOutcome> outcomes) {
+    private static Problem requestProblem(BatchCollector records, List<ProduceOutcome> outcomes) {
         ProduceOutcome worst =
                 outcomes.stream().filter(Unknown.class::isInstance).findFirst().orElse(outcomes.getFirst());
-        Problem problem = slotProblem(worst, -1);
+        Problem problem = recordProblem(worst, -1);
         List<Problem.Pointer> pointers = new ArrayList<>();
         for (int slot = 0; slot < records.size(); slot++) {
-            if (outcomes.get(records.batchOf(slot)) instanceof Refused refused) {
-                for (RecordError error : refused.recordErrors()) {
+            if (outcomes.get(records.batchOf(slot)) instanceof Rejected rejected) {
+                for (RecordError error : rejected.recordErrors()) {
                     if (error.batchIndex() == records.indexOf(slot)) {
                         pointers.add(new Problem.Pointer(
-                                "/records/" + slot, refused.fault().name(), error.detail()));
+                                "/records/" + slot, rejected.fault().name(), error.detail()));
                     }
                 }
             }

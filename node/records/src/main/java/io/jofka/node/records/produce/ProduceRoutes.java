@@ -67,7 +67,7 @@ public final class ProduceRoutes {
         this.clock = context.clock();
         this.sticky = sticky;
         this.appends = new BatchAppends(partitions.produce(), context.metrics());
-        this.results = new ProduceResults(context.answers());
+        this.results = new ProduceResults(context.responses());
         this.idempotent = new IdempotentProduce(idempotency, clock, appends, results::send);
         this.idempotentCopies = new IdempotentProduce(
                 idempotency, clock, appends, (_, records, outcomes) -> ProduceResults.requireStored(records, outcomes));
@@ -79,7 +79,7 @@ public final class ProduceRoutes {
         this.events = new CloudEventRecords(limits, true);
         this.lines = new NdjsonProduce(context, sticky, appends);
         this.batches = new BatchProduce(context, appends, inTransaction);
-        this.producers = new ProducerCreation(producerIds, context.answers());
+        this.producers = new ProducerCreation(producerIds, context.responses());
     }
 
     /** @param partition -1 for the whole topic */
@@ -88,7 +88,8 @@ public final class ProduceRoutes {
         MediaTypes.ofResponse(request.headers(), type.equals(MediaTypes.NDJSON) ? NDJSON_ONLY : JSON_ONLY);
         Parameters params = Parameters.of(request);
         TopicTarget target = topics.find(topic);
-        ProduceCall call = traced(ProduceCall.of(context, request, response, target, partition, params, true));
+        ProduceCall call =
+                withTraceIfEnabled(ProduceCall.of(context, request, response, target, partition, params, true));
         if (params.flag("dryRun").orElse(false)) {
             if (!type.equals(MediaTypes.JSON)) {
                 throw ProblemException.at(
@@ -112,11 +113,11 @@ public final class ProduceRoutes {
                 RequestBody body = RequestBody.records(call.request(), context)) {
             json.read(body, call.collector((_, _) -> 0, false, clock.wallMs(), encoding.of(call.target())));
         }
-        context.answers().json(call.response(), new JsonOut(32).ascii("{\"results\":[],\"failed\":0}"));
+        context.responses().json(call.response(), new JsonOut(32).ascii("{\"results\":[],\"failed\":0}"));
     }
 
-    private ProduceCall traced(ProduceCall call) {
-        return traces ? call.traced() : call;
+    private ProduceCall withTraceIfEnabled(ProduceCall call) {
+        return traces ? call.withTraceHeaders() : call;
     }
 
     /** Stores a body of any type as the value of one record. */
@@ -124,9 +125,9 @@ public final class ProduceRoutes {
         MediaTypes.ofResponse(request.headers(), JSON_ONLY);
         Parameters params = Parameters.of(request);
         TopicTarget target = topics.find(topic);
-        ProduceCall call =
-                traced(ProduceCall.of(context, request, response, target, RawRecord.partition(params), params, true));
-        RecordSource source = switch (MediaTypes.bare(request.headers())) {
+        ProduceCall call = withTraceIfEnabled(
+                ProduceCall.of(context, request, response, target, RawRecord.partition(params), params, true));
+        RecordSource source = switch (MediaTypes.withoutParameters(request.headers())) {
             case MediaTypes.CLOUD_EVENT -> event;
             case MediaTypes.CLOUD_EVENTS -> events;
             default -> new RawRecord(limits, request.headers(), params);
@@ -153,14 +154,14 @@ public final class ProduceRoutes {
     }
 
     /** Appends stored records again, or throws a problem. Unlike the other methods, it leaves the response to the caller. */
-    public void copies(
+    public void produceCopies(
             ServerRequest request,
             ServerResponse response,
             TopicTarget target,
             List<CopiedRecord> copies,
             boolean dryRun) {
         ProduceCall call = ProduceCall.of(context, request, response, target, -1, Parameters.NONE, true);
-        if (TransactionalProduce.isAsked(call)) {
+        if (TransactionalProduce.isTransactional(call)) {
             throw new ProblemException(Fault.INVALID_PARAMETER, "A copy cannot be part of a transaction.");
         }
         boolean hasKey = request.headers().contains(IdempotentProduce.KEY);
@@ -183,7 +184,7 @@ public final class ProduceRoutes {
     }
 
     /** Allocates a producer id for deduplication by sequence number (KIP-98). */
-    public void producers(ServerRequest request, ServerResponse response) {
+    public void createProducer(ServerRequest request, ServerResponse response) {
         producers.serve(request, response);
     }
 
@@ -194,7 +195,7 @@ public final class ProduceRoutes {
             body.reserve(records.size());
         };
         try (RequestEncoding _ = call.encoding()) {
-            boolean isTransactional = TransactionalProduce.isAsked(call);
+            boolean isTransactional = TransactionalProduce.isTransactional(call);
             if (!isTransactional && !call.request().headers().contains(IdempotentProduce.KEY)) {
                 producePlain(call, source);
                 return;
@@ -221,30 +222,31 @@ public final class ProduceRoutes {
             } catch (ProblemException invalid) {
                 if (producer != null
                         && call.encoding().hasRejected()
-                        && answeredAsDuplicate(call, producer, body, source)) {
+                        && respondIfDuplicate(call, producer, body, source)) {
                     return;
                 }
                 throw invalid;
             }
             if (producer != null) {
-                records.writtenBy(producer);
+                records.setProducer(producer);
             }
             results.send(call, records, appends.append(target, records, call.options()));
         }
     }
 
-    /** Records that do not fit now may have been stored before the schemas changed. Their sequence numbers tell. */
-    private boolean answeredAsDuplicate(ProduceCall call, Producer producer, RequestBody body, RecordSource source) {
+    /** Invalid records may be a retry from before a schema change. Checks their sequence numbers for a duplicate. */
+    private boolean respondIfDuplicate(ProduceCall call, Producer producer, RequestBody body, RecordSource source) {
         BatchCollector blanks = call.collector((_, _) -> call.partition(), true, clock.wallMs(), (record, _, _) -> {
             record.key = ByteBuffer.allocate(0);
             record.value = null;
             return true;
         });
         source.read(body, blanks);
-        blanks.writtenBy(producer);
+        blanks.setProducer(producer);
         List<ProduceOutcome> outcomes =
                 appends.append(call.target(), blanks, call.options().asDuplicateOnly());
-        if (outcomes.getFirst() instanceof ProduceOutcome.Refused refused && refused.fault() == Fault.INVALID_RECORD) {
+        if (outcomes.getFirst() instanceof ProduceOutcome.Rejected rejected
+                && rejected.fault() == Fault.INVALID_RECORD) {
             return false;
         }
         results.send(call, blanks, outcomes);

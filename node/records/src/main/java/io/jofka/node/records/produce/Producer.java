@@ -37,8 +37,9 @@ public record Producer(long id, short epoch, int sequence) {
 
     private static long number(ServerRequestHeaders headers, HeaderName name, long max) {
         String text = headers.get(name).get();
-        long value =
-                headers.get(name).valueCount() == 1 ? NumberParser.whole(text).orElse(-1) : -1;
+        long value = headers.get(name).valueCount() == 1
+                ? NumberParser.parseLong(text).orElse(-1)
+                : -1;
         if (value < 0 || value > max) {
             throw new ProblemException(
                     Fault.INVALID_PARAMETER,

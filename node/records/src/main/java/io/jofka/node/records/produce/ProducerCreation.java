@@ -18,7 +18,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** Serves {@code POST /producers}: allocates a producer id. Thread-safe. */
-record ProducerCreation(ProducerIds producerIds, ResponseSender answers) {
+record ProducerCreation(ProducerIds producerIds, ResponseSender responses) {
     private static final int WAIT_S = 30;
 
     void serve(ServerRequest request, ServerResponse response) {
@@ -27,11 +27,11 @@ record ProducerCreation(ProducerIds producerIds, ResponseSender answers) {
         CompletableFuture<Outcome<Long>> next = producerIds.next();
         switch (await(next)) {
             case Outcome.Ok<Long>(Long id) ->
-                answers.json(
+                responses.json(
                         response,
                         Status.CREATED_201,
                         new JsonOut(64).ascii("{\"producerId\":").number(id).ascii(",\"epoch\":0}"));
-            case Outcome.Refused<Long>(Fault fault, String detail, String _) ->
+            case Outcome.Rejected<Long>(Fault fault, String detail, String _) ->
                 throw new ProblemException(fault, detail);
         }
     }
@@ -40,11 +40,11 @@ record ProducerCreation(ProducerIds producerIds, ResponseSender answers) {
         try {
             return next.get(WAIT_S, TimeUnit.SECONDS);
         } catch (TimeoutException late) {
-            return new Outcome.Refused<>(
+            return new Outcome.Rejected<>(
                     Fault.NOT_CONTROLLER, "The controller did not allocate a producer id in time.");
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
-            return new Outcome.Refused<>(Fault.SHUTTING_DOWN, "The node is shutting down.");
+            return new Outcome.Rejected<>(Fault.SHUTTING_DOWN, "The node is shutting down.");
         } catch (ExecutionException bug) {
             throw new IllegalStateException("allocating a producer id must return an outcome", bug.getCause());
         }

@@ -27,7 +27,7 @@ record RawRecord(DataLimits limits, ServerRequestHeaders headers, Parameters par
 
     /** The partition named by the client, or -1. */
     static int partition(Parameters params) {
-        return params.whole("partition", 0, Integer.MAX_VALUE, -1);
+        return params.integer("partition", 0, Integer.MAX_VALUE, -1);
     }
 
     @Override
@@ -35,23 +35,23 @@ record RawRecord(DataLimits limits, ServerRequestHeaders headers, Parameters par
         RecordFields record = new RecordFields();
         record.clear();
         params.text("key").ifPresent(key -> record.key = ByteBuffer.wrap(key.getBytes(StandardCharsets.UTF_8)));
-        record.timestampMs = params.whole("timestampMs", 0, RecordReader.MAX_TIMESTAMP_MS, -1L);
-        record.keyInput.given(PartInput.Form.TEXT, params.has("key") ? "?key" : "");
+        record.timestampMs = params.integer("timestampMs", 0, RecordReader.MAX_TIMESTAMP_MS, -1L);
+        record.keyInput.setSource(PartInput.Form.TEXT, params.has("key") ? "?key" : "");
         PartInput value = record.valueInput;
-        value.schemaId = params.whole("valueSchemaId", 0, Integer.MAX_VALUE, RecordEncoder.DEFAULT_SCHEMA);
+        value.schemaId = params.integer("valueSchemaId", 0, Integer.MAX_VALUE, RecordEncoder.DEFAULT_SCHEMA);
         value.message = params.text("valueMessage", RecordReader.MAX_MESSAGE).orElse(null);
         boolean isEncoded = value.namesSchema() || (records.hasTypedValues() && isJson(body));
-        value.given(isEncoded ? PartInput.Form.JSON : PartInput.Form.BYTES, "");
+        value.setSource(isEncoded ? PartInput.Form.JSON : PartInput.Form.BYTES, "");
         headers(record, isEncoded);
         record.value = isEncoded ? json(body) : ByteBuffer.wrap(body.array(), 0, body.length());
         RecordErrors errors = new RecordErrors();
         records.add(record, RecordLocation.DOCUMENT, errors);
-        errors.refuseIfAny();
+        errors.rejectIfAny();
     }
 
-    /** A body that begins with a schema id is none, whatever its type says. */
+    /** A body that begins with a schema id is not JSON, regardless of its Content-Type. */
     private boolean isJson(RequestBody body) {
-        String type = MediaTypes.bare(headers);
+        String type = MediaTypes.withoutParameters(headers);
         return (type.equals(MediaTypes.JSON) || type.endsWith("+json"))
                 && (body.length() == 0 || Byte.toUnsignedInt(body.array()[0]) > 1);
     }

@@ -54,7 +54,7 @@ public final class RecordArray {
         index = -1;
     }
 
-    /** The problem of a body that is no JSON, with the record that is not. */
+    /** The error for malformed JSON. It points to the record that was being read. */
     public ProblemException malformed(JsonFault fault) {
         return new ProblemException(Problem.of(
                         Fault.MALFORMED_REQUEST,

@@ -8,9 +8,9 @@ import java.util.List;
 
 /** Collects the faults of the records of one request. Only the first ones are reported in detail. Not thread-safe. */
 public final class RecordErrors {
-    private static final int SHOWN = 50;
+    private static final int MAX_REPORTED = 50;
 
-    private final List<Problem.Pointer> shown = new ArrayList<>(0);
+    private final List<Problem.Pointer> reported = new ArrayList<>(0);
     private final List<Fault> faults = new ArrayList<>(0);
     private int count;
 
@@ -19,8 +19,8 @@ public final class RecordErrors {
         if (!faults.contains(fault)) {
             faults.add(fault);
         }
-        if (shown.size() < SHOWN) {
-            shown.add(new Problem.Pointer(pointer, fault.name(), detail));
+        if (reported.size() < MAX_REPORTED) {
+            reported.add(new Problem.Pointer(pointer, fault.name(), detail));
         }
     }
 
@@ -32,7 +32,7 @@ public final class RecordErrors {
         return count;
     }
 
-    public void refuseIfAny() {
+    public void rejectIfAny() {
         if (count > 0) {
             throw new ProblemException(problem());
         }
@@ -41,13 +41,13 @@ public final class RecordErrors {
     /** One problem for all faults: the fault they have in common, or the general one for records. */
     Problem problem() {
         Fault fault = faults.size() == 1 ? faults.getFirst() : Fault.INVALID_RECORD;
-        String first = shown.getFirst().detail();
+        String first = reported.getFirst().detail();
         String detail = count == 1 ? first : count + " errors were found; the first: " + first;
-        return Problem.of(fault, detail).errors(shown);
+        return Problem.of(fault, detail).errors(reported);
     }
 
     void clear() {
-        shown.clear();
+        reported.clear();
         faults.clear();
         count = 0;
     }

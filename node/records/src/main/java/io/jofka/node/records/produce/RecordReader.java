@@ -78,20 +78,20 @@ public final class RecordReader {
             json.name();
             int member = recordMember(json);
             if (member == 0) {
-                unknown(json, location, (withTopics ? "topic, " : "") + RECORD_MEMBERS, errors);
+                reportUnknownField(json, location, (withTopics ? "topic, " : "") + RECORD_MEMBERS, errors);
                 json.value();
                 continue;
             }
             if ((seen & member) != 0) {
-                duplicate(json, location, errors);
+                reportDuplicateField(json, location, errors);
             }
             seen |= member;
             member(json, body, member, into, location, errors);
         } while (json.more('}'));
-        exclusive(seen, KEY | KEY_BASE64, "key and keyBase64", location, errors);
-        exclusive(seen, VALUE | VALUE_BASE64, "value and valueBase64", location, errors);
-        exclusive(seen, DELAY_MS | DELIVER_AT, "delayMs and deliverAt", location, errors);
-        exclusive(seen, TIMESTAMP | TIMESTAMP_MS, "timestamp and timestampMs", location, errors);
+        checkExclusive(seen, KEY | KEY_BASE64, "key and keyBase64", location, errors);
+        checkExclusive(seen, VALUE | VALUE_BASE64, "value and valueBase64", location, errors);
+        checkExclusive(seen, DELAY_MS | DELIVER_AT, "delayMs and deliverAt", location, errors);
+        checkExclusive(seen, TIMESTAMP | TIMESTAMP_MS, "timestamp and timestampMs", location, errors);
     }
 
     private void member(
@@ -108,7 +108,7 @@ public final class RecordReader {
             case VALUE_SCHEMA_ID -> into.valueInput.schemaId = schemaId(json, body, location, "/valueSchemaId", errors);
             case KEY_MESSAGE -> into.keyInput.message = message(json, location, "/keyMessage", errors);
             case VALUE_MESSAGE -> into.valueInput.message = message(json, location, "/valueMessage", errors);
-            // what a read adds, so that its output can be sent again
+            // reads add these fields; ignoring them lets their output be produced again
             case KEY_ERROR, VALUE_ERROR -> json.value();
             case TOPIC -> {
                 String topic = topic(json, location, errors);
@@ -348,7 +348,7 @@ public final class RecordReader {
                         ? NAME
                         : json.tokenIs("value") ? VALUE : json.tokenIs("valueBase64") ? VALUE_BASE64 : 0;
                 if ((seen & member) != 0) {
-                    duplicate(json, location, errors);
+                    reportDuplicateField(json, location, errors);
                 }
                 seen |= member;
                 if (member == NAME && json.peek() == '"') {
@@ -360,13 +360,13 @@ public final class RecordReader {
                     value = base64(json, location, "/valueBase64", errors);
                 } else {
                     if (member == 0) {
-                        unknown(json, location, "name, value, valueBase64", errors);
+                        reportUnknownField(json, location, "name, value, valueBase64", errors);
                     }
                     json.value();
                 }
             } while (json.more('}'));
         }
-        exclusive(seen, VALUE | VALUE_BASE64, "value and valueBase64", location, errors);
+        checkExclusive(seen, VALUE | VALUE_BASE64, "value and valueBase64", location, errors);
         if (name == null) {
             errors.add(
                     Fault.INVALID_RECORD,
@@ -377,21 +377,23 @@ public final class RecordReader {
         }
     }
 
-    private static void unknown(JsonScanner json, RecordLocation location, String known, RecordErrors errors) {
+    private static void reportUnknownField(
+            JsonScanner json, RecordLocation location, String known, RecordErrors errors) {
         errors.add(
                 Fault.INVALID_RECORD,
                 location.pointer("/" + RecordLocation.escaped(JsonText.string(json.text()))),
                 "Unknown field; valid fields are " + known + ".");
     }
 
-    private static void duplicate(JsonScanner json, RecordLocation location, RecordErrors errors) {
+    private static void reportDuplicateField(JsonScanner json, RecordLocation location, RecordErrors errors) {
         errors.add(
                 Fault.INVALID_RECORD,
                 location.pointer("/" + RecordLocation.escaped(JsonText.string(json.text()))),
                 "The field is repeated.");
     }
 
-    private static void exclusive(int seen, int members, String names, RecordLocation location, RecordErrors errors) {
+    private static void checkExclusive(
+            int seen, int members, String names, RecordLocation location, RecordErrors errors) {
         if ((seen & members) == members) {
             errors.add(Fault.INVALID_RECORD, location.pointer(""), "Only one of " + names + " may be given.");
         }

@@ -26,7 +26,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Encodes the records of one request with the schemas of their topics. What defaults add to them counts against the node's
+ * Encodes the records of one request with the schemas of their topics. The bytes that encoding adds count against the node's
  * memory until {@link #close}. Used by the thread of the request.
  */
 public final class RequestEncoding implements AutoCloseable {
@@ -93,7 +93,7 @@ public final class RequestEncoding implements AutoCloseable {
     }
 
     /** From now on, encodes as the first request with this idempotency key did. */
-    public void repeat(KeyEntry first) {
+    public void reuseSchemasOf(KeyEntry first) {
         close();
         choices = SchemaChoices.ofRetry(first.schemas());
     }
@@ -109,7 +109,7 @@ public final class RequestEncoding implements AutoCloseable {
             return read.get();
         } catch (ProblemException invalid) {
             Optional<KeyEntry> first = hasRejected ? idempotency.find(key) : Optional.empty();
-            repeat(first.orElseThrow(() -> invalid));
+            reuseSchemasOf(first.orElseThrow(() -> invalid));
         }
         try {
             return read.get();
@@ -133,9 +133,9 @@ public final class RequestEncoding implements AutoCloseable {
                             + " bytes to the records. Send fewer in one request.");
         }
         if (addedBytes + bytes < ALWAYS_ADMITTED_BYTES) {
-            context.admission().expansion().force(bytes);
+            context.admission().expansion().forceAcquire(bytes);
         } else {
-            context.admission().expansion().enter(bytes);
+            context.admission().expansion().acquire(bytes);
         }
         addedBytes += bytes;
     }
@@ -143,7 +143,7 @@ public final class RequestEncoding implements AutoCloseable {
     @Override
     public void close() {
         if (addedBytes > 0) {
-            context.admission().expansion().leave(addedBytes);
+            context.admission().expansion().release(addedBytes);
             addedBytes = 0;
         }
     }
@@ -171,7 +171,10 @@ public final class RequestEncoding implements AutoCloseable {
             if (known == null) {
                 CallerAccess caller = CallerAccess.current();
                 known = schemas.encoder(
-                        topic, part, name -> caller.shows(AclOperation.DESCRIBE, ResourceType.TOPIC, name), choices);
+                        topic,
+                        part,
+                        name -> caller.isVisible(AclOperation.DESCRIBE, ResourceType.TOPIC, name),
+                        choices);
                 encoders.put(part, known);
             }
             return known;
@@ -188,19 +191,19 @@ public final class RequestEncoding implements AutoCloseable {
                 return true;
             }
             int before = errors.count();
-            record.key = stored(record.key, record.keyInput, record, location, errors);
-            record.value = stored(record.value, record.valueInput, record, location, errors);
+            record.key = encodeOrReport(record.key, record.keyInput, record, location, errors);
+            record.value = encodeOrReport(record.value, record.valueInput, record, location, errors);
             return errors.count() == before;
         }
 
-        private @Nullable ByteBuffer stored(
+        private @Nullable ByteBuffer encodeOrReport(
                 @Nullable ByteBuffer given,
                 PartInput input,
                 RecordFields record,
                 RecordLocation location,
                 RecordErrors errors) {
             try {
-                return given == null ? null : encoded(given, input, record);
+                return given == null ? null : encode(given, input, record);
             } catch (InvalidValue invalid) {
                 hasRejected |= mayBeTyped || schemas.isUsed();
                 input.report(invalid, location, errors);
@@ -208,7 +211,7 @@ public final class RequestEncoding implements AutoCloseable {
             }
         }
 
-        private ByteBuffer encoded(ByteBuffer given, PartInput input, RecordFields record) {
+        private ByteBuffer encode(ByteBuffer given, PartInput input, RecordFields record) {
             RecordEncoder encoder = encoder(input.part);
             if (!encoder.isTyped() && !input.namesSchema()) {
                 return given;

@@ -27,11 +27,11 @@ final class ResponseQueue implements AutoCloseable {
     private final long limitBytes;
     private final Thread producer = Thread.currentThread();
     private final Thread writer;
-    private final GuardedStream writing;
+    private final GuardedStream stream;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
     private final Deque<byte[]> waiting = new ArrayDeque<>();
-    private long heldBytes;
+    private long bufferedBytes;
     private boolean ended;
     private boolean closed;
     private @Nullable IOException failure;
@@ -40,8 +40,8 @@ final class ResponseQueue implements AutoCloseable {
         this.memory = memory;
         this.limitBytes = limitBytes;
         this.writer = Thread.ofVirtual().name("rest-answer").unstarted(this::write);
-        this.writing = streams.openFinite(to, writer);
-        writing.suspendLimit(true);
+        this.stream = streams.openFinite(to, writer);
+        stream.suspendLimit(true);
     }
 
     /**
@@ -66,10 +66,10 @@ final class ResponseQueue implements AutoCloseable {
         out.length(0);
         lock.lock();
         try {
-            waitUntil(() -> hasRoom(piece.length));
-            writing.suspendLimit(true);
+            waitUntil(() -> tryReserve(piece.length));
+            stream.suspendLimit(true);
             waiting.add(piece);
-            heldBytes += piece.length;
+            bufferedBytes += piece.length;
             changed.signalAll();
         } finally {
             lock.unlock();
@@ -80,12 +80,12 @@ final class ResponseQueue implements AutoCloseable {
      * Whether the piece fits; if so, also acquires its memory. The first piece always fits, because the request has
      * already reserved memory for it.
      */
-    private boolean hasRoom(int bytes) {
-        if (heldBytes == 0) {
-            memory.force(bytes);
+    private boolean tryReserve(int bytes) {
+        if (bufferedBytes == 0) {
+            memory.forceAcquire(bytes);
             return true;
         }
-        return heldBytes + bytes <= limitBytes && memory.tryEnter(bytes);
+        return bufferedBytes + bytes <= limitBytes && memory.tryAcquire(bytes);
     }
 
     /** Waits until everything is sent. From now on, a client that does not read is disconnected. */
@@ -93,9 +93,9 @@ final class ResponseQueue implements AutoCloseable {
         lock.lock();
         try {
             ended = true;
-            writing.suspendLimit(false);
+            stream.suspendLimit(false);
             changed.signalAll();
-            waitUntil(() -> heldBytes == 0);
+            waitUntil(() -> bufferedBytes == 0);
         } finally {
             lock.unlock();
         }
@@ -104,7 +104,7 @@ final class ResponseQueue implements AutoCloseable {
     private void waitUntil(BooleanSupplier done) {
         try {
             while (failure == null && !done.getAsBoolean()) {
-                writing.suspendLimit(false);
+                stream.suspendLimit(false);
                 changed.await();
             }
         } catch (InterruptedException stopping) {
@@ -121,16 +121,16 @@ final class ResponseQueue implements AutoCloseable {
     private void write() {
         try {
             for (byte[] piece = next(); piece != null; piece = next()) {
-                writing.write(piece, 0, piece.length);
-                writing.flush();
-                sent(piece.length);
+                stream.write(piece, 0, piece.length);
+                stream.flush();
+                onSent(piece.length);
             }
         } catch (IOException e) {
-            failed(e);
+            onFailure(e);
         } catch (UncheckedIOException e) {
-            failed(new IOException(e));
+            onFailure(new IOException(e));
         } catch (InterruptedException e) {
-            failed(new IOException("The response was interrupted", e));
+            onFailure(new IOException("The response was interrupted", e));
         }
     }
 
@@ -146,11 +146,11 @@ final class ResponseQueue implements AutoCloseable {
         }
     }
 
-    private void sent(int bytes) {
+    private void onSent(int bytes) {
         lock.lock();
         try {
-            memory.leave(bytes);
-            heldBytes -= bytes;
+            memory.release(bytes);
+            bufferedBytes -= bytes;
             changed.signalAll();
         } finally {
             lock.unlock();
@@ -158,12 +158,12 @@ final class ResponseQueue implements AutoCloseable {
     }
 
     /** Also interrupts the producing thread, which may be waiting for more of the body. */
-    private void failed(IOException cause) {
+    private void onFailure(IOException cause) {
         lock.lock();
         try {
             failure = cause;
-            memory.leave(heldBytes);
-            heldBytes = 0;
+            memory.release(bufferedBytes);
+            bufferedBytes = 0;
             waiting.clear();
             changed.signalAll();
             if (!closed) {
@@ -181,7 +181,7 @@ final class ResponseQueue implements AutoCloseable {
         try {
             closed = true;
             ended = true;
-            if (failure == null && heldBytes > 0) {
+            if (failure == null && bufferedBytes > 0) {
                 writer.interrupt();
             }
             changed.signalAll();
@@ -194,7 +194,7 @@ final class ResponseQueue implements AutoCloseable {
         } catch (InterruptedException stopping) {
             interrupted = true;
         }
-        writing.close();
+        stream.close();
         if (interrupted) {
             producer.interrupt();
         }

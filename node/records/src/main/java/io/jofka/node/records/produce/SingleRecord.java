@@ -27,11 +27,11 @@ public final class SingleRecord {
                             record,
                             RecordLocation.DOCUMENT,
                             errors);
-            errors.refuseIfAny();
+            errors.rejectIfAny();
             BatchCollector records =
                     new BatchCollector(target, 0, (_, _) -> 0, true, 0, List.of(), encoding.of(target));
             records.add(record, RecordLocation.DOCUMENT, errors);
-            errors.refuseIfAny();
+            errors.rejectIfAny();
             return records.batches().getFirst().build();
         } catch (JsonFault fault) {
             throw new ProblemException(Fault.INVALID_RECORD, "The record is not valid: " + fault.getMessage());

@@ -39,7 +39,7 @@ record StoredRecords(FetchService log) {
                         new FetchRequest(List.of(position), 1, 1, WAIT_MS, Isolation.READ_UNCOMMITTED))
                 .getFirst();
         if (!(outcome instanceof FetchOutcome.Data data)) {
-            return outcome instanceof FetchOutcome.Refused refused && refused.fault() == Fault.OFFSET_OUT_OF_RANGE
+            return outcome instanceof FetchOutcome.Rejected rejected && rejected.fault() == Fault.OFFSET_OUT_OF_RANGE
                     ? Optional.of(new long[0])
                     : unreadable();
         }

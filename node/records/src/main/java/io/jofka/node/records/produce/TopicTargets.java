@@ -83,8 +83,8 @@ public final class TopicTargets {
 
     /** The controller validated the value before storing it. */
     private static int bytes(String value) {
-        return (int)
-                Math.min(Integer.MAX_VALUE, NumberParser.whole(value.strip()).orElseThrow());
+        return (int) Math.min(
+                Integer.MAX_VALUE, NumberParser.parseLong(value.strip()).orElseThrow());
     }
 
     /** For Kafka's {@code producer} and {@code uncompressed}, batches built by this node are not compressed. */

@@ -28,7 +28,7 @@ public record TransactionAppends(MetadataImages images, Clock clock, BatchAppend
         return appends.start(target, partition, batch.duplicate(), options);
     }
 
-    /** Waits for the outcome, and starts again if that helps. Blocks; call on a virtual thread. */
+    /** Waits for the outcome, and retries after transient coordinator errors. Blocks; call on a virtual thread. */
     public ProduceOutcome finish(
             CompletableFuture<ProduceOutcome> started,
             TopicTarget target,
@@ -37,10 +37,11 @@ public record TransactionAppends(MetadataImages images, Clock clock, BatchAppend
             ProduceOptions options) {
         long deadlineNanos = clock.nanos() + TimeUnit.MILLISECONDS.toNanos(options.timeoutMs());
         ProduceOutcome outcome = BatchAppends.await(started, options);
-        while (outcome instanceof ProduceOutcome.Refused refused
-                && TRANSIENT.contains(refused.fault())
+        while (outcome instanceof ProduceOutcome.Rejected rejected
+                && TRANSIENT.contains(rejected.fault())
                 && pause(deadlineNanos)) {
-            outcome = BatchAppends.await(appends.again(target, partition, batch.duplicate(), options), options);
+            outcome = BatchAppends.await(
+                    appends.startWithoutQuota(target, partition, batch.duplicate(), options), options);
         }
         return outcome;
     }

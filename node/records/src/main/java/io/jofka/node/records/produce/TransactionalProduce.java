@@ -6,7 +6,7 @@ import io.jofka.node.access.AclOperation;
 import io.jofka.node.access.ResourceType;
 import io.jofka.node.broker.ProduceOutcome;
 import io.jofka.node.broker.ProduceOutcome.Appended;
-import io.jofka.node.broker.ProduceOutcome.Refused;
+import io.jofka.node.broker.ProduceOutcome.Rejected;
 import io.jofka.node.broker.ProduceOutcome.Unknown;
 import io.jofka.node.broker.ProduceService.Acks;
 import io.jofka.node.broker.ProduceService.ProduceOptions;
@@ -33,10 +33,10 @@ import java.util.stream.Stream;
  * that any node can repeat the request, and the partitions recognize what they have. Thread-safe.
  */
 record TransactionalProduce(
-        MetadataImages images, Clock clock, TransactionAppends appends, StoredRecords stored, ProduceResults answer) {
-    private static final int METADATA_MS = 5_000;
+        MetadataImages images, Clock clock, TransactionAppends appends, StoredRecords stored, ProduceResults results) {
+    private static final int METADATA_TIMEOUT_MS = 5_000;
 
-    static boolean isAsked(ProduceCall call) {
+    static boolean isTransactional(ProduceCall call) {
         return call.request().headers().contains(TransactionCursor.HEADER);
     }
 
@@ -52,7 +52,7 @@ record TransactionalProduce(
 
     /** The options for record batches that the client has numbered itself. */
     static ProduceOptions options(ProduceCall call) {
-        return isAsked(call) ? options(cursor(call), call.options()) : call.options();
+        return isTransactional(call) ? options(cursor(call), call.options()) : call.options();
     }
 
     private static ProduceOptions options(TransactionCursor cursor, ProduceOptions options) {
@@ -110,18 +110,18 @@ record TransactionalProduce(
         for (PartitionBatchBuilder batch : records.batches()) {
             TopicPartition partition = new TopicPartition(target.topic().id(), batch.partition());
             added.put(partition, batch.count());
-            batch.writtenInTransactionBy(new Producer(cursor.producerId(), cursor.epoch(), cursor.next(partition)));
+            batch.setTransactionalProducer(new Producer(cursor.producerId(), cursor.epoch(), cursor.next(partition)));
         }
         // too long a cursor must be reported before anything is stored
         String next = cursor.after(added, index).encode();
         List<ProduceOutcome> outcomes = append(target, records, options(cursor, call.options()));
-        answer.send(call, records, outcomes, next);
+        results.send(call, records, outcomes, next);
     }
 
     /** The metadata index for the next cursor. Throws a problem if a repeated request could choose other partitions. */
     private long index(ProduceCall call, TransactionCursor cursor) {
         try {
-            if (!images.await(cursor.index(), METADATA_MS)) {
+            if (!images.await(cursor.index(), METADATA_TIMEOUT_MS)) {
                 throw new ProblemException(
                         Fault.METADATA_BEHIND, "This node does not know the topics of the transaction yet.");
             }
@@ -164,22 +164,22 @@ record TransactionalProduce(
             int partition = records.batches().get(i).partition();
             ProduceOutcome outcome = appends.finish(waiting.get(i), target, partition, sent.get(i), options);
             if (outcome instanceof Appended appended && appended.duplicate()) {
-                records.storedAt(
-                        i, original(new TopicPartition(target.topic().id(), partition), appended, sent.get(i)));
+                records.useStoredTimestamps(
+                        i, storedTimestamps(new TopicPartition(target.topic().id(), partition), appended, sent.get(i)));
             }
             outcomes.add(outcome);
         }
         Optional<ProduceOutcome> failure = outcomes.stream()
                 .filter(Unknown.class::isInstance)
                 .findFirst()
-                .or(() -> outcomes.stream().filter(Refused.class::isInstance).findFirst());
+                .or(() -> outcomes.stream().filter(Rejected.class::isInstance).findFirst());
         failure.ifPresent(worst -> {
-            throw new ProblemException(ProduceResults.slotProblem(worst, -1));
+            throw new ProblemException(ProduceResults.recordProblem(worst, -1));
         });
         return outcomes;
     }
 
-    private long[] original(TopicPartition partition, Appended appended, ByteBuffer sent) {
+    private long[] storedTimestamps(TopicPartition partition, Appended appended, ByteBuffer sent) {
         return stored.timestamps(partition, appended, sent)
                 .orElseThrow(() -> new ProblemException(
                         Fault.DUPLICATE_SEQUENCE,

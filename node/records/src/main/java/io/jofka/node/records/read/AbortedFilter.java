@@ -17,7 +17,7 @@ import java.util.Set;
  */
 public final class AbortedFilter {
     private final List<AbortedTransaction> waiting;
-    private final Set<Long> aborting = new HashSet<>(0);
+    private final Set<Long> abortedProducerIds = new HashSet<>(0);
     private int next;
 
     public AbortedFilter(List<AbortedTransaction> aborted) {
@@ -33,14 +33,14 @@ public final class AbortedFilter {
     public boolean excludes(BatchReader reader) {
         BatchHeader batch = reader.header();
         while (next < waiting.size() && waiting.get(next).firstOffset() <= batch.lastOffset()) {
-            aborting.add(waiting.get(next).producerId());
+            abortedProducerIds.add(waiting.get(next).producerId());
             next++;
         }
         if (batch.isControl() && isAbort(reader)) {
-            aborting.remove(batch.producerId());
+            abortedProducerIds.remove(batch.producerId());
             return true;
         }
-        return batch.isTransactional() && aborting.contains(batch.producerId());
+        return batch.isTransactional() && abortedProducerIds.contains(batch.producerId());
     }
 
     private static boolean isAbort(BatchReader batch) {

@@ -82,7 +82,7 @@ final class BatchScanner {
         try {
             BatchReader.Records all = batch.iterator();
             if (header.compression() != Compression.NONE) {
-                memory.enter(all.data().capacity());
+                memory.acquire(all.data().capacity());
                 inflatedBytes = all.data().capacity();
             }
             while (all.hasNext()) {
@@ -103,7 +103,7 @@ final class BatchScanner {
             position.moveTo(header.nextOffset());
         } finally {
             if (inflatedBytes > 0) {
-                memory.leave(inflatedBytes);
+                memory.release(inflatedBytes);
             }
         }
     }

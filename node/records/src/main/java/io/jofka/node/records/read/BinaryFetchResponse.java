@@ -46,7 +46,7 @@ import java.util.function.IntFunction;
  * is followed by that many bytes of complete batches, or of a problem as JSON. For read-committed readers, batches of
  * aborted transactions are omitted. Thread-safe.
  */
-record BinaryFetchResponse(MetadataImages images, FetchService log, ResponseSender answers, DataMetrics metrics) {
+record BinaryFetchResponse(MetadataImages images, FetchService log, ResponseSender responses, DataMetrics metrics) {
     private static final Header TYPE =
             HeaderValues.createCached(HeaderNames.CONTENT_TYPE, MediaTypes.PARTITION_BATCHES);
     private static final int HEAD_BYTES = 1 + 4 * 8 + 4;
@@ -80,7 +80,7 @@ record BinaryFetchResponse(MetadataImages images, FetchService log, ResponseSend
         }
     }
 
-    private record Framed(byte kind, long nextOffset, PartitionOffsets offsets, Part part) {}
+    private record PartitionFrame(byte kind, long nextOffset, PartitionOffsets offsets, Part part) {}
 
     void serve(ServerRequest request, ServerResponse response, List<OffsetAt> wanted, ReadOptions options) {
         List<Optional<TopicPartition>> partitions =
@@ -106,13 +106,13 @@ record BinaryFetchResponse(MetadataImages images, FetchService log, ResponseSend
                         .distinct()
                         .forEach(topic -> access.require(AclOperation.READ, ResourceType.TOPIC, topic));
             }
-            List<Framed> parts = new ArrayList<>(wanted.size());
+            List<PartitionFrame> parts = new ArrayList<>(wanted.size());
             int next = 0;
             for (int i = 0; i < wanted.size(); i++) {
                 long offset = wanted.get(i).offset();
                 parts.add(
                         partitions.get(i).isPresent()
-                                ? framed(request, offset, outcomes.get(next++), options.isolation())
+                                ? toFrame(request, offset, outcomes.get(next++), options.isolation())
                                 : problem(request, offset, PartitionOffsets.UNKNOWN, unknown(wanted.get(i))));
             }
             boolean withIds =
@@ -122,7 +122,8 @@ record BinaryFetchResponse(MetadataImages images, FetchService log, ResponseSend
             for (FetchOutcome outcome : outcomes) {
                 if (outcome instanceof FetchOutcome.Data data) {
                     CallerAccess.current()
-                            .use(QuotaKey.CONSUMER_BYTE_RATE, data.slice().sizeBytes());
+                            .recordUsage(
+                                    QuotaKey.CONSUMER_BYTE_RATE, data.slice().sizeBytes());
                     data.slice().close();
                 }
             }
@@ -142,34 +143,35 @@ record BinaryFetchResponse(MetadataImages images, FetchService log, ResponseSend
                 "Topic '" + at.topic() + "' has no partition " + at.partition() + ", or does not exist.");
     }
 
-    private Framed framed(ServerRequest request, long offset, FetchOutcome outcome, Isolation isolation) {
+    private PartitionFrame toFrame(ServerRequest request, long offset, FetchOutcome outcome, Isolation isolation) {
         return switch (outcome) {
             case FetchOutcome.Data data -> {
                 LogSlice slice = data.slice();
                 boolean isWhole = isolation == Isolation.READ_UNCOMMITTED
                         || data.aborted().isEmpty()
                         || slice.isEmpty();
-                Part part = isWhole ? new Part.Stored(slice) : new Part.Copied(committed(data));
-                yield new Framed(BATCHES, slice.nextOffset(), data.offsets(), part);
+                Part part = isWhole ? new Part.Stored(slice) : new Part.Copied(withoutAborted(data));
+                yield new PartitionFrame(BATCHES, slice.nextOffset(), data.offsets(), part);
             }
-            case FetchOutcome.Refused refused ->
-                problem(request, offset, refused.offsets(), PartitionRead.problem(refused));
+            case FetchOutcome.Rejected rejected ->
+                problem(request, offset, rejected.offsets(), PartitionRead.problem(rejected));
             case FetchOutcome.Diverged diverged ->
                 throw new IllegalStateException("no leader epoch was sent, yet " + diverged);
         };
     }
 
-    private Framed problem(ServerRequest request, long offset, PartitionOffsets offsets, Problem problem) {
+    private PartitionFrame problem(ServerRequest request, long offset, PartitionOffsets offsets, Problem problem) {
         JsonOut out = new JsonOut(512);
-        answers.slot(request, out, problem);
-        return new Framed(PROBLEM, offset, offsets, new Part.Copied(ByteBuffer.wrap(out.array(), 0, out.length())));
+        responses.writeItemProblem(request, out, problem);
+        return new PartitionFrame(
+                PROBLEM, offset, offsets, new Part.Copied(ByteBuffer.wrap(out.array(), 0, out.length())));
     }
 
     /**
      * The batches without those of aborted transactions. From a corrupt batch on, all batches are included, so that the
      * client detects the corruption.
      */
-    private static ByteBuffer committed(FetchOutcome.Data data) {
+    private static ByteBuffer withoutAborted(FetchOutcome.Data data) {
         ByteBuffer all = data.slice().toBuffer();
         ByteBuffer kept = ByteBuffer.allocate(all.remaining());
         AbortedFilter transactions = new AbortedFilter(data.aborted());
@@ -187,7 +189,7 @@ record BinaryFetchResponse(MetadataImages images, FetchService log, ResponseSend
         return kept.flip();
     }
 
-    private void send(ServerResponse response, List<Framed> parts, IntFunction<Optional<UUID>> topicIds) {
+    private void send(ServerResponse response, List<PartitionFrame> parts, IntFunction<Optional<UUID>> topicIds) {
         long size = 0;
         byte[][] heads = new byte[parts.size()][];
         for (int i = 0; i < heads.length; i++) {
@@ -211,7 +213,7 @@ record BinaryFetchResponse(MetadataImages images, FetchService log, ResponseSend
         metrics.read(0, size);
     }
 
-    private static byte[] head(Framed framed, Optional<UUID> topicId) {
+    private static byte[] head(PartitionFrame framed, Optional<UUID> topicId) {
         PartitionOffsets now = framed.offsets();
         ByteBuffer head = ByteBuffer.allocate(HEAD_BYTES + (topicId.isPresent() ? ID_BYTES : 0));
         head.put((byte) (framed.kind() | (topicId.isPresent() ? HAS_TOPIC_ID : 0)));

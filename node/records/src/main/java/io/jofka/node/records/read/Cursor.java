@@ -15,7 +15,7 @@ import java.util.UUID;
  *
  * @param rotation index of the position to read first; advances with every page, so that no partition starves
  */
-record Cursor(int rotation, List<OfTopic> topics) {
+record Cursor(int rotation, List<TopicPositions> topics) {
     private static final byte KIND = 1;
     private static final int WHOLE = 1;
     private static final int PACKED = 2;
@@ -30,21 +30,21 @@ record Cursor(int rotation, List<OfTopic> topics) {
      *
      * @param whole whether partitions added later are included, from their start
      */
-    record OfTopic(UUID topicId, boolean whole, List<At> positions) {
-        OfTopic {
+    record TopicPositions(UUID topicId, boolean whole, List<PartitionOffset> positions) {
+        TopicPositions {
             positions = List.copyOf(positions);
         }
     }
 
-    record At(int partition, long offset) {}
+    record PartitionOffset(int partition, long offset) {}
 
     String encode() {
         int positions = topics.stream().mapToInt(t -> t.positions().size()).sum();
         ByteBuffer out = ByteBuffer.allocate(16 + topics.size() * 64 + PackedPositions.maxBytes(positions));
         out.put(KIND);
-        TokenCodec.putNumber(out, rotation);
-        TokenCodec.putNumber(out, topics.size());
-        for (OfTopic topic : topics) {
+        TokenCodec.putVarlong(out, rotation);
+        TokenCodec.putVarlong(out, topics.size());
+        for (TopicPositions topic : topics) {
             UuidBytes.put(out, topic.topicId());
             // positions of a whole topic are sorted by partition
             boolean packed = topic.whole() && topic.positions().size() >= PackedPositions.MIN;
@@ -54,14 +54,14 @@ record Cursor(int rotation, List<OfTopic> topics) {
                 topic.positions().forEach(at -> all.add(at.partition(), 0, at.offset()));
                 all.write(out);
             } else {
-                TokenCodec.putNumber(out, topic.positions().size());
-                for (At at : topic.positions()) {
-                    TokenCodec.putNumber(out, at.partition());
-                    TokenCodec.putNumber(out, at.offset());
+                TokenCodec.putVarlong(out, topic.positions().size());
+                for (PartitionOffset at : topic.positions()) {
+                    TokenCodec.putVarlong(out, at.partition());
+                    TokenCodec.putVarlong(out, at.offset());
                 }
             }
         }
-        return TokenCodec.text(out);
+        return TokenCodec.encode(out);
     }
 
     /** Empty if the text is not a valid cursor. */
@@ -70,9 +70,9 @@ record Cursor(int rotation, List<OfTopic> topics) {
     }
 
     private static Cursor read(ByteBuffer in) {
-        int rotation = TokenCodec.count(in);
-        int topics = TokenCodec.count(in);
-        List<OfTopic> all = new ArrayList<>();
+        int rotation = TokenCodec.readVarint(in);
+        int topics = TokenCodec.readVarint(in);
+        List<TopicPositions> all = new ArrayList<>();
         int left = MAX_POSITIONS;
         for (int i = 0; i < topics; i++) {
             UUID id = UuidBytes.get(in);
@@ -80,30 +80,30 @@ record Cursor(int rotation, List<OfTopic> topics) {
             if (flags < 0 || flags > (WHOLE | PACKED)) {
                 throw new IllegalArgumentException("not a valid cursor");
             }
-            List<At> list = (flags & PACKED) == 0 ? plain(in, left) : packed(in, left);
+            List<PartitionOffset> list = (flags & PACKED) == 0 ? plain(in, left) : packed(in, left);
             left -= list.size();
-            all.add(new OfTopic(id, (flags & WHOLE) != 0, list));
+            all.add(new TopicPositions(id, (flags & WHOLE) != 0, list));
         }
         return new Cursor(rotation, all);
     }
 
-    private static List<At> plain(ByteBuffer in, int max) {
-        int positions = TokenCodec.count(in);
+    private static List<PartitionOffset> plain(ByteBuffer in, int max) {
+        int positions = TokenCodec.readVarint(in);
         if (positions > max) {
             throw new IllegalArgumentException("not a valid cursor");
         }
-        List<At> list = new ArrayList<>();
+        List<PartitionOffset> list = new ArrayList<>();
         for (int i = 0; i < positions; i++) {
-            list.add(new At(TokenCodec.count(in), TokenCodec.number(in)));
+            list.add(new PartitionOffset(TokenCodec.readVarint(in), TokenCodec.readVarlong(in)));
         }
         return list;
     }
 
-    private static List<At> packed(ByteBuffer in, int max) {
+    private static List<PartitionOffset> packed(ByteBuffer in, int max) {
         PackedPositions positions = PackedPositions.read(in, max);
-        List<At> list = new ArrayList<>(positions.size());
+        List<PartitionOffset> list = new ArrayList<>(positions.size());
         for (int i = 0; i < positions.size(); i++) {
-            list.add(new At(positions.partition(i), positions.offset(i)));
+            list.add(new PartitionOffset(positions.partition(i), positions.offset(i)));
         }
         return list;
     }

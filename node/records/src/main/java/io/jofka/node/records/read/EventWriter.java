@@ -14,7 +14,7 @@ import java.util.function.Supplier;
 public final class EventWriter implements RecordSink {
     private static final int CURSOR_EACH_POSITIONS = 64;
     private static final int CHUNK_BYTES = 64 << 10;
-    private static final int MARK_EACH_PASSED = 1_000;
+    private static final int SKIPPED_PER_CURSOR_EVENT = 1_000;
     private static final int RETRY_MS = 1_000;
 
     private final JsonOut out = new JsonOut(CHUNK_BYTES + (CHUNK_BYTES >> 2));
@@ -23,9 +23,9 @@ public final class EventWriter implements RecordSink {
     private final Supplier<String> cursor;
     private final RecordWriter writer;
     private final boolean withTopic;
-    private boolean cursorEach = true;
+    private boolean sendsCursorPerRecord = true;
     private boolean sent;
-    private int passed;
+    private int skippedRecords;
 
     public EventWriter(
             DataContext context,
@@ -42,13 +42,13 @@ public final class EventWriter implements RecordSink {
     /** Sends the reconnection time and the initial cursor. */
     public void open() {
         events.retry(RETRY_MS);
-        mark();
+        writeCursorEvent();
         flush();
     }
 
     /** Sets the current number of positions in the cursor. */
-    public void positions(int count) {
-        cursorEach = count <= CURSOR_EACH_POSITIONS;
+    public void setPositionCount(int count) {
+        sendsCursorPerRecord = count <= CURSOR_EACH_POSITIONS;
     }
 
     @Override
@@ -72,7 +72,7 @@ public final class EventWriter implements RecordSink {
     }
 
     private void begin(Position position, long next) {
-        if (cursorEach) {
+        if (sendsCursorPerRecord) {
             long before = position.next();
             position.moveTo(next);
             events.id(cursor.get());
@@ -95,9 +95,9 @@ public final class EventWriter implements RecordSink {
      * last page.
      */
     public boolean endPage(int records, int scanned) {
-        passed += Math.max(0, scanned - records);
-        if ((records > 0 && !cursorEach) || passed >= MARK_EACH_PASSED) {
-            mark();
+        skippedRecords += Math.max(0, scanned - records);
+        if ((records > 0 && !sendsCursorPerRecord) || skippedRecords >= SKIPPED_PER_CURSOR_EVENT) {
+            writeCursorEvent();
         }
         boolean any = out.length() > 0 || sent;
         flush();
@@ -106,9 +106,9 @@ public final class EventWriter implements RecordSink {
     }
 
     /** Sends an event without data, only for its id. */
-    private void mark() {
+    private void writeCursorEvent() {
         events.id(cursor.get()).end();
-        passed = 0;
+        skippedRecords = 0;
     }
 
     /** Starts an event. Write one line of JSON, then call {@link #close}. */
@@ -126,24 +126,24 @@ public final class EventWriter implements RecordSink {
      *
      * @param detail the first members of the event
      */
-    public void lagged(String detail) {
+    public void writeLagged(String detail) {
         String now = cursor.get();
         JsonOut data = events.id(now).event("lagged").data();
         data.raw('{').ascii(detail).ascii(",\"cursor\":\"").ascii(now).ascii("\"}");
         events.end();
     }
 
-    public void gap(MultiPartitionReader.Lag lag) {
+    public void gap(MultiPartitionReader.DeletedRange lag) {
         JsonOut detail = new JsonOut(128);
         detail.ascii("\"reason\":\"deleted\",\"gap\":");
-        TopicPage.lag(detail, lag, withTopic);
-        lagged(new String(detail.array(), 0, detail.length(), java.nio.charset.StandardCharsets.UTF_8));
+        TopicPage.writeDeletedRange(detail, lag, withTopic);
+        writeLagged(new String(detail.array(), 0, detail.length(), java.nio.charset.StandardCharsets.UTF_8));
     }
 
     public void heartbeat() {
         events.comment(" heartbeat");
-        if (passed > 0) {
-            mark();
+        if (skippedRecords > 0) {
+            writeCursorEvent();
         }
         flush();
     }

@@ -25,7 +25,11 @@ public record LiveTail(DataContext context) {
     private static final int PAGE_BYTES = 1 << 20;
 
     void send(
-            ServerRequest request, ServerResponse response, Reading reading, ReadOptions options, RecordFormat format) {
+            ServerRequest request,
+            ServerResponse response,
+            PagedRead reading,
+            ReadOptions options,
+            RecordFormat format) {
         SseEncoder.headers(response);
         try (GuardedStream stream = context.streams().open(request, response)) {
             EventWriter events = new EventWriter(context, stream, reading::cursor, format, false);
@@ -40,9 +44,9 @@ public record LiveTail(DataContext context) {
             }
             try {
                 follow(request, reading, options, events, stream);
-            } catch (ProblemException refusal) {
+            } catch (ProblemException rejection) {
                 if (!context.streams().isClosed()) {
-                    context.answers().slot(request, events.event("problem"), refusal.problem());
+                    context.responses().writeItemProblem(request, events.event("problem"), rejection.problem());
                     events.close();
                     events.flush();
                 }
@@ -51,7 +55,7 @@ public record LiveTail(DataContext context) {
     }
 
     private void follow(
-            ServerRequest request, Reading reading, ReadOptions options, EventWriter events, GuardedStream stream) {
+            ServerRequest request, PagedRead reading, ReadOptions options, EventWriter events, GuardedStream stream) {
         long heartbeatNanos = context.limits().heartbeat().toNanos();
         long lastSent = context.clock().nanos();
         Set<TopicPartition> reported = Set.of();
@@ -63,32 +67,32 @@ public record LiveTail(DataContext context) {
                 silent = 0;
             }
             int waitMs = (int) Math.max(1, TimeUnit.NANOSECONDS.toMillis(heartbeatNanos - silent));
-            events.positions(reading.positions().size());
-            MultiPartitionReader.Result result = reading.next(page(options, waitMs), events);
-            result.lags().forEach(events::gap);
-            reported = unavailable(context.answers(), request, result.unavailable(), reported, events, false);
+            events.setPositionCount(reading.positions().size());
+            MultiPartitionReader.Result result = reading.next(pageOptions(options, waitMs), events);
+            result.deletedRanges().forEach(events::gap);
+            reported = reportUnavailable(context.responses(), request, result.unavailable(), reported, events, false);
             if (events.endPage(result.records(), result.scanned())) {
                 lastSent = context.clock().nanos();
             }
             if (stream.slowestNanos() > context.limits().slowReader().toNanos()) {
-                events.lagged("\"reason\":\"slow\"");
+                events.writeLagged("\"reason\":\"slow\"");
                 events.flush();
                 return;
             }
-            if (reading.isOver()) {
+            if (reading.isFinished()) {
                 return;
             }
         }
     }
 
     /** Options for one page of a tail, the most that is held in memory. */
-    public static ReadOptions page(ReadOptions options, int waitMs) {
+    public static ReadOptions pageOptions(ReadOptions options, int waitMs) {
         return new ReadOptions(PAGE_RECORDS, PAGE_BYTES, waitMs, options.isolation(), options.group());
     }
 
     /** Reports each unreadable partition once, and again if it was readable in between. */
-    public static Set<TopicPartition> unavailable(
-            ResponseSender answers,
+    public static Set<TopicPartition> reportUnavailable(
+            ResponseSender responses,
             ServerRequest request,
             List<MultiPartitionReader.Unavailable> unavailable,
             Set<TopicPartition> reported,
@@ -101,7 +105,7 @@ public record LiveTail(DataContext context) {
         for (MultiPartitionReader.Unavailable one : unavailable) {
             now.add(one.position().partition());
             if (!reported.contains(one.position().partition())) {
-                TopicPage.unavailable(answers, request, events.event("unavailable"), one, withTopic);
+                TopicPage.writeUnavailable(responses, request, events.event("unavailable"), one, withTopic);
                 events.close();
             }
         }

@@ -8,10 +8,10 @@ import io.jofka.node.rest.ProblemException;
 public final class Lookups {
     private Lookups() {}
 
-    public static <T> T value(Outcome<T> result) {
+    public static <T> T getOrThrow(Outcome<T> result) {
         return switch (result) {
             case Outcome.Ok<T>(T value) -> value;
-            case Outcome.Refused<T>(Fault fault, String detail, String _) -> throw new ProblemException(fault, detail);
+            case Outcome.Rejected<T>(Fault fault, String detail, String _) -> throw new ProblemException(fault, detail);
         };
     }
 }

@@ -1,7 +1,7 @@
 package io.jofka.node.records.read;
 
 import io.jofka.node.broker.FetchService;
-import io.jofka.node.broker.FetchService.FetchOutcome.Refused;
+import io.jofka.node.broker.FetchService.FetchOutcome.Rejected;
 import io.jofka.node.rest.Problem;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.data.exchange.DataContext;
@@ -25,12 +25,12 @@ public final class MultiPartitionReader {
     }
 
     /** Records from {@code fromOffset} to {@code toOffset}, exclusive, were deleted before they were read. */
-    public record Lag(Position position, long fromOffset, long toOffset) {}
+    public record DeletedRange(Position position, long fromOffset, long toOffset) {}
 
     public record Unavailable(Position position, Problem problem) {}
 
     /** @param scanned number of records that were returned, or of offsets that a search has passed */
-    public record Result(int records, int scanned, List<Lag> lags, List<Unavailable> unavailable) {}
+    public record Result(int records, int scanned, List<DeletedRange> deletedRanges, List<Unavailable> unavailable) {}
 
     /**
      * Reads the next part of a stream. If records were deleted, returns without records, so that the gap is reported
@@ -39,9 +39,9 @@ public final class MultiPartitionReader {
     Result next(Positions positions, ReadOptions options, RecordSink sink) {
         List<Position> ordered = positions.nextRotation();
         PageReader.Page page = pages.read(ordered, options, sink);
-        List<Lag> lags = new ArrayList<>(0);
-        skipDeleted(ordered, lags);
-        return requireAvailable(ordered, result(ordered, page.records(), page.records(), lags));
+        List<DeletedRange> deletedRanges = new ArrayList<>(0);
+        skipDeleted(ordered, deletedRanges);
+        return requireAvailable(ordered, result(ordered, page.records(), page.records(), deletedRanges));
     }
 
     /**
@@ -55,30 +55,30 @@ public final class MultiPartitionReader {
 
     /** Reads a page from the positions in the given order. Never throws a problem for unavailable partitions. */
     public Result read(List<Position> ordered, ReadOptions options, RecordSink sink) {
-        List<Lag> lags = new ArrayList<>(0);
+        List<DeletedRange> deletedRanges = new ArrayList<>(0);
         PageReader.Page page = pages.read(ordered, options, sink);
         int records = page.records();
 
-        if (page.records() == 0 && skipDeleted(ordered, lags)) {
+        if (page.records() == 0 && skipDeleted(ordered, deletedRanges)) {
             page = pages.read(ordered, options, sink);
             records += page.records();
 
         } else {
-            skipDeleted(ordered, lags);
+            skipDeleted(ordered, deletedRanges);
         }
-        return result(ordered, records, records, lags);
+        return result(ordered, records, records, deletedRanges);
     }
 
     /** Reports the positions whose last fetch was rejected as unavailable. */
-    public static Result result(List<Position> ordered, int records, int scanned, List<Lag> lags) {
+    public static Result result(List<Position> ordered, int records, int scanned, List<DeletedRange> deletedRanges) {
         List<Unavailable> unavailable = new ArrayList<>(0);
         for (Position position : ordered) {
-            Refused refused = position.refused();
-            if (refused != null) {
-                unavailable.add(new Unavailable(position, PartitionRead.problem(refused)));
+            Rejected rejected = position.rejected();
+            if (rejected != null) {
+                unavailable.add(new Unavailable(position, PartitionRead.problem(rejected)));
             }
         }
-        return new Result(records, scanned, lags, unavailable);
+        return new Result(records, scanned, deletedRanges, unavailable);
     }
 
     /** Throws a problem if nothing was read and all partitions are unavailable. */
@@ -87,21 +87,22 @@ public final class MultiPartitionReader {
                 && result.scanned() == 0
                 && result.records() == 0
                 && result.unavailable().size() == ordered.size()
-                && result.lags().isEmpty()) {
+                && result.deletedRanges().isEmpty()) {
             throw new ProblemException(result.unavailable().getFirst().problem());
         }
         return result;
     }
 
     /** Moves positions whose records were deleted to the start of their logs. Returns whether there were any. */
-    public static boolean skipDeleted(List<Position> ordered, List<Lag> lags) {
+    public static boolean skipDeleted(List<Position> ordered, List<DeletedRange> deletedRanges) {
         boolean moved = false;
         for (Position position : ordered) {
-            Refused refused = position.refused();
-            if (refused != null && position.isBeforeStart()) {
-                lags.add(new Lag(position, position.next(), refused.offsets().logStartOffset()));
-                position.moveTo(refused.offsets().logStartOffset());
-                position.refused(null);
+            Rejected rejected = position.rejected();
+            if (rejected != null && position.isBeforeStart()) {
+                deletedRanges.add(new DeletedRange(
+                        position, position.next(), rejected.offsets().logStartOffset()));
+                position.moveTo(rejected.offsets().logStartOffset());
+                position.rejected(null);
                 moved = true;
             }
         }

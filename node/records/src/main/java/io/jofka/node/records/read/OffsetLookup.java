@@ -21,7 +21,7 @@ import io.jofka.node.storage.Log.TimestampedOffset;
 import java.util.List;
 
 /** Serves {@code GET /topics/{t}/offsets?at=}: one offset per partition. Thread-safe. */
-record OffsetLookup(OffsetService offsets, ResponseSender answers, Clock clock) {
+record OffsetLookup(OffsetService offsets, ResponseSender responses, Clock clock) {
 
     void serve(ServerRequest request, ServerResponse response, TopicImage topic) {
         MediaTypes.ofResponse(request.headers(), List.of(MediaTypes.JSON));
@@ -52,14 +52,14 @@ record OffsetLookup(OffsetService offsets, ResponseSender answers, Clock clock) 
             out.ascii("{\"partition\":").number(partition.partition());
             switch (outcomes.get(partition.partition())) {
                 case Outcome.Ok<TimestampedOffset>(TimestampedOffset found) -> found(out, found);
-                case Outcome.Refused<TimestampedOffset>(Fault fault, String detail, String _) -> {
+                case Outcome.Rejected<TimestampedOffset>(Fault fault, String detail, String _) -> {
                     out.ascii(",\"problem\":");
-                    answers.slot(request, out, Problem.of(fault, detail));
+                    responses.writeItemProblem(request, out, Problem.of(fault, detail));
                 }
             }
             out.raw('}');
         }
-        answers.json(response, out.ascii("]}"));
+        responses.json(response, out.ascii("]}"));
     }
 
     /** Omits an offset of -1, which means that no record matches. */

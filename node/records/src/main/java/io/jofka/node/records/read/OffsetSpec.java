@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
 public sealed interface OffsetSpec {
     Pattern BLANK_OFFSET = Pattern.compile("(?<=T[0-9:.]{5,30}) ([0-9]{2}:?[0-9]{2})$");
 
-    Pattern AGO = Pattern.compile("-[0-9][0-9.]{0,20}[a-z]{1,7}");
+    Pattern RELATIVE_TIME = Pattern.compile("-[0-9][0-9.]{0,20}[a-z]{1,7}");
     Pattern DATE = Pattern.compile("[0-9]{4}-[0-9]{2}-[0-9]{2}");
 
     /**
@@ -56,7 +56,7 @@ public sealed interface OffsetSpec {
             case "earliest" -> new Earliest();
             case "latest" -> new FromEnd(0);
             default -> {
-                OptionalLong number = NumberParser.whole(text);
+                OptionalLong number = NumberParser.parseLong(text);
                 if (number.isEmpty() || number.getAsLong() == Long.MIN_VALUE) {
                     throw ProblemException.at(
                             Fault.INVALID_PARAMETER,
@@ -82,7 +82,7 @@ public sealed interface OffsetSpec {
 
     /** Parses {@code earliest}, {@code latest}, an offset, or a time as text; empty if the text is none of these. */
     static Optional<OffsetSpec> parse(String text, long nowMs) {
-        OptionalLong number = NumberParser.whole(text);
+        OptionalLong number = NumberParser.parseLong(text);
         if (number.isPresent()) {
             return number.getAsLong() < 0 ? Optional.empty() : Optional.of(new At(number.getAsLong()));
         }
@@ -95,7 +95,7 @@ public sealed interface OffsetSpec {
 
     /** Parses a parameter that is a time as text, or in milliseconds since 1970. */
     static long time(String parameter, String text, long nowMs) {
-        OptionalLong number = NumberParser.whole(text);
+        OptionalLong number = NumberParser.parseLong(text);
         if (number.isPresent() && number.getAsLong() >= 0) {
             return number.getAsLong();
         }
@@ -107,9 +107,9 @@ public sealed interface OffsetSpec {
                                 + " or milliseconds since 1970."));
     }
 
-    /** Whether a time moves with the clock. */
+    /** Whether the text is a time relative to now, such as {@code -5m}. */
     static boolean isRelative(String text) {
-        return AGO.matcher(text).matches();
+        return RELATIVE_TIME.matcher(text).matches();
     }
 
     /** RFC 3339, a date for its start in UTC, or a duration before now such as {@code -5m}. */
@@ -130,27 +130,28 @@ public sealed interface OffsetSpec {
         return switch (this) {
             case At at -> at.offset();
             case Earliest earliest ->
-                Lookups.value(offsets.find(partition, new Query.Earliest(), isolation, -1))
+                Lookups.getOrThrow(offsets.find(partition, new Query.Earliest(), isolation, -1))
                         .offset();
             case FromEnd back -> {
-                PartitionOffsets now = now(offsets, partition);
+                PartitionOffsets now = currentOffsets(offsets, partition);
                 yield Math.max(now.logStartOffset(), Position.end(now, isolation) - back.count());
             }
             case AtTime at -> {
-                long found = Lookups.value(offsets.find(partition, new Query.AtTime(at.timestampMs()), isolation, -1))
+                long found = Lookups.getOrThrow(
+                                offsets.find(partition, new Query.AtTime(at.timestampMs()), isolation, -1))
                         .offset();
-                yield found >= 0 ? found : Position.end(now(offsets, partition), isolation);
+                yield found >= 0 ? found : Position.end(currentOffsets(offsets, partition), isolation);
             }
         };
     }
 
     /** Like {@link #resolve}, but limited to the start and end of the log. */
-    default long within(OffsetService offsets, TopicPartition partition, Isolation isolation) {
+    default long resolveClamped(OffsetService offsets, TopicPartition partition, Isolation isolation) {
         long offset = resolve(offsets, partition, isolation);
         if (!(this instanceof At)) {
             return offset;
         }
-        PartitionOffsets now = now(offsets, partition);
+        PartitionOffsets now = currentOffsets(offsets, partition);
         return Math.clamp(offset, now.logStartOffset(), Position.end(now, isolation));
     }
 
@@ -158,13 +159,13 @@ public sealed interface OffsetSpec {
      * Resolves an ambiguous number for several partitions. It is an offset if at least one partition has it. Otherwise
      * it is a time in milliseconds if it is large enough, and rejected if not.
      */
-    default OffsetSpec among(OffsetService offsets, Collection<TopicPartition> partitions, Isolation isolation) {
+    default OffsetSpec disambiguate(OffsetService offsets, Collection<TopicPartition> partitions, Isolation isolation) {
         if (!(this instanceof At at) || partitions.isEmpty()) {
             return this;
         }
         long highest = 0;
         for (TopicPartition partition : partitions) {
-            PartitionOffsets now = now(offsets, partition);
+            PartitionOffsets now = currentOffsets(offsets, partition);
             long end = Position.end(now, isolation);
             if (at.offset() >= now.logStartOffset() && at.offset() <= end) {
                 return this;
@@ -182,7 +183,7 @@ public sealed interface OffsetSpec {
                         + ". Write a time as 2026-01-01T00:00:00Z or in milliseconds.");
     }
 
-    private static PartitionOffsets now(OffsetService offsets, TopicPartition partition) {
-        return Lookups.value(offsets.offsets(partition, -1));
+    private static PartitionOffsets currentOffsets(OffsetService offsets, TopicPartition partition) {
+        return Lookups.getOrThrow(offsets.offsets(partition, -1));
     }
 }

@@ -25,7 +25,7 @@ record OpenTransactions(Clock clock, FetchService log, OffsetService offsets) {
         List<Position> hidden = new ArrayList<>();
         for (int number = 0; number < topic.partitions().size(); number++) {
             TopicPartition partition = new TopicPartition(topic.id(), number);
-            PartitionOffsets now = Lookups.value(offsets.offsets(partition, -1));
+            PartitionOffsets now = Lookups.getOrThrow(offsets.offsets(partition, -1));
             if (now.lastStableOffset() < now.highWatermark()) {
                 hidden.add(new Position(topic.name(), partition, now.highWatermark() - 1));
             }
@@ -38,7 +38,7 @@ record OpenTransactions(Clock clock, FetchService log, OffsetService offsets) {
         int waitMs = (int) Math.max(0, TimeUnit.NANOSECONDS.toMillis(deadlineNanos - clock.nanos()));
         FetchOutcome.close(log.fetch(new FetchRequest(
                 List.of(new FetchPosition(last.partition(), last.next(), 1)), 1, 1, waitMs, Isolation.READ_COMMITTED)));
-        long stable = Lookups.value(offsets.offsets(last.partition(), -1)).lastStableOffset();
+        long stable = Lookups.getOrThrow(offsets.offsets(last.partition(), -1)).lastStableOffset();
         if (stable <= last.next()) {
             throw new ProblemException(
                     Fault.SEARCH_INCOMPLETE,

@@ -58,25 +58,25 @@ final class PageReader {
      */
     Page read(List<Position> positions, ReadOptions options, RecordSink sink) {
         CallerAccess caller = CallerAccess.current();
-        caller.pace(QuotaKey.CONSUMER_BYTE_RATE);
+        caller.awaitQuota(QuotaKey.CONSUMER_BYTE_RATE);
         int maxBytes = (int) Math.min(options.maxBytes(), caller.burst(QuotaKey.CONSUMER_BYTE_RATE));
         BatchScanner scanner = new BatchScanner(options, inflation, budget, sink);
         long deadline = clock.nanos() + TimeUnit.MILLISECONDS.toNanos(options.waitMs());
         long bytes = 0;
         checkAccess(positions);
         while (true) {
-            List<Position> open = positions.size() == 1 && positions.getFirst().refused() == null
+            List<Position> open = positions.size() == 1 && positions.getFirst().rejected() == null
                     ? positions
-                    : positions.stream().filter(p -> p.refused() == null).toList();
+                    : positions.stream().filter(p -> p.rejected() == null).toList();
             if (open.isEmpty()) {
                 break;
             }
             if (open.size() < positions.size()
-                    && leftMs(deadline) > STORE_RETRY_MS
-                    && positions.stream().map(Position::refused).anyMatch(why -> why != null && why.needsStore())) {
+                    && remainingMs(deadline) > STORE_RETRY_MS
+                    && positions.stream().map(Position::rejected).anyMatch(why -> why != null && why.needsStore())) {
                 deadline = clock.nanos() + TimeUnit.MILLISECONDS.toNanos(STORE_RETRY_MS);
             }
-            int waitMs = scanner.records() > 0 ? 0 : leftMs(deadline);
+            int waitMs = scanner.records() > 0 ? 0 : remainingMs(deadline);
             long fetched = fetch(open, options, scanner, (int) Math.max(1, maxBytes - bytes), waitMs);
             bytes += fetched;
             boolean done = scanner.isFull()
@@ -86,13 +86,13 @@ final class PageReader {
             boolean gap = scanner.records() == 0 && positions.stream().anyMatch(Position::isBeforeStart);
             // A rejection ends a fetch at once, even if the records of other partitions are still being loaded.
             boolean atEnd =
-                    (fetched == 0 && open.stream().allMatch(p -> p.refused() == null)) || isAtEnd(open, options);
-            if (done || gap || (atEnd && (scanner.records() > 0 || leftMs(deadline) == 0))) {
+                    (fetched == 0 && open.stream().allMatch(p -> p.rejected() == null)) || isAtEnd(open, options);
+            if (done || gap || (atEnd && (scanner.records() > 0 || remainingMs(deadline) == 0))) {
                 break;
             }
         }
         metrics.read(scanner.records(), bytes);
-        caller.use(QuotaKey.CONSUMER_BYTE_RATE, (double) bytes);
+        caller.recordUsage(QuotaKey.CONSUMER_BYTE_RATE, (double) bytes);
         return new Page(scanner.records(), bytes);
     }
 
@@ -106,10 +106,10 @@ final class PageReader {
                 last = position.topic();
                 permitted = access.permits(AclOperation.READ, ResourceType.TOPIC, last);
             }
-            position.refused(
+            position.rejected(
                     permitted
                             ? null
-                            : new FetchOutcome.Refused(
+                            : new FetchOutcome.Rejected(
                                     Fault.FORBIDDEN,
                                     "The caller has no right to read topic '" + last + "'.",
                                     PartitionOffsets.UNKNOWN));
@@ -125,7 +125,7 @@ final class PageReader {
         return true;
     }
 
-    private int leftMs(long deadline) {
+    private int remainingMs(long deadline) {
         return (int) Math.max(0, TimeUnit.NANOSECONDS.toMillis(deadline - clock.nanos()));
     }
 
@@ -145,14 +145,14 @@ final class PageReader {
             }
             for (int i = 0; i < outcomes.size(); i++) {
                 Position position = open.get(i);
-                if (position.refused() != null) {
+                if (position.rejected() != null) {
                     continue;
                 }
                 switch (outcomes.get(i)) {
                     case FetchOutcome.Data data -> bytes += scan(position, data, options.group(), scanner);
-                    case FetchOutcome.Refused refused -> {
-                        position.offsets(refused.offsets());
-                        position.refused(refused);
+                    case FetchOutcome.Rejected rejected -> {
+                        position.offsets(rejected.offsets());
+                        position.rejected(rejected);
                     }
                     case FetchOutcome.Diverged diverged ->
                         throw new IllegalStateException("no leader epoch was sent, yet " + diverged);
@@ -175,10 +175,10 @@ final class PageReader {
             return 0;
         }
         int size = slice.sizeBytes();
-        if (scanner.records() > 0 && !budget.hasRoom(size)) {
+        if (scanner.records() > 0 && !budget.hasCapacityFor(size)) {
             return 0;
         }
-        budget.enter(size);
+        budget.acquire(size);
         long from = position.next();
         try {
             scanner.scan(position, slice.toBuffer(), data.aborted(), slice.nextOffset());
@@ -187,16 +187,16 @@ final class PageReader {
             if (fault != Fault.METADATA_BEHIND && fault != Fault.OVERLOADED) {
                 throw stopped;
             }
-            position.refused(new FetchOutcome.Refused(fault, stopped.problem().detail(), data.offsets()));
+            position.rejected(new FetchOutcome.Rejected(fault, stopped.problem().detail(), data.offsets()));
         } finally {
-            budget.leave(size);
+            budget.release(size);
         }
-        count(position, from, slice, group);
-        return position.refused() != null && position.next() == from ? 0 : size;
+        recordMetrics(position, from, slice, group);
+        return position.rejected() != null && position.next() == from ? 0 : size;
     }
 
     /** If the page ends inside a batch, only its share of the bytes counts. */
-    private void count(Position position, long from, LogSlice slice, String group) {
+    private void recordMetrics(Position position, long from, LogSlice slice, String group) {
         long returned = position.next() - from;
         long available = slice.nextOffset() - from;
         if (returned > 0 && available > 0) {

@@ -4,7 +4,7 @@ import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.broker.FetchService;
-import io.jofka.node.broker.FetchService.FetchOutcome.Refused;
+import io.jofka.node.broker.FetchService.FetchOutcome.Rejected;
 import io.jofka.node.broker.OffsetService;
 import io.jofka.node.broker.PartitionOffsets;
 import io.jofka.node.common.TopicPartition;
@@ -32,7 +32,7 @@ record PartitionRead(
         ReadOptions options = ReadOptions.of(params, context.limits());
         RecordFormat format = RecordFormat.of(params, false);
         AdmissionLimit limit = context.admission().reads(options.waitMs());
-        limit.enter(1);
+        limit.acquire(1);
         try {
             JsonPageResponse answer = new JsonPageResponse(context, response, format, false);
             searches.partition(
@@ -42,11 +42,11 @@ record PartitionRead(
                             () -> read(topic.name(), partition, params, options, answer));
             answer.end();
         } finally {
-            limit.leave(1);
+            limit.release(1);
         }
     }
 
-    private static void search(Reading search, ReadOptions options, JsonPageResponse answer) {
+    private static void search(PagedRead search, ReadOptions options, JsonPageResponse answer) {
         try (search) {
             var _ = search.next(options, answer);
             JsonOut out = answer.members();
@@ -58,13 +58,13 @@ record PartitionRead(
 
     private void read(
             String topic, TopicPartition partition, Parameters params, ReadOptions options, JsonPageResponse answer) {
-        long start = new ReadStart(context, log, partition, options.isolation())
+        long start = new StartOffsetFinder(context, log, partition, options.isolation())
                 .find(OffsetSpec.of(params, context.clock().wallMs()), offsets);
         Position position = new Position(topic, partition, start);
         PageReader.Page page = pages.read(List.of(position), options, answer);
-        Refused refused = position.refused();
-        if (refused != null && page.records() == 0) {
-            throw new ProblemException(problem(refused));
+        Rejected rejected = position.rejected();
+        if (rejected != null && page.records() == 0) {
+            throw new ProblemException(problem(rejected));
         }
         write(answer.members(), position);
     }
@@ -78,10 +78,10 @@ record PartitionRead(
     }
 
     /** The problem for a rejected fetch, with the offsets that the client needs to continue. */
-    static Problem problem(Refused refused) {
-        Problem problem = Problem.of(refused.fault(), refused.detail());
-        PartitionOffsets now = refused.offsets();
-        if (refused.fault() == Fault.OFFSET_OUT_OF_RANGE && now.logStartOffset() >= 0) {
+    static Problem problem(Rejected rejected) {
+        Problem problem = Problem.of(rejected.fault(), rejected.detail());
+        PartitionOffsets now = rejected.offsets();
+        if (rejected.fault() == Fault.OFFSET_OUT_OF_RANGE && now.logStartOffset() >= 0) {
             return problem.extra(Map.of("logStartOffset", now.logStartOffset(), "highWatermark", now.highWatermark()));
         }
         return problem;

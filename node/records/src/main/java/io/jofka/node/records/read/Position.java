@@ -1,7 +1,7 @@
 package io.jofka.node.records.read;
 
 import io.jofka.api.fault.Fault;
-import io.jofka.node.broker.FetchService.FetchOutcome.Refused;
+import io.jofka.node.broker.FetchService.FetchOutcome.Rejected;
 import io.jofka.node.broker.FetchService.Isolation;
 import io.jofka.node.broker.PartitionOffsets;
 import io.jofka.node.common.TopicPartition;
@@ -16,7 +16,7 @@ public final class Position {
     private long next;
     private long bound = Long.MAX_VALUE;
     private PartitionOffsets offsets = PartitionOffsets.UNKNOWN;
-    private @Nullable Refused refused;
+    private @Nullable Rejected rejected;
 
     public Position(String topic, TopicPartition partition, long next) {
         this.topic = topic;
@@ -67,24 +67,24 @@ public final class Position {
     }
 
     /** Why the last fetch of this partition was rejected, or null. */
-    public @Nullable Refused refused() {
-        return refused;
+    public @Nullable Rejected rejected() {
+        return rejected;
     }
 
-    public void refused(@Nullable Refused reason) {
-        refused = reason;
+    public void rejected(@Nullable Rejected reason) {
+        rejected = reason;
     }
 
     /** Whether the last fetch was rejected because the next record was deleted. */
     public boolean isBeforeStart() {
-        return refused != null
-                && refused.fault() == Fault.OFFSET_OUT_OF_RANGE
-                && next < refused.offsets().logStartOffset();
+        return rejected != null
+                && rejected.fault() == Fault.OFFSET_OUT_OF_RANGE
+                && next < rejected.offsets().logStartOffset();
     }
 
     /** Whether all visible records have been returned. Never while the partition is unavailable: it may have more. */
     public boolean isAtEnd(Isolation isolation) {
-        boolean available = refused == null || refused.fault() == Fault.OFFSET_OUT_OF_RANGE;
+        boolean available = rejected == null || rejected.fault() == Fault.OFFSET_OUT_OF_RANGE;
         return available && offsets.logEndOffset() >= 0 && next >= end(offsets, isolation);
     }
 

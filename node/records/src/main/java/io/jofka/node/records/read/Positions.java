@@ -15,10 +15,10 @@ import java.util.UUID;
 /** All positions of a reader, as stored in its cursor. Not thread-safe. */
 public final class Positions {
     private final OffsetService offsets;
-    private final List<OfTopic> topics = new ArrayList<>();
+    private final List<TopicPositions> topics = new ArrayList<>();
     private int rotation;
 
-    private record OfTopic(UUID id, String name, boolean whole, List<Position> positions) {}
+    private record TopicPositions(UUID id, String name, boolean whole, List<Position> positions) {}
 
     public Positions(OffsetService offsets) {
         this.offsets = offsets;
@@ -26,7 +26,7 @@ public final class Positions {
 
     /** Adds all partitions of a topic, starting at {@code from}. */
     public void addTopic(TopicImage topic, OffsetSpec from, Isolation isolation) {
-        OfTopic added = new OfTopic(topic.id(), topic.name(), true, new ArrayList<>());
+        TopicPositions added = new TopicPositions(topic.id(), topic.name(), true, new ArrayList<>());
         List<Long> starts = ParallelLookups.map(
                 from instanceof OffsetSpec.AtTime,
                 topic.partitions(),
@@ -38,18 +38,18 @@ public final class Positions {
     }
 
     void addPartition(TopicImage topic, int partition, long offset) {
-        OfTopic of = topics.stream()
+        TopicPositions of = topics.stream()
                 .filter(t -> t.id().equals(topic.id()))
                 .findFirst()
                 .orElseGet(() -> {
-                    OfTopic made = new OfTopic(topic.id(), topic.name(), false, new ArrayList<>());
+                    TopicPositions made = new TopicPositions(topic.id(), topic.name(), false, new ArrayList<>());
                     topics.add(made);
                     return made;
                 });
         add(of, partition, offset);
     }
 
-    private static void add(OfTopic topic, int partition, long offset) {
+    private static void add(TopicPositions topic, int partition, long offset) {
         topic.positions().add(new Position(topic.name(), new TopicPartition(topic.id(), partition), offset));
     }
 
@@ -59,12 +59,12 @@ public final class Positions {
                 .orElseThrow(() -> ProblemException.at(
                         Fault.INVALID_PARAMETER, pointer, "The value is not a cursor, or is incomplete."));
         rotation = cursor.rotation();
-        for (Cursor.OfTopic of : cursor.topics()) {
+        for (Cursor.TopicPositions of : cursor.topics()) {
             TopicImage topic = image.topic(of.topicId())
                     .orElseThrow(() -> ProblemException.at(
                             Fault.UNKNOWN_TOPIC_ID, pointer, "The topic of the cursor was deleted."));
-            OfTopic added = new OfTopic(topic.id(), topic.name(), of.whole(), new ArrayList<>());
-            for (Cursor.At at : of.positions()) {
+            TopicPositions added = new TopicPositions(topic.id(), topic.name(), of.whole(), new ArrayList<>());
+            for (Cursor.PartitionOffset at : of.positions()) {
                 if (topic.partition(at.partition()).isEmpty()) {
                     throw ProblemException.at(
                             Fault.INVALID_PARAMETER, pointer, "The cursor names a partition that does not exist.");
@@ -78,7 +78,7 @@ public final class Positions {
 
     /** Adds partitions that whole topics gained in the meantime. Throws a problem if a topic was deleted. */
     public void addNewPartitions(ClusterImage image) {
-        for (OfTopic of : topics) {
+        for (TopicPositions of : topics) {
             TopicImage topic = image.topic(of.id())
                     .orElseThrow(() ->
                             new ProblemException(Fault.UNKNOWN_TOPIC_ID, "Topic '" + of.name() + "' was deleted."));
@@ -91,7 +91,7 @@ public final class Positions {
     }
 
     /** Whether the positions cover exactly this topic, as a whole. */
-    boolean isOnly(UUID topicId) {
+    boolean coversOnlyTopic(UUID topicId) {
         return topics.size() == 1
                 && topics.getFirst().id().equals(topicId)
                 && topics.getFirst().whole();
@@ -123,13 +123,13 @@ public final class Positions {
     }
 
     public String cursor() {
-        List<Cursor.OfTopic> list = new ArrayList<>();
-        for (OfTopic of : topics) {
-            List<Cursor.At> at = new ArrayList<>(of.positions().size());
+        List<Cursor.TopicPositions> list = new ArrayList<>();
+        for (TopicPositions of : topics) {
+            List<Cursor.PartitionOffset> at = new ArrayList<>(of.positions().size());
             for (Position position : of.positions()) {
-                at.add(new Cursor.At(position.partition().partition(), position.next()));
+                at.add(new Cursor.PartitionOffset(position.partition().partition(), position.next()));
             }
-            list.add(new Cursor.OfTopic(of.id(), of.whole(), at));
+            list.add(new Cursor.TopicPositions(of.id(), of.whole(), at));
         }
         return new Cursor(rotation, list).encode();
     }

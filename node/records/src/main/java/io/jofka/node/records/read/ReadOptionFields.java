@@ -24,9 +24,9 @@ public record ReadOptionFields(
 
     public ReadOptions options(DataLimits limits) {
         return new ReadOptions(
-                BodyFields.whole("maxRecords", maxRecords, 1, limits.maxReadRecords(), ReadOptions.DEFAULT_RECORDS),
-                BodyFields.whole("maxBytes", maxBytes, 1, limits.maxReadBytes(), ReadOptions.DEFAULT_BYTES),
-                BodyFields.whole("waitMs", waitMs, 0, ReadOptions.MAX_WAIT_MS, 0),
+                BodyFields.integer("maxRecords", maxRecords, 1, limits.maxReadRecords(), ReadOptions.DEFAULT_RECORDS),
+                BodyFields.integer("maxBytes", maxBytes, 1, limits.maxReadBytes(), ReadOptions.DEFAULT_BYTES),
+                BodyFields.integer("waitMs", waitMs, 0, ReadOptions.MAX_WAIT_MS, 0),
                 ReadOptions.isolation(
                         BodyFields.choice("isolation", isolation, List.of("readCommitted", "readUncommitted"))),
                 "");
@@ -39,7 +39,7 @@ public record ReadOptionFields(
                 valueFormat == null ? both : style("valueFormat", valueFormat),
                 RecordFormat.view(BodyFields.choice("longs", longs, List.of("number", "string")))
                         .as(version()),
-                BodyFields.whole("maxValueBytes", maxValueBytes, 0, Integer.MAX_VALUE, -1),
+                BodyFields.integer("maxValueBytes", maxValueBytes, 0, Integer.MAX_VALUE, -1),
                 false);
     }
 

@@ -18,9 +18,9 @@ public record ReadOptions(int maxRecords, int maxBytes, int waitMs, Isolation is
 
     public static ReadOptions of(Parameters params, DataLimits limits) {
         return new ReadOptions(
-                params.whole("maxRecords", 1, limits.maxReadRecords(), DEFAULT_RECORDS),
-                params.whole("maxBytes", 1, limits.maxReadBytes(), DEFAULT_BYTES),
-                params.whole("waitMs", 0, MAX_WAIT_MS, 0),
+                params.integer("maxRecords", 1, limits.maxReadRecords(), DEFAULT_RECORDS),
+                params.integer("maxBytes", 1, limits.maxReadBytes(), DEFAULT_BYTES),
+                params.integer("waitMs", 0, MAX_WAIT_MS, 0),
                 isolation(params.choice("isolation", "readCommitted", "readCommitted", "readUncommitted")),
                 "");
     }

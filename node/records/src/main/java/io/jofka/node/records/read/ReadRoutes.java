@@ -18,7 +18,7 @@ import io.jofka.node.rest.data.exchange.ResponseSender;
 public final class ReadRoutes {
     private final MetadataImages images;
     private final TopicRead topics;
-    private final FetchMany many;
+    private final MultiTopicFetch many;
     private final PartitionRead partitions;
     private final StoredBatches stored;
     private final OffsetLookup lookup;
@@ -33,7 +33,7 @@ public final class ReadRoutes {
             Searches searches) {
         this.images = images;
 
-        ResponseSender answers = context.answers();
+        ResponseSender responses = context.responses();
         PageReader pages = new PageReader(context, log);
         MultiPartitionReader reader = new MultiPartitionReader(pages);
         TopicPage page = new TopicPage(context, reader);
@@ -46,11 +46,11 @@ public final class ReadRoutes {
                 new LiveTail(context),
                 new OpenTransactions(context.clock(), log, offsets),
                 searches);
-        this.many = new FetchMany(
-                context, images, offsets, page, new BinaryFetchResponse(images, log, answers, context.metrics()));
+        this.many = new MultiTopicFetch(
+                context, images, offsets, page, new BinaryFetchResponse(images, log, responses, context.metrics()));
         this.partitions = new PartitionRead(context, log, pages, offsets, searches);
         this.stored = new StoredBatches(context, log, offsets);
-        this.lookup = new OffsetLookup(offsets, answers, context.clock());
+        this.lookup = new OffsetLookup(offsets, responses, context.clock());
         this.truncation = new RecordDeletion(context, offsets, images, configs);
     }
 

@@ -52,7 +52,7 @@ record RecordDeletion(DataContext context, OffsetService offsets, MetadataImages
         }
         requireDeletable(topic);
         offsets.awaitAcknowledged(List.of(partition));
-        PartitionOffsets now = Lookups.value(offsets.offsets(partition, -1));
+        PartitionOffsets now = Lookups.getOrThrow(offsets.offsets(partition, -1));
         if (beforeOffset > now.highWatermark()) {
             throw new ProblemException(Problem.of(
                             Fault.OFFSET_OUT_OF_RANGE,
@@ -63,10 +63,10 @@ record RecordDeletion(DataContext context, OffsetService offsets, MetadataImages
         long wanted = beforeOffset < 0 ? now.highWatermark() : beforeOffset;
         long start = dryRun
                 ? Math.max(now.logStartOffset(), wanted)
-                : Lookups.value(await(offsets.deleteRecords(partition, beforeOffset)));
+                : Lookups.getOrThrow(await(offsets.deleteRecords(partition, beforeOffset)));
         JsonOut out = new JsonOut(160);
         write(out, partition, now, start, dryRun);
-        context.answers().json(response, out);
+        context.responses().json(response, out);
     }
 
     /** Deletes nothing unless every partition answers. */
@@ -83,7 +83,7 @@ record RecordDeletion(DataContext context, OffsetService offsets, MetadataImages
                 .toList();
         offsets.awaitAcknowledged(partitions);
         List<PartitionOffsets> before = partitions.stream()
-                .map(one -> Lookups.value(offsets.offsets(one, -1)))
+                .map(one -> Lookups.getOrThrow(offsets.offsets(one, -1)))
                 .toList();
         if (!dryRun) {
             deleteAll(partitions, before);
@@ -95,7 +95,7 @@ record RecordDeletion(DataContext context, OffsetService offsets, MetadataImages
             deleted += write(out.ascii(i == 0 ? "" : ","), partitions.get(i), now, now.highWatermark(), dryRun);
         }
         out.ascii("],\"deletedOffsets\":").number(deleted).ascii(",\"dryRun\":" + dryRun + "}");
-        context.answers().json(response, out);
+        context.responses().json(response, out);
     }
 
     private void deleteAll(List<TopicPartition> partitions, List<PartitionOffsets> before) {
@@ -105,11 +105,11 @@ record RecordDeletion(DataContext context, OffsetService offsets, MetadataImages
                 one -> await(
                         offsets.deleteRecords(one, before.get(one.partition()).highWatermark())));
         for (int i = 0; i < outcomes.size(); i++) {
-            if (outcomes.get(i) instanceof Outcome.Refused<Long> refused) {
+            if (outcomes.get(i) instanceof Outcome.Rejected<Long> rejected) {
                 throw new ProblemException(
                         Fault.OUTCOME_UNKNOWN,
                         "The topic may be only partly emptied; repeat the request. Partition " + i + ": "
-                                + refused.detail());
+                                + rejected.detail());
             }
         }
     }
@@ -139,10 +139,10 @@ record RecordDeletion(DataContext context, OffsetService offsets, MetadataImages
         try {
             return deleted.get(WAIT_S, TimeUnit.SECONDS);
         } catch (TimeoutException late) {
-            return new Outcome.Refused<>(Fault.OUTCOME_UNKNOWN, "The deletion was not confirmed in time.");
+            return new Outcome.Rejected<>(Fault.OUTCOME_UNKNOWN, "The deletion was not confirmed in time.");
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
-            return new Outcome.Refused<>(Fault.OUTCOME_UNKNOWN, "The node is shutting down.");
+            return new Outcome.Rejected<>(Fault.OUTCOME_UNKNOWN, "The node is shutting down.");
         } catch (ExecutionException bug) {
             throw new IllegalStateException("a deletion must return an outcome", bug.getCause());
         }

@@ -35,7 +35,7 @@ public record RecordFormat(Style key, Style value, JsonView view, int maxValueBy
                         .as(params.text("readerVersion")
                                 .map(text -> VersionPin.ofParameter("readerVersion", text))
                                 .orElse(VersionPin.AUTO)),
-                params.whole("maxValueBytes", 0, Integer.MAX_VALUE, -1),
+                params.integer("maxValueBytes", 0, Integer.MAX_VALUE, -1),
                 oneLine);
     }
 

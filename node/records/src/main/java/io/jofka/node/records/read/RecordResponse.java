@@ -18,13 +18,13 @@ public final class RecordResponse {
     private static final Header JSON = HeaderValues.createCached(HeaderNames.CONTENT_TYPE, MediaTypes.JSON);
     private static final Header NO_STORE = HeaderValues.createCached(HeaderNames.CACHE_CONTROL, "no-store");
 
-    private final ResponseSender answers;
+    private final ResponseSender responses;
     private final ServerResponse response;
     private final RecordWriter writer;
     private @Nullable OutputStream stream;
 
     public RecordResponse(DataContext context, ServerResponse response, RecordWriter writer) {
-        this.answers = context.answers();
+        this.responses = context.responses();
         this.response = response;
         this.writer = writer;
     }
@@ -37,7 +37,7 @@ public final class RecordResponse {
     /** Sends the rest. */
     public void end() {
         if (stream == null && !writer.hasDeferred()) {
-            writer.send(whole -> answers.json(response, response.status(), whole));
+            writer.send(whole -> responses.json(response, response.status(), whole));
             return;
         }
         flush();

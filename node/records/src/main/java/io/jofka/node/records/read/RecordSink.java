@@ -4,7 +4,7 @@ import io.jofka.api.batch.LogRecord;
 
 /** Receives the records of a read, in offset order within each partition. */
 public interface RecordSink {
-    /** A visible record that matches the filter. Takes nothing if it throws a problem. */
+    /** A visible record that matches the filter. If this throws a problem, the record was not consumed. */
     void record(Position position, LogRecord record);
 
     /** A range of offsets whose records are corrupt. */

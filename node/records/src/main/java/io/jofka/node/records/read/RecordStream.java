@@ -27,7 +27,7 @@ record RecordStream(DataContext context) {
     void send(
             ServerRequest request,
             ServerResponse response,
-            Reading reading,
+            PagedRead reading,
             ReadOptions options,
             RecordFormat format,
             long maxRecords) {
@@ -47,11 +47,11 @@ record RecordStream(DataContext context) {
                         .ascii("\",\"atEnd\":")
                         .ascii(Boolean.toString(reading.isAtEnd()));
                 reading.progress().ifPresent(progress -> progress.write(lines.out.raw(',')));
-                TopicPage.unavailable(context.answers(), request, lines.out, unavailable, false);
+                TopicPage.writeUnavailable(context.responses(), request, lines.out, unavailable, false);
                 lines.out.ascii("}\n");
-            } catch (ProblemException refusal) {
+            } catch (ProblemException rejection) {
                 lines.out.ascii("{\"cursor\":\"").ascii(reading.cursor()).ascii("\",\"problem\":");
-                context.answers().slot(request, lines.out, refusal.problem());
+                context.responses().writeItemProblem(request, lines.out, rejection.problem());
                 lines.out.ascii("}\n");
             }
             lines.flush();
@@ -60,22 +60,23 @@ record RecordStream(DataContext context) {
 
     /** Returns the partitions that were unreadable at the end. */
     private List<MultiPartitionReader.Unavailable> copy(
-            Reading reading, ReadOptions options, Lines lines, long maxRecords) {
+            PagedRead reading, ReadOptions options, Lines lines, long maxRecords) {
         List<MultiPartitionReader.Unavailable> unavailable = List.of();
         long left = maxRecords < 0 ? Long.MAX_VALUE : maxRecords;
         while (left > 0) {
             ReadOptions page =
                     options.withRecords((int) Math.min(left, context.limits().maxReadRecords()));
             MultiPartitionReader.Result result = reading.next(page, lines);
-            for (MultiPartitionReader.Lag lag : result.lags()) {
+            for (MultiPartitionReader.DeletedRange lag : result.deletedRanges()) {
                 lines.out.ascii("{\"lagged\":");
-                TopicPage.lag(lines.out, lag, false);
+                TopicPage.writeDeletedRange(lines.out, lag, false);
                 lines.out.ascii("}\n");
             }
             unavailable = result.unavailable();
             left -= result.records();
             lines.flush();
-            if (reading.isOver() || (result.scanned() == 0 && result.lags().isEmpty())) {
+            if (reading.isFinished()
+                    || (result.scanned() == 0 && result.deletedRanges().isEmpty())) {
                 return unavailable;
             }
             if (options.waitMs() == 0 && reading.isAtEnd()) {

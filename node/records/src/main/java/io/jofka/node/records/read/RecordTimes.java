@@ -25,7 +25,7 @@ public record RecordTimes(FetchService log) {
      * Timestamp of the first record at or after an offset, in ms since 1970; empty if there is none to read now. Records of open
      * transactions count, and transaction markers do not.
      */
-    public OptionalLong from(TopicPartition partition, long offset) {
+    public OptionalLong firstTimestampFrom(TopicPartition partition, long offset) {
         long next = offset;
         for (int fetches = 0; fetches < MAX_FETCHES; fetches++) {
             int bytes = fetches == 0 ? 1 : LATER_FETCH_BYTES;

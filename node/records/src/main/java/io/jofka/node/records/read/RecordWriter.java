@@ -72,7 +72,7 @@ public final class RecordWriter {
     }
 
     /** Returns a copy if the output would otherwise keep the record's whole batch in memory until it is sent. */
-    public static LogRecord detached(LogRecord record) {
+    public static LogRecord copyIfLarge(LogRecord record) {
         return MemberWriter.hasLargeMember(record) ? record.copy() : record;
     }
 
@@ -90,11 +90,11 @@ public final class RecordWriter {
         }
         long held = unsentBytes;
         unsentBytes = 0;
-        limit.force(held);
+        limit.forceAcquire(held);
         try {
             members.send(client);
         } finally {
-            limit.leave(held);
+            limit.release(held);
         }
         out.trim();
     }
@@ -103,7 +103,7 @@ public final class RecordWriter {
     private void admit(long size, int mark) {
         if (memory != null && size >= LARGE_JSON) {
             try {
-                memory.enter(0);
+                memory.acquire(0);
             } catch (ProblemException full) {
                 out.length(mark);
                 out.trim();
@@ -116,7 +116,7 @@ public final class RecordWriter {
     /** Tells whether the current caller may describe a topic, and so read its schemas. */
     public static Predicate<String> mayDescribe() {
         CallerAccess caller = CallerAccess.current();
-        return topic -> caller.shows(AclOperation.DESCRIBE, ResourceType.TOPIC, topic);
+        return topic -> caller.isVisible(AclOperation.DESCRIBE, ResourceType.TOPIC, topic);
     }
 
     /** Size of all JSON that was decoded so far, which can be far larger than the stored bytes. */
@@ -242,9 +242,9 @@ public final class RecordWriter {
         Style style = requested == Style.BASE64 ? Style.BASE64 : Style.TEXT;
         byte[] bytes = MemberWriter.array(value);
         int from = MemberWriter.from(value);
-        int shown = style == Style.TEXT ? Utf8.wholeCharacters(bytes, from, from + limit) - from : limit;
-        boolean text = Utf8.isValid(bytes, from, from + shown);
-        members.value(text ? style : Style.BASE64, value, text ? shown : limit);
+        int previewBytes = style == Style.TEXT ? Utf8.wholeCharacters(bytes, from, from + limit) - from : limit;
+        boolean text = Utf8.isValid(bytes, from, from + previewBytes);
+        members.value(text ? style : Style.BASE64, value, text ? previewBytes : limit);
         out.ascii(",\"valueTruncated\":true,\"valueSizeBytes\":").number(size);
     }
 

@@ -35,10 +35,10 @@ public interface Searches {
      * @param cursor empty if the request has none
      * @param start where a plain read would start
      */
-    Optional<Reading> topic(Request request, String cursor, Supplier<Positions> start);
+    Optional<PagedRead> topic(Request request, String cursor, Supplier<Positions> start);
 
     /** A search of the records that existed at its first request, oldest first, with or without filters. */
-    Reading existing(Request request, String cursor, Supplier<Positions> start);
+    PagedRead searchExisting(Request request, String cursor, Supplier<Positions> start);
 
-    Optional<Reading> partition(Request request, TopicPartition partition);
+    Optional<PagedRead> partition(Request request, TopicPartition partition);
 }

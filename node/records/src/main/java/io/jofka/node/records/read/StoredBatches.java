@@ -42,14 +42,14 @@ record StoredBatches(DataContext context, FetchService log, OffsetService offset
     void serve(ServerRequest request, ServerResponse response, TopicPartition partition) {
         MediaTypes.ofResponse(request.headers(), List.of(MediaTypes.BATCHES));
         Parameters params = Parameters.of(request);
-        int maxBytes = params.whole("maxBytes", 1, context.limits().maxReadBytes(), ReadOptions.DEFAULT_BYTES);
-        int waitMs = params.whole("waitMs", 0, ReadOptions.MAX_WAIT_MS, 0);
+        int maxBytes = params.integer("maxBytes", 1, context.limits().maxReadBytes(), ReadOptions.DEFAULT_BYTES);
+        int waitMs = params.integer("waitMs", 0, ReadOptions.MAX_WAIT_MS, 0);
         Isolation isolation =
                 ReadOptions.isolation(params.choice("isolation", "readCommitted", "readCommitted", "readUncommitted"));
         AdmissionLimit limit = context.admission().reads(waitMs);
-        limit.enter(1);
+        limit.acquire(1);
         try {
-            long start = new ReadStart(context, log, partition, isolation)
+            long start = new StartOffsetFinder(context, log, partition, isolation)
                     .find(OffsetSpec.of(params, context.clock().wallMs()), offsets);
             FetchPosition position = new FetchPosition(partition, start, maxBytes);
             FetchRequest requested =
@@ -60,15 +60,15 @@ record StoredBatches(DataContext context, FetchService log, OffsetService offset
                         CallerAccess.current().requireValid();
                         send(response, slice, data.offsets());
                         context.metrics().read(0, slice.sizeBytes());
-                        CallerAccess.current().use(QuotaKey.CONSUMER_BYTE_RATE, slice.sizeBytes());
+                        CallerAccess.current().recordUsage(QuotaKey.CONSUMER_BYTE_RATE, slice.sizeBytes());
                     }
                 }
-                case FetchOutcome.Refused refused -> throw new ProblemException(PartitionRead.problem(refused));
+                case FetchOutcome.Rejected rejected -> throw new ProblemException(PartitionRead.problem(rejected));
                 case FetchOutcome.Diverged diverged ->
                     throw new IllegalStateException("no leader epoch was sent, yet " + diverged);
             }
         } finally {
-            limit.leave(1);
+            limit.release(1);
         }
     }
 

@@ -13,7 +13,7 @@ public record TopicPage(DataContext context, MultiPartitionReader reader) {
     void send(
             ServerRequest request,
             ServerResponse response,
-            Reading reading,
+            PagedRead reading,
             ReadOptions options,
             RecordFormat format,
             boolean withTopic) {
@@ -23,35 +23,36 @@ public record TopicPage(DataContext context, MultiPartitionReader reader) {
         out.ascii(",\"cursor\":\"").ascii(reading.cursor()).raw('"');
         out.ascii(",\"atEnd\":").ascii(Boolean.toString(reading.isAtEnd()));
         reading.progress().ifPresent(progress -> progress.writeToPage(out));
-        lags(out, result.lags(), withTopic);
-        unavailable(context.answers(), request, out, result.unavailable(), withTopic);
+        writeDeletedRanges(out, result.deletedRanges(), withTopic);
+        writeUnavailable(context.responses(), request, out, result.unavailable(), withTopic);
         answer.end();
     }
 
     /** Writes the member that reports deleted records, unless there are none. */
-    public static void lags(JsonOut out, List<MultiPartitionReader.Lag> lags, boolean withTopic) {
+    public static void writeDeletedRanges(
+            JsonOut out, List<MultiPartitionReader.DeletedRange> lags, boolean withTopic) {
         if (lags.isEmpty()) {
             return;
         }
         out.ascii(",\"lagged\":[");
         boolean first = true;
-        for (MultiPartitionReader.Lag lag : lags) {
+        for (MultiPartitionReader.DeletedRange lag : lags) {
             out.ascii(first ? "" : ",");
-            lag(out, lag, withTopic);
+            writeDeletedRange(out, lag, withTopic);
             first = false;
         }
         out.raw(']');
     }
 
-    public static void lag(JsonOut out, MultiPartitionReader.Lag lag, boolean withTopic) {
-        where(out, lag.position(), withTopic);
+    public static void writeDeletedRange(JsonOut out, MultiPartitionReader.DeletedRange lag, boolean withTopic) {
+        writePartition(out, lag.position(), withTopic);
         out.ascii(",\"fromOffset\":").number(lag.fromOffset());
         out.ascii(",\"toOffset\":").number(lag.toOffset()).raw('}');
     }
 
     /** Writes the member that lists unreadable partitions, unless there are none. */
-    public static void unavailable(
-            ResponseSender answers,
+    public static void writeUnavailable(
+            ResponseSender responses,
             ServerRequest request,
             JsonOut out,
             List<MultiPartitionReader.Unavailable> unavailable,
@@ -63,25 +64,25 @@ public record TopicPage(DataContext context, MultiPartitionReader reader) {
         boolean first = true;
         for (MultiPartitionReader.Unavailable one : unavailable) {
             out.ascii(first ? "" : ",");
-            unavailable(answers, request, out, one, withTopic);
+            writeUnavailable(responses, request, out, one, withTopic);
             first = false;
         }
         out.raw(']');
     }
 
-    public static void unavailable(
-            ResponseSender answers,
+    public static void writeUnavailable(
+            ResponseSender responses,
             ServerRequest request,
             JsonOut out,
             MultiPartitionReader.Unavailable one,
             boolean withTopic) {
-        where(out, one.position(), withTopic);
+        writePartition(out, one.position(), withTopic);
         out.ascii(",\"problem\":");
-        answers.slot(request, out, one.problem());
+        responses.writeItemProblem(request, out, one.problem());
         out.raw('}');
     }
 
-    private static void where(JsonOut out, Position position, boolean withTopic) {
+    private static void writePartition(JsonOut out, Position position, boolean withTopic) {
         out.raw('{');
         if (withTopic) {
             out.ascii("\"topic\":").string(position.topic()).raw(',');

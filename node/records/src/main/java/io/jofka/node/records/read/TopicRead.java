@@ -29,12 +29,12 @@ record TopicRead(
         LiveTail tails,
         OpenTransactions transactions,
         Searches searches) {
-    private static final List<String> ANSWERS =
+    private static final List<String> RESPONSE_TYPES =
             List.of(MediaTypes.JSON, MediaTypes.NDJSON, MediaTypes.SSE, MediaTypes.TEXT);
     private static final HeaderName LAST_EVENT_ID = HeaderNames.create("Last-Event-ID");
 
     void serve(ServerRequest request, ServerResponse response, TopicImage topic) {
-        String type = MediaTypes.ofResponse(request.headers(), ANSWERS);
+        String type = MediaTypes.ofResponse(request.headers(), RESPONSE_TYPES);
         Parameters params = Parameters.of(request);
         ReadOptions options = ReadOptions.of(params, context.limits());
         RecordFormat format = RecordFormat.of(params, !type.equals(MediaTypes.JSON));
@@ -45,8 +45,8 @@ record TopicRead(
         AdmissionLimit limit = type.equals(MediaTypes.JSON)
                 ? context.admission().reads(options.waitMs())
                 : context.admission().tails();
-        limit.enter(1);
-        try (Reading reading = open(new Searches.Request(request, params, topic, type, options, format))) {
+        limit.acquire(1);
+        try (PagedRead reading = open(new Searches.Request(request, params, topic, type, options, format))) {
             switch (type) {
                 case MediaTypes.SSE -> tails.send(request, response, reading, options, format);
                 case MediaTypes.NDJSON -> streams.send(request, response, reading, options, format, maxRecords);
@@ -54,11 +54,11 @@ record TopicRead(
                 default -> pages.send(request, response, reading, options, format, false);
             }
         } finally {
-            limit.leave(1);
+            limit.release(1);
         }
     }
 
-    private Reading open(Searches.Request read) {
+    private PagedRead open(Searches.Request read) {
         ServerRequest request = read.http();
         Parameters params = read.params();
         if (read.type().equals(MediaTypes.TEXT) && !params.has("isolation")) {
@@ -77,7 +77,7 @@ record TopicRead(
                 : () -> resume(read.topic(), cursor, resumed.isEmpty() ? "?cursor" : "");
         boolean isStream = !read.type().equals(MediaTypes.JSON);
         return searches.topic(read, cursor, start)
-                .orElseGet(() -> new PlainReading(
+                .orElseGet(() -> new UnfilteredRead(
                         pages.reader(), images, start.get(), read.options().isolation(), isStream));
     }
 
@@ -95,7 +95,7 @@ record TopicRead(
     private Positions resume(TopicImage topic, String cursor, String pointer) {
         Positions positions = new Positions(offsets);
         positions.resume(cursor, pointer, images.current());
-        if (!positions.isOnly(topic.id())) {
+        if (!positions.coversOnlyTopic(topic.id())) {
             throw ProblemException.at(
                     Fault.INVALID_PARAMETER, "?cursor", "The cursor belongs to another topic or operation.");
         }

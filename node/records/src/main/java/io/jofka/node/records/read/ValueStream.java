@@ -27,17 +27,17 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Streams the values of a topic as plain lines. These have no place for a problem, so a read that would leave out a record
+ * Streams the values of a topic as plain lines. This format cannot report errors, so a read that would leave out a record
  * fails: with a problem until the first bytes are sent, and later by breaking the connection. Serves one request.
  */
 final class ValueStream implements RecordSink {
     private static final Header TYPE = HeaderValues.createCached(HeaderNames.CONTENT_TYPE, "text/plain; charset=utf-8");
     private static final Header NO_STORE = HeaderValues.createCached(HeaderNames.CACHE_CONTROL, "no-store");
-    /** Browsers must not take the values of records for a page. */
+    /** Keeps browsers from interpreting record values as HTML. */
     private static final Header NO_SNIFF = HeaderValues.createCached("X-Content-Type-Options", "nosniff");
 
     private static final int CHUNK_BYTES = 128 << 10;
-    private static final List<String> WITHOUT_EFFECT = List.of("keyFormat", "maxValueBytes", "progress");
+    private static final List<String> UNSUPPORTED_PARAMETERS = List.of("keyFormat", "maxValueBytes", "progress");
 
     private final DataContext context;
     private final ServerResponse response;
@@ -57,13 +57,13 @@ final class ValueStream implements RecordSink {
     }
 
     static void check(Parameters params) {
-        WITHOUT_EFFECT.stream().filter(params::has).findFirst().ifPresent(name -> {
+        UNSUPPORTED_PARAMETERS.stream().filter(params::has).findFirst().ifPresent(name -> {
             throw ProblemException.parameter(name, "'" + name + "' does not apply to plain lines.");
         });
     }
 
     /** @param maxRecords -1 for no limit */
-    void send(Reading reading, ReadOptions options, long maxRecords) {
+    void send(PagedRead reading, ReadOptions options, long maxRecords) {
         try {
             copy(reading, options, maxRecords < 0 ? Long.MAX_VALUE : maxRecords);
             flush();
@@ -80,17 +80,17 @@ final class ValueStream implements RecordSink {
         }
     }
 
-    private void copy(Reading reading, ReadOptions options, long maxRecords) {
+    private void copy(PagedRead reading, ReadOptions options, long maxRecords) {
         for (long left = maxRecords; left > 0; ) {
             MultiPartitionReader.Result page = reading.next(
                     options.withRecords((int) Math.min(left, context.limits().maxReadRecords())), this);
             requireAllRecords(reading, page);
             left -= page.records();
             boolean isIdle = page.scanned() == 0;
-            if (reading.isAtEnd() && (isIdle || options.waitMs() == 0 || reading.isOver())) {
+            if (reading.isAtEnd() && (isIdle || options.waitMs() == 0 || reading.isFinished())) {
                 return;
             }
-            if (left > 0 && (isIdle || reading.isOver())) {
+            if (left > 0 && (isIdle || reading.isFinished())) {
                 throw new ProblemException(
                         page.unavailable().isEmpty()
                                 ? Problem.of(
@@ -103,11 +103,11 @@ final class ValueStream implements RecordSink {
         }
     }
 
-    private void requireAllRecords(Reading reading, MultiPartitionReader.Result page) {
+    private void requireAllRecords(PagedRead reading, MultiPartitionReader.Result page) {
         if (failure != null) {
             throw new ProblemException(failure);
         }
-        if (!page.lags().isEmpty()) {
+        if (!page.deletedRanges().isEmpty()) {
             throw new ProblemException(Fault.OFFSET_OUT_OF_RANGE, "Records were deleted before they were read.");
         }
         reading.progress().filter(progress -> progress.failed() > 0).ifPresent(progress -> {
@@ -143,8 +143,9 @@ final class ValueStream implements RecordSink {
         } catch (InvalidValue invalid) {
             failure = Problem.of(
                     Fault.INVALID_RECORD,
-                    "The value at " + place(position, record.offset()) + " cannot be decoded; format=base64 returns its"
-                            + " bytes. " + RecordWriter.reason(invalid));
+                    "The value at " + formatLocation(position, record.offset())
+                            + " cannot be decoded; format=base64 returns its" + " bytes. "
+                            + RecordWriter.reason(invalid));
             return true;
         }
     }
@@ -166,11 +167,11 @@ final class ValueStream implements RecordSink {
 
     @Override
     public void unreadable(Position position, long offset, long lastOffset, String why) {
-        failure =
-                Problem.of(Fault.INVALID_RECORD, "The record at " + place(position, offset) + " is unreadable: " + why);
+        failure = Problem.of(
+                Fault.INVALID_RECORD, "The record at " + formatLocation(position, offset) + " is unreadable: " + why);
     }
 
-    private static String place(Position position, long offset) {
+    private static String formatLocation(Position position, long offset) {
         return "offset " + offset + " of partition " + position.partition().partition();
     }
 
@@ -186,11 +187,11 @@ final class ValueStream implements RecordSink {
             stream = context.streams().openFinite(new Body(response.outputStream()), Thread.currentThread());
         }
         long held = Math.max(0, out.length() - CHUNK_BYTES);
-        context.admission().expansion().force(held);
+        context.admission().expansion().forceAcquire(held);
         try {
             stream.send(out);
         } finally {
-            context.admission().expansion().leave(held);
+            context.admission().expansion().release(held);
         }
         out.length(0);
         out.trim();

@@ -1,7 +1,7 @@
 package io.jofka.node.records.search;
 
 import io.jofka.api.fault.Fault;
-import io.jofka.node.broker.FetchService.FetchOutcome.Refused;
+import io.jofka.node.broker.FetchService.FetchOutcome.Rejected;
 import io.jofka.node.records.read.MultiPartitionReader;
 import io.jofka.node.records.read.Position;
 import java.util.Comparator;
@@ -21,13 +21,13 @@ final class BackwardScan {
             .reversed()
             .thenComparingInt(scan -> scan.position.partition().partition());
 
-    private static final int FIRST_OFFSETS = 16;
+    private static final int INITIAL_WINDOW_SIZE = 16;
     private static final int FIRST_FETCH_BYTES = 16 << 10;
     private static final int GROWTH = 4;
     private static final int SMALL_BYTES = 4 << 20;
     private static final long SMALL_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
     /** A window is abandoned at this multiple of a small one, for example in dense records after a gap. */
-    private static final int TOO_LARGE = 2 * GROWTH;
+    private static final int ABANDON_FACTOR = 2 * GROWTH;
 
     final Position position;
     private final WindowScanner scanner;
@@ -36,7 +36,7 @@ final class BackwardScan {
     /** The position as a mark of the window. */
     private Window.Mark reached;
 
-    private long offsets = FIRST_OFFSETS;
+    private long windowSize = INITIAL_WINDOW_SIZE;
     private int fetchBytes = FIRST_FETCH_BYTES;
 
     /** @param maxBytes memory for matches; at least one is kept */
@@ -49,7 +49,7 @@ final class BackwardScan {
     }
 
     boolean isOpen() {
-        return position.refused() == null && position.next() > position.bound();
+        return position.rejected() == null && position.next() > position.bound();
     }
 
     boolean hasMatch() {
@@ -75,7 +75,7 @@ final class BackwardScan {
     void trim() {
         if (window.isOversized()) {
             window.clear();
-            offsets = 1;
+            windowSize = 1;
         }
     }
 
@@ -86,27 +86,27 @@ final class BackwardScan {
     }
 
     /** Scans the next window. Call while the scan is open and has no match. */
-    void scan(int maxMatches, Consumer<MultiPartitionReader.Lag> deleted) {
-        long from = Math.max(position.bound(), position.next() - offsets);
+    void scan(int maxMatches, Consumer<MultiPartitionReader.DeletedRange> deleted) {
+        long from = Math.max(position.bound(), position.next() - windowSize);
         SearchBudget budget = scanner.budget;
         Window next = new Window(budget, position, from, position.next(), true, maxMatches, maxBytes);
         long startNanos = budget.busyNanos();
         long smallBytes = budget.withinQuota(SMALL_BYTES);
         IntPredicate exceeds =
                 times -> next.storedBytes > times * smallBytes || budget.busyNanos() - startNanos > times * SMALL_NANOS;
-        BooleanSupplier isTooLarge = () -> next.end - next.next > 1 && exceeds.test(TOO_LARGE);
+        BooleanSupplier isTooLarge = () -> next.end - next.next > 1 && exceeds.test(ABANDON_FACTOR);
         do {
             scanner.scan(next, fetchBytes, isTooLarge);
             fetchBytes = Math.min(WindowScanner.FETCH_BYTES, 2 * fetchBytes);
-        } while (next.next < next.end && position.refused() == null && !isTooLarge.getAsBoolean());
+        } while (next.next < next.end && position.rejected() == null && !isTooLarge.getAsBoolean());
         if (next.next < next.end) {
             abandon(next, deleted);
             return;
         }
         if (next.start.offset() > from) {
-            offsets = next.end - next.start.offset();
+            windowSize = next.end - next.start.offset();
         } else if (!exceeds.test(1)) {
-            offsets = GROWTH * Math.min(offsets, Long.MAX_VALUE / GROWTH);
+            windowSize = GROWTH * Math.min(windowSize, Long.MAX_VALUE / GROWTH);
         }
         window = next;
         reached = next.mark();
@@ -120,19 +120,19 @@ final class BackwardScan {
     }
 
     /** An incomplete window is useless, since its newest records are missing. The next one starts later. */
-    private void abandon(Window incomplete, Consumer<MultiPartitionReader.Lag> deleted) {
+    private void abandon(Window incomplete, Consumer<MultiPartitionReader.DeletedRange> deleted) {
         incomplete.clear();
         long left = incomplete.end - incomplete.next;
-        Refused refused = position.refused();
-        if (refused == null || (refused.fault() == Fault.RECORDS_LOST && left > 1)) {
-            offsets = Math.max(1, left / 2);
-            position.refused(null);
-        } else if (refused.fault() == Fault.OFFSET_OUT_OF_RANGE
-                && incomplete.next < refused.offsets().logStartOffset()) {
-            long start = Math.min(position.next(), refused.offsets().logStartOffset());
-            deleted.accept(new MultiPartitionReader.Lag(position, position.bound(), start));
+        Rejected rejected = position.rejected();
+        if (rejected == null || (rejected.fault() == Fault.RECORDS_LOST && left > 1)) {
+            windowSize = Math.max(1, left / 2);
+            position.rejected(null);
+        } else if (rejected.fault() == Fault.OFFSET_OUT_OF_RANGE
+                && incomplete.next < rejected.offsets().logStartOffset()) {
+            long start = Math.min(position.next(), rejected.offsets().logStartOffset());
+            deleted.accept(new MultiPartitionReader.DeletedRange(position, position.bound(), start));
             position.bound(start);
-            position.refused(null);
+            position.rejected(null);
         }
     }
 }

@@ -20,12 +20,12 @@ final class BatchPrefilter {
         int to = records.data().arrayOffset() + records.end();
         try {
             while (at < to) {
-                int attributes = afterNumber(bytes, at);
+                int attributes = skipVarint(bytes, at);
                 int end = attributes + length(bytes, at);
-                int keyLength = afterNumber(bytes, afterNumber(bytes, attributes + 1));
-                int key = afterNumber(bytes, keyLength);
+                int keyLength = skipVarint(bytes, skipVarint(bytes, attributes + 1));
+                int key = skipVarint(bytes, keyLength);
                 int keyEnd = key + length(bytes, keyLength);
-                int value = afterNumber(bytes, keyEnd);
+                int value = skipVarint(bytes, keyEnd);
                 int valueEnd = value + length(bytes, keyEnd);
                 if (valueEnd < 0
                         || valueEnd >= end
@@ -42,7 +42,7 @@ final class BatchPrefilter {
     }
 
     /** Treats one and two bytes apart, since entering a loop costs more than reading them. */
-    private static int afterNumber(byte[] bytes, int at) {
+    private static int skipVarint(byte[] bytes, int at) {
         if (bytes[at] >= 0) {
             return at + 1;
         } else if (bytes[at + 1] >= 0) {

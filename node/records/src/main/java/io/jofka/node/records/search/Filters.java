@@ -61,7 +61,7 @@ final class Filters implements RecordFilter {
                 .ifPresent(pointer -> all.add(jsonEquals(
                         path(context, pointer),
                         new ExpectedValue(params.text("equals").orElseThrow()))));
-        params.text("contains", MAX_TEXT).ifPresent(text -> all.add(contains(new AnyCaseText(text))));
+        params.text("contains", MAX_TEXT).ifPresent(text -> all.add(contains(new CaseInsensitiveText(text))));
         params.text("where").ifPresent(expression -> all.add(new Where(expression)));
     }
 
@@ -116,9 +116,9 @@ final class Filters implements RecordFilter {
                 record.hasHeader(name) && record.record().headers().contains(wanted);
     }
 
-    /** Accents are stored as a part of their letters, or apart from them. */
+    /** Searches for the text as given and in its composed (NFC) and decomposed (NFD) forms. */
     private RecordFilter valueContains(String wanted) {
-        return Stream.of(wanted, TextValues.composed(wanted), Normalizer.normalize(wanted, Normalizer.Form.NFD))
+        return Stream.of(wanted, TextValues.toNfc(wanted), Normalizer.normalize(wanted, Normalizer.Form.NFD))
                 .distinct()
                 .map(this::valueContainsSpelling)
                 .reduce((one, other) ->
@@ -137,11 +137,12 @@ final class Filters implements RecordFilter {
                 if (decoded == null) {
                     return stored.accepts(partition, record)
                             || (stored.hasEscapes(record)
-                                    && TextValues.resolved(storedValue(record)).contains(wanted));
+                                    && TextValues.expandLiterals(storedValue(record))
+                                            .contains(wanted));
                 }
                 return Swar.indexOf(decoded.array(), decoded.position(), decoded.limit(), text) >= 0
                         || ((hasDigit || Swar.hasBackslash(decoded.array(), decoded.position(), decoded.limit()))
-                                && TextValues.resolved(decoded).contains(wanted));
+                                && TextValues.expandLiterals(decoded).contains(wanted));
             } catch (Failure undecodable) {
                 if (stored.accepts(partition, record)) {
                     return true;
@@ -155,9 +156,9 @@ final class Filters implements RecordFilter {
         return record.data().slice(record.valueStart(), record.valueLength());
     }
 
-    private RecordFilter contains(AnyCaseText text) {
+    private RecordFilter contains(CaseInsensitiveText text) {
         return (_, at) -> {
-            budget.work();
+            budget.acquireSlot();
             LogRecord record = at.record();
             if (record.headers().stream().anyMatch(header -> text.isIn(header.name()) || text.isIn(header.value()))) {
                 return true;
@@ -193,7 +194,7 @@ final class Filters implements RecordFilter {
                 throw missing;
             }
             try {
-                budget.work();
+                budget.acquireSlot();
                 return wanted.matches(found, decoded != null);
             } catch (ExpressionFailure failure) {
                 throw new Failure(String.valueOf(failure.getMessage()));
@@ -234,7 +235,7 @@ final class Filters implements RecordFilter {
             json = new JsonOut(0);
         }
         json.length(0);
-        budget.work();
+        budget.acquireSlot();
     }
 
     private @Nullable ByteBuffer decode(RecordPart part, BatchReader.Records record) {

@@ -3,7 +3,7 @@ package io.jofka.node.records.search;
 import io.jofka.api.batch.LogRecord;
 import io.jofka.api.batch.Partitioner;
 import io.jofka.api.fault.Fault;
-import io.jofka.node.broker.FetchService.FetchOutcome.Refused;
+import io.jofka.node.broker.FetchService.FetchOutcome.Rejected;
 import io.jofka.node.broker.FetchService.Isolation;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.metadata.TopicImage;
@@ -67,7 +67,7 @@ final class KeyLookup {
         this.groups = groups(key, topic.partitions().size(), params);
         this.fingerprint = crc((Arrays.deepToString(key.encodings) + groups).getBytes(StandardCharsets.UTF_8));
         this.deadlineNanos = node.data().clock().nanos()
-                + TimeUnit.MILLISECONDS.toNanos(params.whole("timeoutMs", 1, Search.MAX_TIMEOUT_MS, TIMEOUT_MS));
+                + TimeUnit.MILLISECONDS.toNanos(params.integer("timeoutMs", 1, Search.MAX_TIMEOUT_MS, TIMEOUT_MS));
         params.text("cursor").ifPresent(this::resume);
     }
 
@@ -90,8 +90,8 @@ final class KeyLookup {
     private static List<List<Integer>> groups(StoredKey key, int partitions, Parameters params) {
         List<Integer> all = IntStream.range(0, partitions).boxed().toList();
         if (!params.text("partition").orElse("all").equals("all")) {
-            return List.of(List.of(params.whole("partition", 0, partitions - 1, 0)));
-        } else if (params.has("partition") || key.hasOtherSpellings()) {
+            return List.of(List.of(params.integer("partition", 0, partitions - 1, 0)));
+        } else if (params.has("partition") || key.hasEquivalentEncodings()) {
             return List.of(all);
         }
         List<Integer> hashed = Stream.of(key.encodings)
@@ -167,8 +167,8 @@ final class KeyLookup {
     }
 
     private void moveToEnds(List<Position> group) {
-        scanner.budget.check();
-        node.lookUp(group);
+        scanner.budget.checkCancelled();
+        node.refreshOffsets(group);
         group.forEach(position -> position.moveTo(position.offsets().lastStableOffset()));
     }
 
@@ -199,7 +199,7 @@ final class KeyLookup {
         Set<BackwardScan> narrowed = new HashSet<>();
         BackwardScan best = null;
         while (!open.isEmpty()) {
-            if (scanner.passed() >= SearchPage.MIN_OFFSETS && scanner.budget.isPast(deadlineNanos)) {
+            if (scanner.advancedOffsets() >= SearchPage.MIN_OFFSETS && scanner.budget.isPast(deadlineNanos)) {
                 throw new ProblemException(Fault.SEARCH_INCOMPLETE, "The search has timed out.");
             }
             BackwardScan scan = open.remove();
@@ -221,7 +221,7 @@ final class KeyLookup {
 
     private void skipOlder(Position position, long timestampMs) {
         if (timestampMs > 0) {
-            scanner.budget.check();
+            scanner.budget.checkCancelled();
             position.bound(Math.max(
                     position.bound(),
                     new OffsetSpec.AtTime(timestampMs)
@@ -243,11 +243,11 @@ final class KeyLookup {
 
     /** Records that cannot be read may have the key. */
     private static void requireReadable(BackwardScan scan) {
-        Refused refused = scan.position.refused();
+        Rejected rejected = scan.position.rejected();
         int partition = scan.position.partition().partition();
-        if (refused != null) {
+        if (rejected != null) {
             throw new ProblemException(
-                    refused.fault(), "Partition " + partition + " cannot be read. " + refused.detail());
+                    rejected.fault(), "Partition " + partition + " cannot be read. " + rejected.detail());
         } else if (scan.hasMatch() && !scan.match().unreadable().isEmpty()) {
             throw new ProblemException(
                     Fault.RECORDS_LOST,

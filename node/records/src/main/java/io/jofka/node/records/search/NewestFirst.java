@@ -39,7 +39,7 @@ final class NewestFirst implements ScanOrder {
                 var _ = scan.take();
             } else {
                 untimedWindows = Math.max(0, untimedWindows - 1);
-                scan.scan(page.room(), page.lags::add);
+                scan.scan(page.remainingRecords(), page.deletedRanges::add);
                 if (!scans.isEmpty() && BackwardScan.NEWEST_FIRST.compare(scan, scans.element()) > 0) {
                     scan.trim();
                 }

@@ -19,7 +19,7 @@ import java.util.function.Supplier;
 /** Scans the partitions forwards, in turns. Without bounds, it can wait for new records. Not thread-safe. */
 final class OldestFirst implements ScanOrder {
     private static final int MATCH_BYTES = 512 << 10;
-    /** A wait is interrupted this often to look for the caller and to report progress. */
+    /** A wait is interrupted this often to check that the client is still connected and to report progress. */
     private static final int WAIT_STEP_MS = 1_000;
 
     private final SearchContext node;
@@ -50,12 +50,12 @@ final class OldestFirst implements ScanOrder {
     @Override
     public void fill(SearchPage page) {
         positions = nextTurn.get();
-        positions.forEach(position -> position.refused(null));
+        positions.forEach(position -> position.rejected(null));
         Clock clock = node.data().clock();
         long waitMs = isBounded() ? 0 : page.options.waitMs();
         long waitEndNanos = clock.nanos() + TimeUnit.MILLISECONDS.toNanos(waitMs);
         while (awaitRecords((int) Math.min(waitMs, WAIT_STEP_MS))) {
-            if (skipsDeleted && MultiPartitionReader.skipDeleted(positions, page.lags) && isStream) {
+            if (skipsDeleted && MultiPartitionReader.skipDeleted(positions, page.deletedRanges) && isStream) {
                 return;
             }
             page.restartTimeout();
@@ -64,10 +64,10 @@ final class OldestFirst implements ScanOrder {
             }
             if (waitMs > 0) {
                 scanner.releaseBuffer();
-                scanner.budget.idle();
+                scanner.budget.markIdle();
             }
             waitMs = TimeUnit.NANOSECONDS.toMillis(waitEndNanos - clock.nanos());
-            if (waitMs <= 0 || page.records() > 0 || (isStream && page.passed() > 0)) {
+            if (waitMs <= 0 || page.records() > 0 || (isStream && page.advancedOffsets() > 0)) {
                 return;
             }
         }
@@ -76,7 +76,7 @@ final class OldestFirst implements ScanOrder {
     /** Learns where the partitions end, with one request to each leader. Returns false if none is left to ask about. */
     private boolean awaitRecords(int waitMs) {
         List<Position> open = positions.stream()
-                .filter(position -> position.refused() == null && position.next() < position.bound())
+                .filter(position -> position.rejected() == null && position.next() < position.bound())
                 .toList();
         if (open.isEmpty()) {
             return false;
@@ -84,7 +84,7 @@ final class OldestFirst implements ScanOrder {
         List<FetchPosition> wanted = open.stream()
                 .map(position -> new FetchPosition(position.partition(), position.next(), 1))
                 .toList();
-        scanner.budget.pause();
+        scanner.budget.releaseSlot();
         List<FetchOutcome> outcomes =
                 node.log().fetch().fetchReady(new FetchRequest(wanted, waitMs > 0 ? 1 : 0, 1, waitMs, isolation));
         FetchOutcome.close(outcomes);
@@ -92,9 +92,9 @@ final class OldestFirst implements ScanOrder {
             Position position = open.get(i);
             FetchOutcome.Data data = WindowScanner.dataOf(position, outcomes.get(i));
             position.offsets(
-                    data == null ? Objects.requireNonNull(position.refused()).offsets() : data.offsets());
+                    data == null ? Objects.requireNonNull(position.rejected()).offsets() : data.offsets());
         }
-        scanner.budget.check();
+        scanner.budget.checkCancelled();
         return true;
     }
 
@@ -103,12 +103,12 @@ final class OldestFirst implements ScanOrder {
         Deque<Position> turns = new ArrayDeque<>(positions);
         while (!turns.isEmpty()) {
             Position position = turns.remove();
-            if (position.refused() == null && remaining(position) > 0) {
+            if (position.rejected() == null && remaining(position) > 0) {
                 if (!page.mayScan()) {
                     return false;
                 }
                 scan(position, page);
-                if (skipsDeleted && MultiPartitionReader.skipDeleted(List.of(position), page.lags)) {
+                if (skipsDeleted && MultiPartitionReader.skipDeleted(List.of(position), page.deletedRanges)) {
                     return false;
                 }
                 turns.add(position);
@@ -124,10 +124,10 @@ final class OldestFirst implements ScanOrder {
                 position.next(),
                 position.next() + remaining(position),
                 false,
-                page.room(),
+                page.remainingRecords(),
                 MATCH_BYTES);
         try {
-            scanner.scan(window, WindowScanner.FETCH_BYTES, page::isLate);
+            scanner.scan(window, WindowScanner.FETCH_BYTES, page::isPastDeadline);
             Window.Mark reached = window.start;
             while (!window.matches.isEmpty() && !page.isFull()) {
                 Window.Match match = window.take(false);
@@ -159,7 +159,7 @@ final class OldestFirst implements ScanOrder {
 
     @Override
     public boolean isAtEnd(Position position) {
-        return isBounded() ? remaining(position) == 0 : position.refused() == null && position.isAtEnd(isolation);
+        return isBounded() ? remaining(position) == 0 : position.rejected() == null && position.isAtEnd(isolation);
     }
 
     @Override

@@ -1,11 +1,11 @@
 package io.jofka.node.records.search;
 
-import io.jofka.node.broker.FetchService.FetchOutcome.Refused;
+import io.jofka.node.broker.FetchService.FetchOutcome.Rejected;
 import io.jofka.node.broker.PartitionOffsets;
 import io.jofka.node.records.read.MultiPartitionReader;
+import io.jofka.node.records.read.PagedRead;
 import io.jofka.node.records.read.Position;
 import io.jofka.node.records.read.ReadOptions;
-import io.jofka.node.records.read.Reading;
 import io.jofka.node.records.read.RecordSink;
 import io.jofka.node.records.read.Searches;
 import io.jofka.node.rest.ProblemException;
@@ -19,7 +19,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** A search for the length of one request. Not thread-safe. */
-final class Search implements Reading {
+final class Search implements PagedRead {
     static final int MAX_TIMEOUT_MS = 60_000;
     private static final int PAGE_MS = 1_000;
     /** A stream sends its matches at least this often. */
@@ -40,7 +40,7 @@ final class Search implements Reading {
     private final long pageNanos;
     private Consumer<JsonOut> events = _ -> {};
     private long reportedNanos;
-    private boolean isStuck;
+    private boolean madeNoProgress;
 
     Search(
             DataContext context,
@@ -57,7 +57,7 @@ final class Search implements Reading {
         boolean isPage = request.type().equals(MediaTypes.JSON);
         long streamMs = request.http().prologue().protocolVersion().startsWith("1.") ? Long.MAX_VALUE : HTTP_2_MS;
         this.timeoutNanos = TimeUnit.MILLISECONDS.toNanos(
-                request.params().whole("timeoutMs", 1, MAX_TIMEOUT_MS, isPage ? PAGE_MS : streamMs));
+                request.params().integer("timeoutMs", 1, MAX_TIMEOUT_MS, isPage ? PAGE_MS : streamMs));
         this.pageNanos = isPage ? timeoutNanos : Math.min(timeoutNanos, STREAM_PAGE_NANOS);
         this.startNanos = context.clock().nanos();
         this.reportedNanos = startNanos;
@@ -68,34 +68,35 @@ final class Search implements Reading {
 
     @Override
     public MultiPartitionReader.Result next(ReadOptions options, RecordSink sink) {
-        long leftMs = TimeUnit.NANOSECONDS.toMillis(leftNanos());
+        long leftMs = TimeUnit.NANOSECONDS.toMillis(remainingNanos());
         ReadOptions limits = isTail ? options.withWait(Math.clamp(leftMs, 1, options.waitMs())) : options;
         SearchPage page = new SearchPage(context, scanner, limits, sink, pageNanos);
         try {
-            scanner.budget.check();
+            scanner.budget.checkCancelled();
             order.fill(page);
         } catch (ProblemException ended) {
-            if (page.passed() == 0 && page.records() == 0 && page.lags.isEmpty()) {
+            if (page.advancedOffsets() == 0 && page.records() == 0 && page.deletedRanges.isEmpty()) {
                 throw ended;
             }
             // A part of the response may have been sent.
-            Refused refused =
-                    new Refused(ended.problem().fault(), ended.problem().detail(), PartitionOffsets.UNKNOWN);
+            Rejected rejected =
+                    new Rejected(ended.problem().fault(), ended.problem().detail(), PartitionOffsets.UNKNOWN);
             positions().stream()
                     .filter(position -> !order.isAtEnd(position))
-                    .forEach(position -> position.refused(refused));
+                    .forEach(position -> position.rejected(rejected));
         } finally {
-            scanner.budget.pause();
+            scanner.budget.releaseSlot();
         }
-        isStuck = page.passed() == 0 && page.lags.isEmpty();
-        if (isTail && isOver()) {
+        madeNoProgress = page.advancedOffsets() == 0 && page.deletedRanges.isEmpty();
+        if (isTail && isFinished()) {
             report();
         }
         return MultiPartitionReader.requireAvailable(
-                positions(), MultiPartitionReader.result(positions(), page.records(), page.passed(), page.lags));
+                positions(),
+                MultiPartitionReader.result(positions(), page.records(), page.advancedOffsets(), page.deletedRanges));
     }
 
-    private long leftNanos() {
+    private long remainingNanos() {
         return timeoutNanos - (context.clock().nanos() - startNanos);
     }
 
@@ -140,8 +141,8 @@ final class Search implements Reading {
     }
 
     @Override
-    public boolean isOver() {
-        return leftNanos() <= 0 || (order.isBounded() && (isStuck || isAtEnd()));
+    public boolean isFinished() {
+        return remainingNanos() <= 0 || (order.isBounded() && (madeNoProgress || isAtEnd()));
     }
 
     @Override

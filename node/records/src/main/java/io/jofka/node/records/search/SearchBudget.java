@@ -50,42 +50,42 @@ final class SearchBudget implements AutoCloseable {
     /** Throws a problem if too many searches are running. */
     void admit() {
         if (!isAdmitted) {
-            admission.searches().enter(1);
+            admission.searches().acquire(1);
             isAdmitted = true;
         }
     }
 
     /** Stops counting as a running search. */
-    void idle() {
-        pause();
+    void markIdle() {
+        releaseSlot();
         bytesSinceIdle = 0;
         if (isAdmitted) {
-            admission.searches().leave(1);
+            admission.searches().release(1);
             isAdmitted = false;
         }
     }
 
-    /** Sets what {@link #check} runs, without a slot. */
+    /** Sets what {@link #checkCancelled} runs, without a slot. */
     void onCheck(Runnable action) {
         onCheck = action;
     }
 
-    /** Call before and while scanning. Returns with a slot, or throws like {@link #check}. */
-    void work() {
+    /** Call before and while scanning. Returns with a slot, or throws like {@link #checkCancelled}. */
+    void acquireSlot() {
         if (hasSlot) {
             if (clock.nanos() - sliceStartNanos < sliceNanos) {
                 return;
             }
             slots.letOthersRun();
         }
-        check();
+        checkCancelled();
         sliceNanos = slots.acquire();
         hasSlot = true;
         sliceStartNanos = clock.nanos();
     }
 
     /** Releases the slot. Call before waiting or writing. */
-    void pause() {
+    void releaseSlot() {
         if (hasSlot) {
             busyNanos = busyNanos();
             hasSlot = false;
@@ -94,8 +94,8 @@ final class SearchBudget implements AutoCloseable {
     }
 
     /** Releases the slot, and throws if the caller has left or lost its right, or if the node stops. */
-    void check() {
-        pause();
+    void checkCancelled() {
+        releaseSlot();
         caller.requireValid();
         if (Thread.currentThread().isInterrupted()) {
             throw new ProblemException(Problem.of(Fault.SHUTTING_DOWN));
@@ -115,17 +115,17 @@ final class SearchBudget implements AutoCloseable {
     }
 
     /** Waits until the caller may read more. */
-    void pace() {
+    void awaitQuota() {
         if (bytesSinceIdle > UNCOUNTED_BYTES) {
             admit();
         }
         for (long left = quotaDelayNanos(); left > 0; left = quotaDelayNanos()) {
-            check();
+            checkCancelled();
             LockSupport.parkNanos(Math.min(left, CHECK_NANOS));
         }
     }
 
-    /** Whether nothing more can be read before this time. */
+    /** Whether the deadline has passed, or will pass while the caller is throttled. */
     boolean isPast(long deadlineNanos) {
         return clock.nanos() + quotaDelayNanos() - deadlineNanos >= 0;
     }
@@ -138,30 +138,30 @@ final class SearchBudget implements AutoCloseable {
         return (int) Math.clamp(caller.burst(QuotaKey.CONSUMER_BYTE_RATE), 1, bytes);
     }
 
-    void read(int bytes) {
+    void recordBytesRead(int bytes) {
         bytesSinceIdle += bytes;
-        caller.use(QuotaKey.CONSUMER_BYTE_RATE, bytes);
+        caller.recordUsage(QuotaKey.CONSUMER_BYTE_RATE, bytes);
     }
 
     /** Counts memory, or throws a problem. A search that runs alone gets what its batches need. */
     void reserve(long bytes) {
         AdmissionLimit memory = admission.searchBytes();
-        if (memory.taken() == memoryBytes) {
-            memory.force(bytes);
+        if (memory.used() == memoryBytes) {
+            memory.forceAcquire(bytes);
         } else {
-            memory.enter(bytes);
+            memory.acquire(bytes);
         }
         memoryBytes += bytes;
     }
 
     void release(long bytes) {
         memoryBytes -= bytes;
-        admission.searchBytes().leave(bytes);
+        admission.searchBytes().release(bytes);
     }
 
     @Override
     public void close() {
-        idle();
+        markIdle();
         release(memoryBytes);
     }
 }

@@ -11,11 +11,11 @@ import java.util.List;
 public record SearchContext(
         DataContext data, MetadataImages images, PartitionServices log, int nodeId, ScanSlots slots) {
     /** Sets the current offsets of the partitions. Throws a problem if a leader does not know them. */
-    void lookUp(List<Position> positions) {
+    void refreshOffsets(List<Position> positions) {
         log.offsets()
                 .awaitAcknowledged(positions.stream().map(Position::partition).toList());
         for (Position position : positions) {
-            position.offsets(Lookups.value(log.offsets().offsets(position.partition(), -1)));
+            position.offsets(Lookups.getOrThrow(log.offsets().offsets(position.partition(), -1)));
         }
     }
 }

@@ -33,7 +33,7 @@ record SearchCursor(List<Long> numbers, List<Position> positions) {
         numbers.forEach(out::putLong);
         write(out, Position::next);
         write(out, Position::bound);
-        return TokenCodec.text(out);
+        return TokenCodec.encode(out);
     }
 
     private void write(ByteBuffer out, ToLongFunction<Position> offset) {

@@ -14,7 +14,7 @@ final class SearchPage {
     static final int MIN_OFFSETS = 100;
 
     final ReadOptions options;
-    final List<MultiPartitionReader.Lag> lags = new ArrayList<>(0);
+    final List<MultiPartitionReader.DeletedRange> deletedRanges = new ArrayList<>(0);
     private final DataContext context;
     private final WindowScanner scanner;
     private final RecordSink sink;
@@ -31,7 +31,7 @@ final class SearchPage {
         this.options = options;
         this.sink = sink;
         this.timeoutNanos = timeoutNanos;
-        this.passedBefore = scanner.passed();
+        this.passedBefore = scanner.advancedOffsets();
         this.decodedBefore = sink.decodedBytes();
         restartTimeout();
     }
@@ -40,33 +40,33 @@ final class SearchPage {
         deadlineNanos = context.clock().nanos() + timeoutNanos;
     }
 
-    boolean isLate() {
+    boolean isPastDeadline() {
         return scanner.budget.isPast(deadlineNanos);
     }
 
     boolean mayScan() {
-        return !isFull() && (passed() < MIN_OFFSETS || !isLate());
+        return !isFull() && (advancedOffsets() < MIN_OFFSETS || !isPastDeadline());
     }
 
     boolean isFull() {
-        return room() == 0 || Math.max(bytes, sink.decodedBytes() - decodedBefore) >= options.maxBytes();
+        return remainingRecords() == 0 || Math.max(bytes, sink.decodedBytes() - decodedBefore) >= options.maxBytes();
     }
 
     int records() {
         return records;
     }
 
-    int room() {
+    int remainingRecords() {
         return options.maxRecords() - records;
     }
 
     /** By how many offsets the positions have moved. */
-    int passed() {
-        return (int) Math.min(Integer.MAX_VALUE / 2, scanner.passed() - passedBefore);
+    int advancedOffsets() {
+        return (int) Math.min(Integer.MAX_VALUE / 2, scanner.advancedOffsets() - passedBefore);
     }
 
     void send(Position position, Window.Match match) {
-        scanner.budget.pause();
+        scanner.budget.releaseSlot();
         if (match.unreadable().isEmpty()) {
             sink.record(position, match.record());
         } else {

@@ -6,14 +6,14 @@ import io.jofka.node.broker.FetchService.Isolation;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.records.read.OffsetSpec;
+import io.jofka.node.records.read.PagedRead;
 import io.jofka.node.records.read.Position;
 import io.jofka.node.records.read.Positions;
-import io.jofka.node.records.read.ReadStart;
-import io.jofka.node.records.read.Reading;
 import io.jofka.node.records.read.RecordFormat;
 import io.jofka.node.records.read.RecordResponse;
 import io.jofka.node.records.read.RecordWriter;
 import io.jofka.node.records.read.Searches;
+import io.jofka.node.records.read.StartOffsetFinder;
 import io.jofka.node.rest.NumberParser;
 import io.jofka.node.rest.Parameters;
 import io.jofka.node.rest.ProblemException;
@@ -29,7 +29,7 @@ import java.util.stream.IntStream;
 /** Turns the parameters and the cursor of a request into a search. Thread-safe. */
 public record SearchRoutes(SearchContext node) implements Searches {
     @Override
-    public Optional<Reading> topic(Request request, String cursor, Supplier<Positions> start) {
+    public Optional<PagedRead> topic(Request request, String cursor, Supplier<Positions> start) {
         for (byte kind : new byte[] {SearchCursor.OLDEST_FIRST, SearchCursor.NEWEST_FIRST}) {
             Optional<SearchCursor> resumed = SearchCursor.decode(cursor, kind, request.topic())
                     .filter(found -> !found.positions().isEmpty());
@@ -52,7 +52,7 @@ public record SearchRoutes(SearchContext node) implements Searches {
     }
 
     @Override
-    public Reading existing(Request request, String cursor, Supplier<Positions> start) {
+    public PagedRead searchExisting(Request request, String cursor, Supplier<Positions> start) {
         if (cursor.isEmpty()) {
             return upToNow(request, start.get(), false);
         }
@@ -72,7 +72,7 @@ public record SearchRoutes(SearchContext node) implements Searches {
                 .anyMatch(i -> positions.get(i).partition().partition() != i)) {
             throw ProblemException.parameter("cursor", "The cursor does not name each partition once.");
         }
-        node.lookUp(positions);
+        node.refreshOffsets(positions);
         positions.forEach(position -> limit(
                 position, Position.end(position.offsets(), request.options().isolation()), newest));
         TimeRange times =
@@ -112,7 +112,7 @@ public record SearchRoutes(SearchContext node) implements Searches {
             throw ProblemException.parameter("order", "A live tail returns the oldest records first.");
         }
         WindowScanner scanner = scanner(request, times);
-        // Each page starts with the partition that has most left.
+        // Each page starts with the partition that has the most offsets left to scan.
         Supplier<List<Position>> turns = () -> positions.stream()
                 .sorted(Comparator.comparingLong(position -> position.next() - position.bound()))
                 .toList();
@@ -125,7 +125,7 @@ public record SearchRoutes(SearchContext node) implements Searches {
     }
 
     @Override
-    public Optional<Reading> partition(Request request, TopicPartition partition) {
+    public Optional<PagedRead> partition(Request request, TopicPartition partition) {
         Parameters params = request.params();
         if (!isSearch(params)) {
             return Optional.empty();
@@ -137,15 +137,16 @@ public record SearchRoutes(SearchContext node) implements Searches {
                         .<OffsetSpec>map(at -> new OffsetSpec.AtTime(OffsetSpec.time("at", at, nowMs())))
                         .orElseGet(OffsetSpec.Earliest::new)
                 : OffsetSpec.of(params, nowMs());
-        ReadStart starts = new ReadStart(node.data(), node.log().fetch(), partition, isolation);
+        StartOffsetFinder starts = new StartOffsetFinder(node.data(), node.log().fetch(), partition, isolation);
         Position position = new Position(
                 request.topic().name(), partition, starts.find(from, node.log().offsets()));
         List<Position> positions = List.of(position);
         TimeRange times = TimeRange.ALL;
         if (newest || params.has("to")) {
-            node.lookUp(positions);
-            boolean toOffset = NumberParser.whole(params.text("to").orElse("")).isPresent();
-            long last = toOffset ? params.whole("to", 0, Long.MAX_VALUE, 0) : Long.MAX_VALUE;
+            node.refreshOffsets(positions);
+            boolean toOffset =
+                    NumberParser.parseLong(params.text("to").orElse("")).isPresent();
+            long last = toOffset ? params.integer("to", 0, Long.MAX_VALUE, 0) : Long.MAX_VALUE;
             long end = Math.min(Position.end(position.offsets(), isolation) - 1, last) + 1;
             if (newest && params.has("offset")) {
                 end = Math.min(
@@ -175,7 +176,7 @@ public record SearchRoutes(SearchContext node) implements Searches {
         try (SearchBudget budget = new SearchBudget(node, request)) {
             budget.admit();
             BackwardScan found = new KeyLookup(node, budget, image, params).find();
-            budget.pause();
+            budget.releaseSlot();
             writer.write(
                     topic, found.position.partition().partition(), found.match().record());
             node.data().metrics().read(1, found.match().bytes());

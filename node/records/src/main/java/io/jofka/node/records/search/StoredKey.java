@@ -41,7 +41,7 @@ final class StoredKey implements RecordFilter {
     }
 
     /** Whether other bytes than the encodings can match, which may be in any partition. */
-    boolean hasOtherSpellings() {
+    boolean hasEquivalentEncodings() {
         return IntStream.of(objectStarts).anyMatch(start -> start >= 0);
     }
 
@@ -77,7 +77,7 @@ final class StoredKey implements RecordFilter {
         ByteBuffer data = record.data();
         int from = data.arrayOffset() + record.keyStart();
         for (int i = 0; i < encodings.length; i++) {
-            if (matches(i, data.array(), from, record.keyLength()) && meansTheSame(i, record)) {
+            if (matches(i, data.array(), from, record.keyLength()) && hasSameFraming(i, record)) {
                 return true;
             }
         }
@@ -99,7 +99,7 @@ final class StoredKey implements RecordFilter {
     }
 
     /** The text "2" has the same bytes as the Avro number 25 whose schema id is in a header. */
-    private boolean meansTheSame(int encoding, BatchReader.Records record) {
+    private boolean hasSameFraming(int encoding, BatchReader.Records record) {
         byte[] key = encodings[encoding];
         boolean hasHeader = record.hasHeader(SCHEMA_HEADER);
         return encoding == encodings.length - 1

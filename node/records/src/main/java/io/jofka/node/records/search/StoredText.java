@@ -8,7 +8,7 @@ import java.nio.charset.StandardCharsets;
 @SuppressWarnings("ByteBufferBackingArray") // adds the array offset
 final class StoredText implements RecordFilter {
     static final byte[] SCHEMA_HEADER = "__value_schema_id".getBytes(StandardCharsets.UTF_8);
-    private static final int NOWHERE = Integer.MAX_VALUE;
+    private static final int NOT_FOUND = Integer.MAX_VALUE;
 
     /** The characters that JSON can write as a backslash and one letter, and these letters. */
     private static final String ESCAPED = "\"\\/\b\f\n\r\t";
@@ -43,7 +43,7 @@ final class StoredText implements RecordFilter {
     public boolean beginBatch(BatchReader.Records records) {
         next = find(records, records.position());
         hasEscapes = hasEscapes(records, records.position(), records.end());
-        return next != NOWHERE
+        return next != NOT_FOUND
                 || hasEscapes
                 || BatchPrefilter.contains(
                         records, (bytes, _, _, value, valueEnd, end) -> mayHaveSchema(bytes, value, valueEnd, end));
@@ -57,7 +57,7 @@ final class StoredText implements RecordFilter {
         return next <= record.valueStart() + record.valueLength() - text.length;
     }
 
-    /** Whether the value may contain the text in another spelling. */
+    /** Whether the value may contain the text written with JSON escapes. */
     boolean hasEscapes(BatchReader.Records record) {
         return hasEscapes && hasEscapes(record, record.valueStart(), record.valueStart() + record.valueLength());
     }
@@ -75,7 +75,7 @@ final class StoredText implements RecordFilter {
     private int find(BatchReader.Records records, int from) {
         int base = records.data().arrayOffset();
         int found = Swar.indexOf(records.data().array(), base + from, base + records.end(), text);
-        return found < 0 ? NOWHERE : found - base;
+        return found < 0 ? NOT_FOUND : found - base;
     }
 
     private static boolean mayHaveSchema(byte[] bytes, int value, int headers, int end) {

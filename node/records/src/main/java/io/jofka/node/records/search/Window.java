@@ -31,7 +31,7 @@ final class Window {
     final Position position;
     final long end;
     final Deque<Match> matches = new ArrayDeque<>();
-    /** No match from here to {@link #next} is missing. */
+    /** The window holds all matches from this mark up to {@link #next}. */
     Mark start;
     /** The first offset that has not been scanned. */
     long next;

@@ -8,15 +8,15 @@ import io.jofka.api.batch.Compression;
 import io.jofka.api.batch.InflationLimits;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.broker.FetchService.FetchOutcome;
-import io.jofka.node.broker.FetchService.FetchOutcome.Refused;
+import io.jofka.node.broker.FetchService.FetchOutcome.Rejected;
 import io.jofka.node.broker.FetchService.FetchPosition;
 import io.jofka.node.broker.FetchService.FetchRequest;
 import io.jofka.node.broker.FetchService.Isolation;
 import io.jofka.node.broker.PartitionOffsets;
 import io.jofka.node.metadata.PartitionImage;
 import io.jofka.node.records.read.AbortedFilter;
+import io.jofka.node.records.read.PagedRead;
 import io.jofka.node.records.read.Position;
-import io.jofka.node.records.read.Reading;
 import io.jofka.node.storage.LogSlice;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -38,7 +38,7 @@ final class WindowScanner {
     private ByteBuffer buffer = ByteBuffer.allocate(0);
     private long scanned;
     private long failed;
-    private long passed;
+    private long advancedOffsets;
     private String firstFailure = "";
 
     WindowScanner(SearchContext node, SearchBudget budget, RecordFilter filter, Isolation isolation, TimeRange times) {
@@ -53,17 +53,17 @@ final class WindowScanner {
     void move(Position position, Window.Mark from, Window.Mark to) {
         scanned += Math.abs(to.scanned() - from.scanned());
         failed += Math.abs(to.failed() - from.failed());
-        passed += Math.abs(to.offset() - from.offset());
+        advancedOffsets += Math.abs(to.offset() - from.offset());
         position.moveTo(to.offset());
     }
 
     /** By how many offsets the positions have moved. */
-    long passed() {
-        return passed;
+    long advancedOffsets() {
+        return advancedOffsets;
     }
 
-    Reading.Progress progress(long remaining) {
-        return new Reading.Progress(scanned, remaining, failed, firstFailure);
+    PagedRead.Progress progress(long remaining) {
+        return new PagedRead.Progress(scanned, remaining, failed, firstFailure);
     }
 
     void releaseBuffer() {
@@ -77,7 +77,7 @@ final class WindowScanner {
      * @param stop asked every few records whether to end early
      */
     void scan(Window window, int maxBytes, BooleanSupplier stop) {
-        budget.pace();
+        budget.awaitQuota();
         FetchOutcome.Data data = fetch(window.position, window.next, budget.withinQuota(maxBytes));
         if (data == null) {
             return;
@@ -88,8 +88,8 @@ final class WindowScanner {
                 return;
             }
             int size = slice.sizeBytes();
-            budget.read(size);
-            budget.work();
+            budget.recordBytesRead(size);
+            budget.acquireSlot();
             if (size > buffer.capacity()) {
                 releaseBuffer();
                 int capacity = size + size / 8;
@@ -109,8 +109,8 @@ final class WindowScanner {
                 node.images().current().partition(position.partition()).orElse(null);
         if (partition != null && partition.leader() == node.nodeId()) {
             // Checking the batches is much of the work, and this fetch never waits.
-            budget.work();
-            List<FetchOutcome> here = node.log().fetch().fetchHere(request);
+            budget.acquireSlot();
+            List<FetchOutcome> here = node.log().fetch().fetchLocal(request);
             // In any other epoch the replica may follow, and then ignores transactions.
             if (here.getFirst() instanceof FetchOutcome.Data data
                     && data.offsets().leaderEpoch() == partition.leaderEpoch()) {
@@ -118,7 +118,7 @@ final class WindowScanner {
             }
             FetchOutcome.close(here);
         }
-        budget.check();
+        budget.checkCancelled();
         return dataOf(position, node.log().fetch().fetchLoaded(request).getFirst());
     }
 
@@ -126,8 +126,8 @@ final class WindowScanner {
     static FetchOutcome.@Nullable Data dataOf(Position position, FetchOutcome outcome) {
         return switch (outcome) {
             case FetchOutcome.Data data -> data;
-            case Refused refused -> {
-                position.refused(refused);
+            case Rejected rejected -> {
+                position.rejected(rejected);
                 yield null;
             }
             case FetchOutcome.Diverged diverged ->
@@ -139,7 +139,7 @@ final class WindowScanner {
     private void skipGap(Window window, PartitionOffsets offsets) {
         long end = Position.end(offsets, isolation);
         if (window.next >= end) {
-            window.position.refused(new Refused(
+            window.position.rejected(new Rejected(
                     Fault.OFFSET_OUT_OF_RANGE,
                     "The search includes offset " + (window.end - 1) + ", but the partition now ends at " + end + ".",
                     offsets));
@@ -184,7 +184,7 @@ final class WindowScanner {
         if (window.olderMs == Long.MAX_VALUE) {
             window.olderMs = header.maxTimestampMs();
         }
-        budget.work();
+        budget.acquireSlot();
         try {
             BatchReader.Records records = batch.iterator();
             if (header.compression() == Compression.NONE) {
@@ -222,7 +222,7 @@ final class WindowScanner {
             }
             window.next = offset + 1;
             if (++window.scanned % RECORDS_PER_CHECK == 0) {
-                budget.work();
+                budget.acquireSlot();
                 if (stop.getAsBoolean()) {
                     return false;
                 }

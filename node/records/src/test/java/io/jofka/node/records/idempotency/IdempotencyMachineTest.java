@@ -27,11 +27,11 @@ class IdempotencyMachineTest {
     }
 
     private Decision decide(byte[] body, long nowMs, KeyEntry... records) {
-        return machine.decide(KEY, body, machine.current(List.of(records)), nowMs, false);
+        return machine.decide(KEY, body, machine.effectiveEntry(List.of(records)), nowMs, false);
     }
 
     private Decision confirm(KeyEntry own, KeyEntry... records) {
-        return IdempotencyMachine.confirm(own, machine.current(List.of(records)));
+        return IdempotencyMachine.confirm(own, machine.effectiveEntry(List.of(records)));
     }
 
     @Test
@@ -81,7 +81,7 @@ class IdempotencyMachineTest {
         KeyEntry entry =
                 KeyEntry.started(KEY, OTHER, Long.MAX_VALUE, (short) 3, 12, 99).finished(RESULTS);
         KeyEntry read = KeyEntry.decode(entry.encode()).orElseThrow();
-        assertThat(read.isOf(OTHER), is(true));
+        assertThat(read.hasDigest(OTHER), is(true));
         assertThat(read.producerId(), is(Long.MAX_VALUE));
         assertThat(read.partitions(), is(12));
         assertThat(read.timeMs(), is(99L));

@@ -5,7 +5,7 @@ import static org.hamcrest.Matchers.greaterThan;
 import static org.hamcrest.Matchers.is;
 
 import io.jofka.node.common.SecureRandomSource;
-import io.jofka.node.records.kafka.FetchSessions.Asked;
+import io.jofka.node.records.kafka.FetchSessions.FetchContext;
 import io.jofka.node.sim.SimulatedClock;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -35,12 +35,12 @@ final class FetchRoomTest {
 
     private int open(int partitions) {
         FetchResponseData response = new FetchResponseData();
-        sessions.answer(new Asked.Everything(topics(0, partitions), true), false, response);
+        sessions.maybeOpenSession(new FetchContext.Full(topics(0, partitions), true), false, response);
         return response.sessionId();
     }
 
-    private Asked next(int session, int epoch, List<FetchTopic> topics) {
-        return sessions.ask(
+    private FetchContext next(int session, int epoch, List<FetchTopic> topics) {
+        return sessions.newContext(
                 new FetchRequestData()
                         .setSessionId(session)
                         .setSessionEpoch(epoch)
@@ -55,14 +55,14 @@ final class FetchRoomTest {
         assertThat(open(60), is(0));
         clock.advanceMs(121_000);
         assertThat(open(60), is(greaterThan(0)));
-        assertThat(next(first, 1, List.of()), is(new Asked.Refused(Errors.FETCH_SESSION_ID_NOT_FOUND)));
+        assertThat(next(first, 1, List.of()), is(new FetchContext.Rejected(Errors.FETCH_SESSION_ID_NOT_FOUND)));
     }
 
     @Test
     void aSessionThatOutgrowsTheRoomEnds() {
         int session = open(60);
-        assertThat(next(session, 1, topics(60, 30)) instanceof Asked.Incremental, is(true));
-        assertThat(next(session, 2, topics(90, 30)), is(new Asked.Refused(Errors.FETCH_SESSION_ID_NOT_FOUND)));
+        assertThat(next(session, 1, topics(60, 30)) instanceof FetchContext.Incremental, is(true));
+        assertThat(next(session, 2, topics(90, 30)), is(new FetchContext.Rejected(Errors.FETCH_SESSION_ID_NOT_FOUND)));
         assertThat("its room is free", open(100), is(greaterThan(0)));
     }
 
@@ -70,9 +70,11 @@ final class FetchRoomTest {
     void namesThatNoTopicCanHaveAreNotKept() {
         String name = "t".repeat(250);
         FetchResponseData response = new FetchResponseData();
-        sessions.answer(new Asked.Everything(topics(name, 0, 60), true), false, response);
+        sessions.maybeOpenSession(new FetchContext.Full(topics(name, 0, 60), true), false, response);
         assertThat(response.sessionId(), is(0));
-        assertThat(next(open(60), 1, topics(name, 0, 1)), is(new Asked.Refused(Errors.FETCH_SESSION_ID_NOT_FOUND)));
+        assertThat(
+                next(open(60), 1, topics(name, 0, 1)),
+                is(new FetchContext.Rejected(Errors.FETCH_SESSION_ID_NOT_FOUND)));
         assertThat("its room is free", open(100), is(greaterThan(0)));
     }
 }

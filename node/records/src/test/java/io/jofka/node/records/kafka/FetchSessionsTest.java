@@ -61,18 +61,18 @@ final class FetchSessionsTest {
         return wire.call(FetchResponseData.class, ApiKeys.FETCH, version, request);
     }
 
-    private static List<Integer> told(FetchResponseData answer) {
-        assertThat(Errors.forCode(answer.errorCode()), is(Errors.NONE));
-        return answer.responses().stream()
+    private static List<Integer> told(FetchResponseData response) {
+        assertThat(Errors.forCode(response.errorCode()), is(Errors.NONE));
+        return response.responses().stream()
                 .flatMap(topic -> topic.partitions().stream())
                 .map(FetchResponseData.PartitionData::partitionIndex)
                 .toList();
     }
 
     private int open(List<Integer> partitions) throws IOException {
-        FetchResponseData answer = fetch(request(0, 0, partitions, 0));
-        assertThat("the first answer has all", told(answer), is(partitions));
-        return answer.sessionId();
+        FetchResponseData response = fetch(request(0, 0, partitions, 0));
+        assertThat("the first answer has all", told(response), is(partitions));
+        return response.sessionId();
     }
 
     private void produce(int partition) throws IOException {

@@ -41,13 +41,13 @@ class NdjsonProduceTest {
 
     @Test
     void everyLineHasItsAnswerAndABadLineFailsAlone() {
-        HttpResponse<String> answer = server.post(
+        HttpResponse<String> response = server.post(
                 "/topics/lines/records",
                 "{\"value\":1,\"partition\":0,\"timestampMs\":1}\n{\"value\":\n\n{\"value\":2,\"partition\":7}\r\n[]\n"
                         + "{\"value\":3,\"partition\":0,\"timestampMs\":2}",
                 TYPE);
-        assertThat(answer.statusCode(), is(200));
-        List<String> lines = answer.body().lines().toList();
+        assertThat(response.statusCode(), is(200));
+        List<String> lines = response.body().lines().toList();
         assertThat(lines, hasSize(6));
         assertThat(lines.get(0), is("{\"line\":1,\"partition\":0,\"offset\":0,\"timestampMs\":1}"));
         assertThat(lines.get(1), startsWith("{\"line\":2,\"problem\":{\"type\":\"/problems/malformed-request\""));
@@ -63,8 +63,8 @@ class NdjsonProduceTest {
         for (int i = 0; i < 30_000; i++) {
             body.append("{\"key\":\"k\",\"value\":").append(i).append("}\n");
         }
-        HttpResponse<String> answer = server.post("/topics/many/records", body.toString(), TYPE);
-        List<String> lines = answer.body().lines().toList();
+        HttpResponse<String> response = server.post("/topics/many/records", body.toString(), TYPE);
+        List<String> lines = response.body().lines().toList();
         assertThat(lines.getLast(), is("{\"summary\":{\"lines\":30000,\"stored\":30000,\"failed\":0}}"));
         for (int i = 0; i < 30_000; i++) {
             assertThat(lines.get(i), startsWith("{\"line\":" + (i + 1) + ","));
@@ -131,23 +131,23 @@ class NdjsonProduceTest {
         try (GZIPOutputStream gzip = new GZIPOutputStream(bytes)) {
             gzip.write("{\"value\":1}\n{\"value\":2}\n".getBytes(StandardCharsets.UTF_8));
         }
-        HttpResponse<String> answer = server.post(
+        HttpResponse<String> response = server.post(
                 "/topics/gz/records",
                 bytes.toByteArray(),
                 "Content-Type",
                 "application/x-ndjson",
                 "Content-Encoding",
                 "gzip");
-        assertThat(answer.body(), containsString("\"stored\":2,\"failed\":0"));
+        assertThat(response.body(), containsString("\"stored\":2,\"failed\":0"));
     }
 
     @Test
     void aPartitionThatFailsFailsItsLines() {
         server.log.fail(server.partition("half", 2), Fault.STORAGE_OFFLINE, "The log directory is offline.");
-        HttpResponse<String> answer = server.post(
+        HttpResponse<String> response = server.post(
                 "/topics/half/records", "{\"value\":1,\"partition\":0}\n{\"value\":1,\"partition\":2}\n", TYPE);
-        assertThat(answer.body(), containsString("{\"line\":2,\"problem\":{"));
-        assertThat(answer.body(), containsString("\"code\":\"STORAGE_OFFLINE\""));
-        assertThat(answer.body(), containsString("\"stored\":1,\"failed\":1"));
+        assertThat(response.body(), containsString("{\"line\":2,\"problem\":{"));
+        assertThat(response.body(), containsString("\"code\":\"STORAGE_OFFLINE\""));
+        assertThat(response.body(), containsString("\"stored\":1,\"failed\":1"));
     }
 }

@@ -88,7 +88,7 @@ class ResponseQueueTest {
             backlog.finish();
         }
         assertThat(reader.taken.toString(StandardCharsets.US_ASCII), is("one two three"));
-        assertThat(memory.taken(), is(0L));
+        assertThat(memory.used(), is(0L));
     }
 
     @Test
@@ -98,7 +98,7 @@ class ResponseQueueTest {
         assertThat(failure(() -> backlog.put(text("90123"))), instanceOf(UncheckedIOException.class));
         assertThat("the producing thread was woken", Thread.interrupted(), is(true));
         backlog.close();
-        assertThat(memory.taken(), is(0L));
+        assertThat(memory.used(), is(0L));
     }
 
     @Test
@@ -108,18 +108,18 @@ class ResponseQueueTest {
         assertThat(failure(backlog::finish), instanceOf(UncheckedIOException.class));
         assertThat("the producing thread was woken", Thread.interrupted(), is(true));
         backlog.close();
-        assertThat(memory.taken(), is(0L));
+        assertThat(memory.used(), is(0L));
     }
 
     @Test
     void theMemoryOfAllStreamsIsALimitToo() {
-        memory.force(990);
+        memory.forceAcquire(990);
         try (ResponseQueue backlog = ResponseQueue.open(reader, streams, memory, 500)) {
             backlog.put(text("12345678"));
             assertThat(failure(() -> backlog.put(text("90123"))), instanceOf(UncheckedIOException.class));
             assertThat("the producing thread was woken", Thread.interrupted(), is(true));
         }
-        assertThat(memory.taken(), is(990L));
+        assertThat(memory.used(), is(990L));
     }
 
     @Test
@@ -128,7 +128,7 @@ class ResponseQueueTest {
         try (ResponseQueue backlog = ResponseQueue.open(reader, streams, memory, 500)) {
             backlog.put(text("never sent"));
         }
-        assertThat(memory.taken(), is(0L));
+        assertThat(memory.used(), is(0L));
         assertThat(reader.taken.size(), is(0));
     }
 }

@@ -47,8 +47,8 @@ class TraceHeadersTest {
                 .POST(BodyPublishers.ofString(body))
                 .build();
         try (HttpClient client = HttpClient.newHttpClient()) {
-            HttpResponse<String> answer = client.send(request, BodyHandlers.ofString());
-            assertThat(answer.body(), answer.statusCode(), is(200));
+            HttpResponse<String> response = client.send(request, BodyHandlers.ofString());
+            assertThat(response.body(), response.statusCode(), is(200));
         }
         return server.get("/topics/" + topic + "/partitions/0/records").body();
     }

@@ -30,7 +30,7 @@ class MemberWriterTest {
         BatchBuilder builder = new BatchBuilder(Compression.NONE, -1);
         builder.append(0, null, UTF_8.encode(value), Collections.nCopies(headers, new RecordHeader("", null)));
         ByteBuffer batch = builder.build(0, -1);
-        LogRecord record = RecordWriter.detached(BatchSequence.of(batch, InflationLimits.defaults())
+        LogRecord record = RecordWriter.copyIfLarge(BatchSequence.of(batch, InflationLimits.defaults())
                 .iterator()
                 .next()
                 .iterator()

@@ -95,9 +95,9 @@ class TopicReadTest {
     void aCursorThatWasChangedIsRefused() {
         server.topic("tamper", 1);
         String cursor = cursor(server.get("/topics/tamper/records").body());
-        HttpResponse<String> answer = server.get("/topics/tamper/records?cursor=" + cursor.replace('A', 'B'));
-        assertThat(answer.statusCode(), is(400));
-        assertThat(answer.body(), containsString("\"pointer\":\"?cursor\""));
+        HttpResponse<String> response = server.get("/topics/tamper/records?cursor=" + cursor.replace('A', 'B'));
+        assertThat(response.statusCode(), is(400));
+        assertThat(response.body(), containsString("\"pointer\":\"?cursor\""));
         server.topic("other", 1);
         assertThat(server.get("/topics/other/records?cursor=" + cursor).statusCode(), is(400));
         server.images.remove("tamper");

@@ -234,14 +234,14 @@ class RandomSearchTest {
                     .forEach(record -> last.put(record.path("partition").asInt(), record));
             int only = random.nextInt(partitions);
             String query = "timeoutMs=1&key=" + key + "&partition=";
-            assertThat(key, client.latest(topic, query + only), is(answer(Optional.ofNullable(last.get(only)))));
+            assertThat(key, client.latest(topic, query + only), is(response(Optional.ofNullable(last.get(only)))));
             assertThat(
                     key,
                     client.latest(topic, query + "all"),
-                    is(answer(last.values().stream().max(Comparator.comparingLong(Run::time)))));
+                    is(response(last.values().stream().max(Comparator.comparingLong(Run::time)))));
         }
 
-        private static String answer(Optional<JsonNode> newest) {
+        private static String response(Optional<JsonNode> newest) {
             return newest.map(record -> record.path("value").isNull()
                             ? "KEY_DELETED"
                             : Searcher.places(List.of(record)).getFirst())

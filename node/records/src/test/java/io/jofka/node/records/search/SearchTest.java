@@ -64,7 +64,7 @@ class SearchTest {
     void everythingIsReleased() {
         try (server) {
             await(() ->
-                    admission.searches().taken() == 0 && admission.searchBytes().taken() == 0);
+                    admission.searches().used() == 0 && admission.searchBytes().used() == 0);
         }
     }
 
@@ -223,9 +223,9 @@ class SearchTest {
     void aSearchIsRejectedWhileOthersHoldAllMemory() {
         put(0, "k", "v", 1);
         AdmissionLimit memory = admission.searchBytes();
-        memory.enter(memory.limit());
+        memory.acquire(memory.limit());
         int status = server.get(RECORDS + "order=newest").statusCode();
-        memory.leave(memory.limit());
+        memory.release(memory.limit());
         assertThat(status, is(429));
     }
 
@@ -369,7 +369,7 @@ class SearchTest {
             await(() -> decoded.get() > 0);
         }
         left.complete("{}");
-        await(() -> admission.searches().taken() == 0);
+        await(() -> admission.searches().used() == 0);
         assertThat(decoded.get(), lessThan(50_000));
     }
 
@@ -400,7 +400,7 @@ class SearchTest {
 
     @Test
     void tooManySearchesAreRejectedWhileTailsAndPlainReadsGoOn() throws IOException {
-        admission.searches().enter(64);
+        admission.searches().acquire(64);
         try (Socket tail = server.connect(
                         "GET /api/v1" + RECORDS + "from=earliest&keyEquals=k HTTP/1.1", "Accept: text/event-stream");
                 BufferedReader in =
@@ -417,9 +417,9 @@ class SearchTest {
                             .findFirst()
                             .orElseThrow(),
                     containsString("live"));
-            await(() -> admission.searchBytes().taken() == 0);
+            await(() -> admission.searchBytes().used() == 0);
         } finally {
-            admission.searches().leave(64);
+            admission.searches().release(64);
         }
     }
 

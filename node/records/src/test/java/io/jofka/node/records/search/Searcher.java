@@ -43,10 +43,10 @@ record Searcher(List<DataServer> nodes) {
     }
 
     private String get(int turn, String path, boolean stream) {
-        HttpResponse<String> answer = nodes.get(turn % nodes.size())
+        HttpResponse<String> response = nodes.get(turn % nodes.size())
                 .get(path, "Accept", stream ? "application/x-ndjson" : "application/json");
-        assertThat(path + " " + answer.body(), answer.statusCode(), is(200));
-        return answer.body();
+        assertThat(path + " " + response.body(), response.statusCode(), is(200));
+        return response.body();
     }
 
     /** @param start parameters of the first request only */
@@ -77,15 +77,15 @@ record Searcher(List<DataServer> nodes) {
     String latest(String topic, String query) {
         String cursor = "";
         for (int turn = 0; turn < MAX_REQUESTS; turn++) {
-            JsonNode answer = json(nodes.get(turn % nodes.size())
+            JsonNode response = json(nodes.get(turn % nodes.size())
                     .get("/topics/" + topic + "/records/latest?" + query + cursor)
                     .body());
-            if (!answer.has("cursor")) {
-                return answer.has("code")
-                        ? answer.path("code").asText()
-                        : places(List.of(answer)).getFirst();
+            if (!response.has("cursor")) {
+                return response.has("code")
+                        ? response.path("code").asText()
+                        : places(List.of(response)).getFirst();
             }
-            cursor = "&cursor=" + answer.path("cursor").asText();
+            cursor = "&cursor=" + response.path("cursor").asText();
         }
         throw new AssertionError(query + " does not end");
     }

@@ -23,9 +23,9 @@ final class AvroCompatibility {
     private record Pair(AvroType reader, AvroType writer) {}
 
     /** The path to a field; {@code *} stands for the items of an array or map. */
-    private record Place(@Nullable Place parent, String name) {}
+    private record FieldPath(@Nullable FieldPath parent, String name) {}
 
-    private record Task(Pair pair, Place place) {}
+    private record Task(Pair pair, FieldPath fieldPath) {}
 
     private final boolean readerIsNewer;
     private final String readerSchema;
@@ -43,7 +43,7 @@ final class AvroCompatibility {
     }
 
     List<String> compare(AvroType reader, AvroType writer) {
-        add(reader, writer, new Place(null, ""));
+        add(reader, writer, new FieldPath(null, ""));
         while (!tasks.isEmpty() && reasons.size() < MAX_REASONS) {
             if (steps > MAX_STEPS || seen.size() > MAX_PAIRS) {
                 reasons.add(
@@ -51,12 +51,12 @@ final class AvroCompatibility {
                 break;
             }
             Task task = tasks.remove();
-            resolve(task.pair.reader, task.pair.writer, task.place);
+            resolve(task.pair.reader, task.pair.writer, task.fieldPath);
         }
         return reasons;
     }
 
-    private void add(AvroType reader, AvroType writer, Place place) {
+    private void add(AvroType reader, AvroType writer, FieldPath fieldPath) {
         boolean byPosition = reader.schema.isUnion()
                 && writer.schema.isUnion()
                 && differOnlyInNamespaces(reader.branches(), writer.branches());
@@ -66,7 +66,7 @@ final class AvroCompatibility {
                     byPosition ? reader.branches().get(i) : reader,
                     writer.branches().get(i));
             if (seen.size() <= MAX_PAIRS && seen.add(pair)) {
-                tasks.add(new Task(pair, place));
+                tasks.add(new Task(pair, fieldPath));
             }
         }
     }
@@ -86,37 +86,38 @@ final class AvroCompatibility {
         return same;
     }
 
-    private void resolve(AvroType reader, AvroType writer, Place place) {
+    private void resolve(AvroType reader, AvroType writer, FieldPath fieldPath) {
         if (reader.kind == Schema.Type.UNION) {
-            union(reader, writer, place);
-        } else if (reader.kind != writer.kind && !promotes(reader, writer)) {
-            differ(place, "TYPE_MISMATCH", reader, writer, "Keep the type, or add a new field with a default.");
+            union(reader, writer, fieldPath);
+        } else if (reader.kind != writer.kind && !isPromotable(reader, writer)) {
+            reportMismatch(
+                    fieldPath, "TYPE_MISMATCH", reader, writer, "Keep the type, or add a new field with a default.");
         } else if (AvroType.isNamed(reader.kind) && !namesMatch(reader, writer)) {
-            differ(
-                    place,
+            reportMismatch(
+                    fieldPath,
                     "NAME_MISMATCH",
                     reader.name(),
                     writer.name(),
                     readerIsNewer ? "Add the old name to \"aliases\"." : "Keep the name.");
         } else if (changesMeaning(reader, writer)) {
-            differ(
-                    place,
+            reportMismatch(
+                    fieldPath,
                     "LOGICAL_TYPE_MISMATCH",
                     reader,
                     writer,
                     "Values would change their meaning. Keep the type with its scale or unit, or add a new field with a default.");
         } else if (reader.kind == Schema.Type.FIXED && reader.schema.getFixedSize() != writer.schema.getFixedSize()) {
-            differ(
-                    place,
+            reportMismatch(
+                    fieldPath,
                     "FIXED_SIZE_MISMATCH",
                     "size " + reader.schema.getFixedSize(),
                     "size " + writer.schema.getFixedSize(),
                     "Keep the size.");
         } else {
             switch (reader.kind) {
-                case RECORD -> fields(reader, writer, place);
-                case ENUM -> symbols(reader, writer, place);
-                case ARRAY, MAP -> add(reader.children[0], writer.children[0], new Place(place, "*"));
+                case RECORD -> fields(reader, writer, fieldPath);
+                case ENUM -> symbols(reader, writer, fieldPath);
+                case ARRAY, MAP -> add(reader.children[0], writer.children[0], new FieldPath(fieldPath, "*"));
                 default -> {}
             }
         }
@@ -124,14 +125,14 @@ final class AvroCompatibility {
 
     private static boolean changesMeaning(AvroType reader, AvroType writer) {
         if (reader.logical != null && writer.logical != null) {
-            return !reader.logical.reads(writer.logical);
+            return !reader.logical.canRead(writer.logical);
         }
         // Strings and bytes read each other, but the bytes of a decimal are not its text.
         return reader.kind != writer.kind
                 && (reader.logical instanceof AvroDecimal || writer.logical instanceof AvroDecimal);
     }
 
-    private static boolean promotes(AvroType reader, AvroType writer) {
+    private static boolean isPromotable(AvroType reader, AvroType writer) {
         return switch (reader.kind) {
             case LONG -> writer.kind == Schema.Type.INT;
             case FLOAT -> writer.kind == Schema.Type.INT || writer.kind == Schema.Type.LONG;
@@ -152,7 +153,7 @@ final class AvroCompatibility {
     }
 
     /** Takes the branch that a reader takes: that of the same name, otherwise the first that matches. */
-    private void union(AvroType reader, AvroType writer, Place place) {
+    private void union(AvroType reader, AvroType writer, FieldPath fieldPath) {
         int branch = reader.indexOf(writer.name());
         for (int i = 0; branch < 0 && i < reader.children.length; i++) {
             steps++;
@@ -162,15 +163,15 @@ final class AvroCompatibility {
                     && (writer.kind != Schema.Type.RECORD
                             ? hasAlias(candidate, writer)
                             : namesMatch(candidate, writer));
-            if (renamed || promotes(candidate, writer)) {
+            if (renamed || isPromotable(candidate, writer)) {
                 branch = i;
             }
         }
         if (branch >= 0) {
-            add(reader.children[branch], writer, place);
+            add(reader.children[branch], writer, fieldPath);
         } else {
-            differ(
-                    place,
+            reportMismatch(
+                    fieldPath,
                     "MISSING_UNION_BRANCH",
                     reader,
                     writer,
@@ -180,19 +181,19 @@ final class AvroCompatibility {
         }
     }
 
-    private void fields(AvroType reader, AvroType writer, Place record) {
+    private void fields(AvroType reader, AvroType writer, FieldPath record) {
         for (Schema.Field field : reader.schema.getFields()) {
             if (steps > MAX_STEPS && !tasks.isEmpty()) {
                 return; // the next task reports it
             }
             steps += 1 + field.aliases().size();
-            Place place = new Place(record, field.name());
+            FieldPath fieldPath = new FieldPath(record, field.name());
             int source = writer.indexOf(field.name());
             for (String alias : field.aliases()) {
                 int other = writer.indexOf(alias);
                 if (other >= 0 && source >= 0 && other != source) {
                     report(
-                            place,
+                            fieldPath,
                             "AMBIGUOUS_ALIAS",
                             "its name and aliases match several fields of " + writerSchema,
                             "Remove the alias or one of the fields.");
@@ -201,17 +202,17 @@ final class AvroCompatibility {
             }
             if (source >= 0 && needsIgnoredAlias(reader, writer, field)) {
                 report(
-                        place,
+                        fieldPath,
                         "READER_FIELD_MISSING_DEFAULT_VALUE",
                         "its alias has no effect, since the namespace of its record differs",
                         readerIsNewer
                                 ? "Add " + AvroText.shorten(writer.name()) + " to the \"aliases\" of the record."
                                 : "Keep the namespace.");
             } else if (source >= 0) {
-                add(reader.children[field.pos()], writer.children[source], place);
+                add(reader.children[field.pos()], writer.children[source], fieldPath);
             } else if (reader.defaults[field.pos()] == null) {
                 report(
-                        place,
+                        fieldPath,
                         "READER_FIELD_MISSING_DEFAULT_VALUE",
                         "it has no default in " + readerSchema + " and is missing in " + writerSchema,
                         readerIsNewer
@@ -229,7 +230,7 @@ final class AvroCompatibility {
                 && !hasAlias(reader, writer);
     }
 
-    private void symbols(AvroType reader, AvroType writer, Place place) {
+    private void symbols(AvroType reader, AvroType writer, FieldPath fieldPath) {
         steps += writer.names.size();
         if (reader.schema.getEnumDefault() != null) {
             return;
@@ -239,7 +240,7 @@ final class AvroCompatibility {
                 .toList();
         if (!missing.isEmpty()) {
             report(
-                    place,
+                    fieldPath,
                     "MISSING_ENUM_SYMBOLS",
                     reader + " in " + readerSchema + " lacks the symbols " + AvroText.list(missing),
                     readerIsNewer
@@ -248,17 +249,21 @@ final class AvroCompatibility {
         }
     }
 
-    private void differ(Place place, String rule, Object reader, Object writer, String remedy) {
-        report(place, rule, reader + " in " + readerSchema + " cannot read " + writer + " in " + writerSchema, remedy);
+    private void reportMismatch(FieldPath fieldPath, String rule, Object reader, Object writer, String remedy) {
+        report(
+                fieldPath,
+                rule,
+                reader + " in " + readerSchema + " cannot read " + writer + " in " + writerSchema,
+                remedy);
     }
 
-    private void report(Place place, String rule, String problem, String remedy) {
+    private void report(FieldPath fieldPath, String rule, String problem, String remedy) {
         if (reasons.size() < MAX_REASONS) {
             List<String> path = new ArrayList<>();
-            for (Place at = place; at != null; at = at.parent) {
+            for (FieldPath at = fieldPath; at != null; at = at.parent) {
                 path.add(AvroText.shorten(at.name));
             }
-            String where = place.parent == null
+            String where = fieldPath.parent == null
                     ? "Top-level type"
                     : "Field " + AvroText.shorten(String.join("/", path.reversed()));
             reasons.add(where + ": " + problem + " (" + rule + "). " + remedy);

@@ -85,7 +85,7 @@ record AvroDecimal(int precision, int scale) implements AvroLogical {
             int start = out.length();
             out.bytes(type, value.unscaledValue().toByteArray());
             out.number(value.scale());
-            out.bytes(type, out.cut(start));
+            out.bytes(type, out.removeTail(start));
             return;
         }
         byte[] digits = (value.signum() == 0 ? BigInteger.ZERO : unscaled(value)).toByteArray();
@@ -116,7 +116,7 @@ record AvroDecimal(int precision, int scale) implements AvroLogical {
     }
 
     @Override
-    public boolean reads(AvroLogical writer) {
+    public boolean canRead(AvroLogical writer) {
         return writer instanceof AvroDecimal other && other.scale == scale;
     }
 

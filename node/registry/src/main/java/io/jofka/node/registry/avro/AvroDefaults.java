@@ -35,16 +35,16 @@ final class AvroDefaults {
                     throw new InvalidValue(
                             "Expected " + record.children[i] + ", found " + AvroText.shorten(value.toString()) + ".");
                 }
-                out.count(out.length());
+                out.countSteps(out.length());
                 bytes += out.length();
-                record.defaults[i] = out.cut(0);
+                record.defaults[i] = out.removeTail(0);
                 record.defaultsAsDigits.set(i, isDecimalAsDigits(record.children[i], value));
             } catch (InvalidValue invalid) {
                 if (strict) {
                     throw new InvalidSchema("Invalid default for field "
                             + AvroText.shorten(record.name() + "." + record.names.get(i)) + ". " + invalid.rule());
                 }
-                out.cut(0);
+                out.removeTail(0);
             }
         }
     }
@@ -64,7 +64,7 @@ final class AvroDefaults {
 
     /** Returns false, possibly after writing a part, if the value does not have the type. */
     private boolean write(AvroType type, JsonNode value, int depth) {
-        out.count(value.isTextual() ? 1 + value.textValue().length() : 1);
+        out.countSteps(value.isTextual() ? 1 + value.textValue().length() : 1);
         return switch (type.kind) {
             case NULL -> value.isNull();
             case BOOLEAN -> when(value.isBoolean(), () -> out.repeat(value.booleanValue() ? 1 : 0, 1));
@@ -78,16 +78,16 @@ final class AvroDefaults {
             case FIXED ->
                 when(value.isTextual(), () -> {
                     // Avro's readers also pad or cut a default to the size.
-                    out.count(type.schema.getFixedSize());
+                    out.countSteps(type.schema.getFixedSize());
                     out.bytes(type, Arrays.copyOf(value.textValue().getBytes(ISO_8859_1), type.schema.getFixedSize()));
                 });
             case ENUM ->
                 when(
                         value.isTextual() && type.indexOf(value.textValue()) >= 0,
                         () -> out.number(type.indexOf(value.textValue())));
-            case ARRAY -> value.isArray() && items(type, value, AvroInput.deeper(depth));
-            case MAP -> value.isObject() && items(type, value, AvroInput.deeper(depth));
-            case RECORD -> value.isObject() && fields(type, value, AvroInput.deeper(depth));
+            case ARRAY -> value.isArray() && items(type, value, AvroInput.nextDepth(depth));
+            case MAP -> value.isObject() && items(type, value, AvroInput.nextDepth(depth));
+            case RECORD -> value.isObject() && fields(type, value, AvroInput.nextDepth(depth));
             case UNION -> firstBranch(type, value, depth);
         };
     }
@@ -105,7 +105,7 @@ final class AvroDefaults {
         for (JsonNode item : value) {
             if (keys.hasNext()) {
                 byte[] key = keys.next().getBytes(UTF_8);
-                out.count(key.length);
+                out.countSteps(key.length);
                 out.bytes(type, key);
             }
             if (!write(type.children[0], item, depth)) {
@@ -133,7 +133,7 @@ final class AvroDefaults {
             if (write(type.children[i], value, depth)) {
                 return true;
             }
-            out.cut(start);
+            out.removeTail(start);
         }
         return false;
     }

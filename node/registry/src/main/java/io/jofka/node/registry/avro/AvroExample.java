@@ -25,12 +25,12 @@ final class AvroExample {
         if (!example.write(type, 0)) {
             throw new InvalidValue("The schema has no finite value.");
         }
-        return example.out.cut(0);
+        return example.out.removeTail(0);
     }
 
     /** Writes a whole value, or nothing and returns false. */
     private boolean write(AvroType type, int depth) {
-        out.count(1);
+        out.countSteps(1);
         values++;
         if (type.logical != null) {
             type.logical.write(type, type.logical.example(), out);
@@ -44,11 +44,11 @@ final class AvroExample {
             case FLOAT, DOUBLE -> out.real(type, 0);
             case FIXED -> out.repeat(0, type.schema.getFixedSize());
             case RECORD -> written = depth < ParsedSchema.MAX_DEPTH && fields(type, depth + 1);
-            case ARRAY, MAP -> items(type, AvroInput.deeper(depth));
+            case ARRAY, MAP -> items(type, AvroInput.nextDepth(depth));
             case UNION -> written = branch(type, depth);
         }
         if (!written) {
-            out.count(out.cut(start).length);
+            out.countSteps(out.removeTail(start).length);
         }
         return written;
     }
@@ -72,7 +72,7 @@ final class AvroExample {
             out.bytes(type, "key".getBytes(UTF_8));
         }
         if (values > DETAILED_VALUES || !write(type.children[0], depth)) {
-            out.cut(start);
+            out.removeTail(start);
         }
         out.number(0);
     }
@@ -85,7 +85,7 @@ final class AvroExample {
             if (i != nullBranch && write(union.children[i], depth)) {
                 return true;
             }
-            out.cut(start);
+            out.removeTail(start);
         }
         out.number(nullBranch);
         return nullBranch >= 0;

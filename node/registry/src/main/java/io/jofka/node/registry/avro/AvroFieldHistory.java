@@ -39,7 +39,7 @@ record AvroFieldHistory(List<AvroType> versions, boolean isReaderOldest) {
                 .findFirst();
     }
 
-    /** Oldest first. Beyond a version without the field, its name means another one. */
+    /** Oldest first. Stops at a version without the field, since the name then belongs to a different field. */
     private Stream<Declaration> declarations(String path) {
         List<Declaration> fromReader = new ArrayList<>();
         Set<String> paths = new LinkedHashSet<>(Set.of(path));

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads and checks Avro's binary encoding in place. */
 final class AvroInput {
-    private static final int FREE_VALUES = 1000;
+    private static final int BASE_VALUE_LIMIT = 1000;
     private static final int VALUES_PER_BYTE = 16;
 
     final byte[] data;
@@ -29,11 +29,11 @@ final class AvroInput {
         this.data = data;
         at = from;
         end = to;
-        valuesLeft = FREE_VALUES + (long) VALUES_PER_BYTE * (to - from);
+        valuesLeft = BASE_VALUE_LIMIT + (long) VALUES_PER_BYTE * (to - from);
     }
 
     /** The depth inside a record, array or map. */
-    static int deeper(int depth) {
+    static int nextDepth(int depth) {
         if (depth >= ParsedSchema.MAX_DEPTH) {
             throw new InvalidValue("The value is nested deeper than " + ParsedSchema.MAX_DEPTH + " levels.");
         }
@@ -57,8 +57,8 @@ final class AvroInput {
             case BYTES, FIXED -> bytes(type);
             case STRING -> string();
             case ENUM -> index(type);
-            case RECORD -> checkFields(type, deeper(depth));
-            case ARRAY, MAP -> items(type, deeper(depth), null);
+            case RECORD -> checkFields(type, nextDepth(depth));
+            case ARRAY, MAP -> items(type, nextDepth(depth), null);
         }
     }
 
@@ -113,8 +113,8 @@ final class AvroInput {
 
     void count(long values) {
         if (values < 0 || values > valuesLeft) {
-            throw new InvalidValue("The data has too many values for its size; the limit is " + FREE_VALUES + " plus "
-                    + VALUES_PER_BYTE + " per byte.");
+            throw new InvalidValue("The data has too many values for its size; the limit is " + BASE_VALUE_LIMIT
+                    + " plus " + VALUES_PER_BYTE + " per byte.");
         }
         valuesLeft -= values;
         counted += values;

@@ -42,7 +42,7 @@ interface AvroLogical {
     String example();
 
     /** Whether stored values of the other type mean the same in this one. */
-    default boolean reads(AvroLogical writer) {
+    default boolean canRead(AvroLogical writer) {
         return equals(writer);
     }
 

@@ -22,8 +22,8 @@ final class AvroOutput {
         return length;
     }
 
-    /** Counts work that may leave no bytes. */
-    void count(int more) {
+    /** Counts steps against the limit, since some work produces no output. */
+    void countSteps(int more) {
         steps += more;
         if (steps > limit) {
             throw tooLarge();
@@ -45,7 +45,7 @@ final class AvroOutput {
     }
 
     /** Removes and returns all bytes from an earlier length on. */
-    byte[] cut(int from) {
+    byte[] removeTail(int from) {
         byte[] tail = Arrays.copyOfRange(data, from, length);
         length = from;
         return tail;

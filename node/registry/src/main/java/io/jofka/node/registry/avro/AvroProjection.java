@@ -32,9 +32,9 @@ final class AvroProjection {
     private int unions;
 
     /** @param renamed the same type with the names of the newer of the two versions */
-    record Side(AvroType type, Schema renamed) {
-        Side child(int index) {
-            return new Side(
+    record AliasedType(AvroType type, Schema renamed) {
+        AliasedType child(int index) {
+            return new AliasedType(
                     type.children[index],
                     switch (type.kind) {
                         case RECORD -> renamed.getFields().get(index).schema();
@@ -45,7 +45,7 @@ final class AvroProjection {
         }
 
         /** Without null. */
-        List<Side> branches() {
+        List<AliasedType> branches() {
             return type.kind == Schema.Type.UNION
                     ? IntStream.range(0, type.children.length)
                             .mapToObj(this::child)
@@ -65,17 +65,18 @@ final class AvroProjection {
         this.maxLength = out.length() + maxBytes;
     }
 
-    void value(Side declared, Side expected, String path, int depth) {
+    void value(AliasedType declared, AliasedType expected, String path, int depth) {
         if (out.length() > maxLength) {
             throw new InvalidValue("The value is too large to be converted to another version of its schema.");
         }
-        List<Side> readers = expected.branches();
+        List<AliasedType> readers = expected.branches();
         if (readers.size() != 1) {
             union(declared, expected, path, depth);
             return;
         }
-        Side reader = readers.getFirst();
-        Side writer = declared.type.kind == Schema.Type.UNION ? declared.child(in.index(declared.type)) : declared;
+        AliasedType reader = readers.getFirst();
+        AliasedType writer =
+                declared.type.kind == Schema.Type.UNION ? declared.child(in.index(declared.type)) : declared;
         Schema.Type kind = writer.type.kind;
         if (kind != Schema.Type.NULL && declared.branches().size() > 1 && isOtherBranch(writer, reader)) {
             throw new InvalidValue("The value is a " + writer.type + ", which the "
@@ -88,22 +89,22 @@ final class AvroProjection {
             return;
         }
         switch (kind == reader.type.kind ? kind : Schema.Type.NULL) {
-            case RECORD -> record(writer, reader, path.isEmpty() ? "" : path + ".", AvroInput.deeper(depth));
-            case ARRAY, MAP -> items(writer, reader, path, AvroInput.deeper(depth));
+            case RECORD -> record(writer, reader, path.isEmpty() ? "" : path + ".", AvroInput.nextDepth(depth));
+            case ARRAY, MAP -> items(writer, reader, path, AvroInput.nextDepth(depth));
             case ENUM -> out.string(symbol(writer.type.names.get(in.index(writer.type)), path));
             default ->
                 printer.value(isReinterpreted(writer.type, reader.type) ? reader.type : writer.type, null, depth);
         }
     }
 
-    /** A class gets the branches as they were written. With a reader's version, each record gets the fields of its namesake. */
-    private void union(Side declared, Side expected, String path, int depth) {
+    /** A class gets the branches as they were written. With a reader's version, each record is projected onto the branch of the same name. */
+    private void union(AliasedType declared, AliasedType expected, String path, int depth) {
         if (view.version().isAuto() || declared.type.kind != Schema.Type.UNION) {
             printer.value(declared.type, null, depth);
             return;
         }
         int branch = in.index(declared.type);
-        Side writer = declared.child(branch);
+        AliasedType writer = declared.child(branch);
         unions++;
         printer.branch(
                 declared.type,
@@ -119,7 +120,7 @@ final class AvroProjection {
         unions--;
     }
 
-    private static boolean isOtherBranch(Side writer, Side reader) {
+    private static boolean isOtherBranch(AliasedType writer, AliasedType reader) {
         Set<Schema.Type> numbers = EnumSet.range(Schema.Type.INT, Schema.Type.DOUBLE);
         return !writer.renamed.getFullName().equals(reader.renamed.getFullName())
                 && !(numbers.contains(writer.type.kind) && numbers.contains(reader.type.kind));
@@ -141,7 +142,7 @@ final class AvroProjection {
                 : written;
     }
 
-    private void record(Side writer, Side reader, String prefix, int depth) {
+    private void record(AliasedType writer, AliasedType reader, String prefix, int depth) {
         in.count(writer.type.children.length);
         int start = out.raw('{').length();
         BitSet filled = new BitSet();
@@ -168,7 +169,8 @@ final class AvroProjection {
     }
 
     /** The reader's field that the class fills from this one by an alias, unless the writer has that too; otherwise the same field. */
-    private Schema.@Nullable Field counterpart(Schema.Field written, Side writer, Side reader, String prefix) {
+    private Schema.@Nullable Field counterpart(
+            Schema.Field written, AliasedType writer, AliasedType reader, String prefix) {
         String target = view.reader().aliases().get(prefix + written.name());
         Schema.Field aliased = target == null ? null : reader.renamed.getField(ClassFields.lastName(target));
         return aliased != null && writer.renamed.getField(aliased.name()) == null
@@ -188,10 +190,10 @@ final class AvroProjection {
         byte[] data = Objects.requireNonNull(first.record().plainDefault(first.index()));
         Schema renamed = Schema.applyAliases(first.type().schema, reader.schema);
         new AvroProjection(new AvroInput(data, 0, data.length), out, maxLength - out.length(), view, history)
-                .value(new Side(first.type(), renamed), new Side(reader, reader.schema), path, depth);
+                .value(new AliasedType(first.type(), renamed), new AliasedType(reader, reader.schema), path, depth);
     }
 
-    private void items(Side writer, Side reader, String path, int depth) {
+    private void items(AliasedType writer, AliasedType reader, String path, int depth) {
         printer.items(writer.type, depth, () -> value(writer.child(0), reader.child(0), path, depth));
     }
 }

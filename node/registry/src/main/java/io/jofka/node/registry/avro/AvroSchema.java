@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.jofka.api.json.JsonFault;
 import io.jofka.node.registry.format.InvalidSchema;
+import io.jofka.node.registry.format.JsonOutline;
 import io.jofka.node.registry.format.ParsedSchema;
-import io.jofka.node.registry.format.PostedValue;
 import io.jofka.node.registry.format.SchemaFields;
 import io.jofka.node.registry.format.SchemaSource;
 import io.jofka.node.rest.data.json.JsonOut;
@@ -85,12 +85,13 @@ public final class AvroSchema implements ParsedSchema {
 
     @Override
     public boolean keepsMeaningOf(
-            ParsedSchema older, List<ParsedSchema> between, @Nullable String message, PostedValue value) {
+            ParsedSchema older, List<ParsedSchema> between, @Nullable String message, JsonOutline value) {
         AvroSchema before = (AvroSchema) older;
         try {
-            Schema renamed = before.renamedBy(
+            Schema renamed = before.applyAliases(
                     Stream.concat(between.stream(), Stream.of(this)).toList());
-            return new AvroMeaning().isKept(new AvroProjection.Side(before.root, renamed), root, value);
+            return new AvroEquivalence()
+                    .isEquivalent(new AvroProjection.AliasedType(before.root, renamed), root, value);
         } catch (AvroRuntimeException twoFieldsWithOneName) {
             return false;
         }
@@ -102,7 +103,7 @@ public final class AvroSchema implements ParsedSchema {
     }
 
     /** This schema with the names that the aliases of later versions give it. */
-    private Schema renamedBy(List<ParsedSchema> laterVersions) {
+    private Schema applyAliases(List<ParsedSchema> laterVersions) {
         Schema renamed = root.schema;
         for (ParsedSchema later : laterVersions) {
             renamed = later.hasAliases() ? Schema.applyAliases(renamed, ((AvroSchema) later).root.schema) : renamed;
@@ -176,14 +177,18 @@ public final class AvroSchema implements ParsedSchema {
             JsonOut out) {
         AvroSchema other = (AvroSchema) reader;
         AvroInput in = input(data, from, to);
-        Schema renamed = ((AvroSchema) history.getFirst()).renamedBy(history.subList(1, history.size()));
+        Schema renamed = ((AvroSchema) history.getFirst()).applyAliases(history.subList(1, history.size()));
         boolean isOlder = history.getFirst().equals(reader);
         Schema source = isOlder ? root.schema : renamed;
         Schema target = isOlder ? renamed : other.root.schema;
         var fields = new AvroFieldHistory(
                 history.stream().map(version -> ((AvroSchema) version).root).toList(), isOlder);
         new AvroProjection(in, out, maxOutput(to - from) + other.defaultBytes, view, fields)
-                .value(new AvroProjection.Side(root, source), new AvroProjection.Side(other.root, target), "", 0);
+                .value(
+                        new AvroProjection.AliasedType(root, source),
+                        new AvroProjection.AliasedType(other.root, target),
+                        "",
+                        0);
         in.expectEnd();
     }
 
@@ -196,7 +201,7 @@ public final class AvroSchema implements ParsedSchema {
         } catch (JsonFault fault) {
             throw new InvalidValue("Invalid JSON at byte " + fault.position() + ": " + fault.getMessage() + ".");
         }
-        byte[] data = stored(out.cut(0));
+        byte[] data = stripBytesLength(out.removeTail(0));
         check(data, 0, data.length);
         return data;
     }
@@ -204,7 +209,7 @@ public final class AvroSchema implements ParsedSchema {
     /** Selects a record of a top-level union, unless the JSON names it too. Returns the type that is left to write. */
     private AvroType branch(String name, byte[] json, int from, int to, AvroOutput out) {
         int wanted = root.kind == Schema.Type.UNION ? root.indexOf(name) : -1;
-        if (wanted < 0 || root.union().wrapped(json, from, to) == wanted) {
+        if (wanted < 0 || root.union().branchOfWrapper(json, from, to) == wanted) {
             return root;
         }
         out.number(wanted);
@@ -212,13 +217,13 @@ public final class AvroSchema implements ParsedSchema {
     }
 
     /** Kafka's serializers omit the length of top-level bytes. */
-    private byte[] stored(byte[] avro) {
+    private byte[] stripBytesLength(byte[] avro) {
         return root.kind == Schema.Type.BYTES
                 ? Arrays.copyOfRange(avro, new AvroInput(avro, 0, avro.length).bytes(root), avro.length)
                 : avro;
     }
 
-    /** Reverses {@link #stored}. */
+    /** Reverses {@link #stripBytesLength}. */
     private AvroInput input(byte[] data, int from, int to) {
         if (root.kind != Schema.Type.BYTES) {
             return new AvroInput(data, from, to);
@@ -226,7 +231,7 @@ public final class AvroSchema implements ParsedSchema {
         AvroOutput out = new AvroOutput(to - from, Long.MAX_VALUE);
         out.number(to - from);
         out.raw(data, from, to);
-        byte[] avro = out.cut(0);
+        byte[] avro = out.removeTail(0);
         return new AvroInput(avro, 0, avro.length);
     }
 
@@ -238,7 +243,7 @@ public final class AvroSchema implements ParsedSchema {
     @Override
     public String example(@Nullable String message) {
         try {
-            byte[] data = stored(AvroExample.of(root));
+            byte[] data = stripBytesLength(AvroExample.of(root));
             JsonOut out = new JsonOut(data.length);
             toJson(data, 0, data.length, JsonView.PLAIN, out);
             return new String(out.array(), 0, out.length(), UTF_8);

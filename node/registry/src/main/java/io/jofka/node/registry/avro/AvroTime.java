@@ -91,7 +91,7 @@ record AvroTime(String name, Form form, long unitsPerSecond) implements AvroLogi
     }
 
     @Override
-    public boolean reads(AvroLogical writer) {
+    public boolean canRead(AvroLogical writer) {
         return writer instanceof AvroTime other
                 && other.unitsPerSecond == unitsPerSecond
                 && (other.form == Form.TIME) == (form == Form.TIME);

@@ -60,8 +60,8 @@ final class AvroToJson {
             case BYTES, FIXED -> out.base64(in.data, in.bytes(type), in.position());
             case STRING -> out.tryString(in.data, in.string(), in.position());
             case ENUM -> label(type, in.index(type));
-            case RECORD -> record(type, fields, AvroInput.deeper(depth));
-            case ARRAY, MAP -> items(type, AvroInput.deeper(depth));
+            case RECORD -> record(type, fields, AvroInput.nextDepth(depth));
+            case ARRAY, MAP -> items(type, AvroInput.nextDepth(depth));
             case UNION -> union(type, fields, depth);
         }
     }
@@ -120,7 +120,7 @@ final class AvroToJson {
         out.raw(map ? '}' : ']');
     }
 
-    /** For a long or decimal whose string and whose wrapper would both mean another branch of its union. */
+    /** Prints a long or decimal as a number, because as a string or in a wrapper it would select another union branch. */
     private void exactNumber(AvroType type) {
         String text = type.logical == null ? Long.toString(in.readLong()) : type.logical.read(type, in);
         BigDecimal value = new BigDecimal(text);
@@ -141,7 +141,8 @@ final class AvroToJson {
     void branch(AvroType type, int branch, Runnable content) {
         AvroUnion union = type.union();
         AvroType chosen = type.children[branch];
-        boolean looksLikeOther = longsAsStrings && chosen.isLongOrDecimal() && union.bare(Shape.STRING) != branch;
+        boolean looksLikeOther =
+                longsAsStrings && chosen.isLongOrDecimal() && union.branchForShape(Shape.STRING) != branch;
         if (looksLikeOther && union.isMemberName(type.names.get(branch))) {
             exactNumber(chosen);
             return;
@@ -150,8 +151,8 @@ final class AvroToJson {
         content.run();
         if (looksLikeOther
                 || (union.ambiguous
-                        && (union.bare(Shape.startingWith(out.array()[start])) != branch
-                                || union.wrapped(out.array(), start, out.length()) != AvroUnion.NONE))) {
+                        && (union.branchForShape(Shape.startingWith(out.array()[start])) != branch
+                                || union.branchOfWrapper(out.array(), start, out.length()) != AvroUnion.NONE))) {
             // Appends the opening of the wrapper, then moves it in front of the value.
             int end = out.length();
             out.ascii(marksUnions ? "{ " : "{");

@@ -72,27 +72,27 @@ final class AvroUnion {
         ambiguous = branches.containsValue(SEVERAL)
                 || (branches.containsKey(Shape.STRING) && secondForms.containsKey(Shape.STRING));
         secondForms.forEach(branches::putIfAbsent);
-        int number = bare(Shape.NUMBER);
+        int number = branchForShape(Shape.NUMBER);
         if (number >= 0 && type.children[number].isLongOrDecimal()) {
             branches.putIfAbsent(Shape.STRING, number);
         }
     }
 
     /** The branch of a value without a wrapper, {@link #NONE} or {@link #SEVERAL}. */
-    int bare(Shape shape) {
+    int branchForShape(Shape shape) {
         return branches.getOrDefault(shape, NONE);
     }
 
     /** Whether an object with this member is a value of the union's map or record, and never a wrapper. */
     boolean isMemberName(String name) {
-        int object = bare(Shape.OBJECT);
+        int object = branchForShape(Shape.OBJECT);
         return !ambiguous
                 && object >= 0
                 && (type.children[object].kind == Schema.Type.MAP || type.children[object].indexOf(name) >= 0);
     }
 
     /** The branch that the JSON value at {@code from} names if it is a wrapper, otherwise {@link #NONE}. */
-    int wrapped(byte[] bytes, int from, int to) {
+    int branchOfWrapper(byte[] bytes, int from, int to) {
         JsonScanner json = new JsonScanner(bytes, from, to, JsonToAvro.MAX_JSON_DEPTH);
         if (!json.take('{') || json.peek() != '"') {
             return NONE;
@@ -100,7 +100,7 @@ final class AvroUnion {
         json.name();
         String name = JsonToAvro.text(json);
         int branch = type.indexOf(name);
-        if (branch < 0 || bare(Shape.OBJECT) < 0) {
+        if (branch < 0 || branchForShape(Shape.OBJECT) < 0) {
             return branch;
         }
         if (isMemberName(name)) {

@@ -179,8 +179,8 @@ final class JsonToAvro {
                 }
                 out.number(symbol);
             }
-            case RECORD -> record(type, AvroInput.deeper(depth));
-            case ARRAY, MAP -> items(type, AvroInput.deeper(depth));
+            case RECORD -> record(type, AvroInput.nextDepth(depth));
+            case ARRAY, MAP -> items(type, AvroInput.nextDepth(depth));
             default -> json.value(); // null has no data
         }
     }
@@ -244,7 +244,7 @@ final class JsonToAvro {
 
     /** Writes the fields as they come, and rearranges them if that is not the order of the schema. */
     private void record(AvroType type, int depth) {
-        out.count(type.children.length);
+        out.countSteps(type.children.length);
         int origin = out.length();
         int[] starts = new int[type.children.length];
         int[] ends = new int[starts.length];
@@ -273,7 +273,7 @@ final class JsonToAvro {
         if (ordered && next == starts.length) {
             return;
         }
-        byte[] given = out.cut(ordered ? out.length() : origin);
+        byte[] given = out.removeTail(ordered ? out.length() : origin);
         for (int field = ordered ? next : 0; field < starts.length; field++) {
             byte[] defaultData = starts[field] >= 0 ? null : type.plainDefault(field);
             if (starts[field] >= 0) {
@@ -336,12 +336,12 @@ final class JsonToAvro {
     }
 
     private void union(AvroType type, Shape found, int depth) {
-        int branch = found == Shape.OBJECT ? type.union().wrapped(bytes, json.position(), end) : AvroUnion.NONE;
+        int branch = found == Shape.OBJECT ? type.union().branchOfWrapper(bytes, json.position(), end) : AvroUnion.NONE;
         if (branch != AvroUnion.NONE) {
             wrapper(type, branch, depth);
             return;
         }
-        branch = type.union().bare(found);
+        branch = type.union().branchForShape(found);
         if (branch == AvroUnion.NONE) {
             throw mismatch(type, found);
         }

@@ -45,13 +45,13 @@ public final class Attachments {
         return Optional.ofNullable(tree(metadata).path("properties").get(name)).map(JsonNode::asText);
     }
 
-    static String numbered(String metadata, int version) {
+    static String withVersion(String metadata, int version) {
         return property(metadata, VERSION).isEmpty()
                 ? metadata
                 : merge(metadata, "{\"properties\":{\"" + VERSION + "\":\"" + version + "\"}}");
     }
 
-    static String unnumbered(String metadata) {
+    static String withoutVersion(String metadata) {
         if (tree(metadata) instanceof ObjectNode root && root.get("properties") instanceof ObjectNode properties) {
             properties.remove(VERSION);
             return text(root);

@@ -30,7 +30,7 @@ public final class BatchCommitter {
     private static final System.Logger LOG = System.getLogger(BatchCommitter.class.getName());
     private static final long MAX_WAITING_BYTES = 32L << 20;
     private static final int COMMAND_BYTES = 8 << 10;
-    private static final int COMMIT_MS = 5_000;
+    private static final int COMMIT_TIMEOUT_MS = 5_000;
     private static final long TURN_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
     private final RegistryReads reads;
@@ -42,12 +42,12 @@ public final class BatchCommitter {
     private final Map<String, Turn> turns = new HashMap<>();
 
     @GuardedBy("this")
-    private final List<Waiting> waiting = new ArrayList<>();
+    private final List<PendingCommand> waiting = new ArrayList<>();
 
     @GuardedBy("this")
     private boolean running;
 
-    private record Waiting(
+    private record PendingCommand(
             int node, RegistryCommand command, long deadlineNanos, CompletableFuture<RegistryReply> reply) {}
 
     /** A node that has lost a race for a subject goes next. Otherwise the nearest node would always win. */
@@ -68,12 +68,12 @@ public final class BatchCommitter {
     /** The future never fails. */
     CompletableFuture<RegistryReply> submit(int node, RegistryCommand command) {
         int bytes = COMMAND_BYTES + command.getSerializedSize();
-        if (!memory.tryEnter(bytes)) {
-            return CompletableFuture.completedFuture(busy());
+        if (!memory.tryAcquire(bytes)) {
+            return CompletableFuture.completedFuture(overloadedReply());
         }
         CompletableFuture<RegistryReply> reply = new CompletableFuture<>();
         synchronized (this) {
-            waiting.add(new Waiting(
+            waiting.add(new PendingCommand(
                     node,
                     command,
                     reads.clock().nanos() + TimeUnit.MILLISECONDS.toNanos(command.getTimeoutMs()),
@@ -83,22 +83,22 @@ public final class BatchCommitter {
                 threads.execute(this::drain);
             }
         }
-        return reply.whenComplete((_, _) -> memory.leave(bytes));
+        return reply.whenComplete((_, _) -> memory.release(bytes));
     }
 
-    private synchronized List<Waiting> unanswered() {
+    private synchronized List<PendingCommand> pendingCommands() {
         waiting.removeIf(each -> each.reply().isDone());
         running = !waiting.isEmpty();
         return List.copyOf(waiting);
     }
 
     private void drain() {
-        for (List<Waiting> batch = unanswered(); !batch.isEmpty(); batch = unanswered()) {
+        for (List<PendingCommand> batch = pendingCommands(); !batch.isEmpty(); batch = pendingCommands()) {
             List<RegistryReply> replies;
             try {
                 replies = commit(batch);
-            } catch (RegistryError refusal) {
-                replies = Collections.nCopies(batch.size(), RegistryMachine.refused(refusal));
+            } catch (RegistryError rejection) {
+                replies = Collections.nCopies(batch.size(), RegistryMachine.rejected(rejection));
             } catch (RuntimeException | Error bug) {
                 LOG.log(System.Logger.Level.ERROR, "A change of the schema registry failed", bug);
                 replies = Collections.nCopies(batch.size(), RegistryMachine.reply(RegistryReply.Status.UNKNOWN));
@@ -113,7 +113,7 @@ public final class BatchCommitter {
     }
 
     /** Returns the replies to the first commands; none if another node has changed the table meanwhile. */
-    private List<RegistryReply> commit(List<Waiting> batch) {
+    private List<RegistryReply> commit(List<PendingCommand> batch) {
         RegistryState state = reads.state();
         long revision = state.table().revision();
         long now = reads.clock().nanos();
@@ -124,31 +124,31 @@ public final class BatchCommitter {
             replies.add(decide(machine, batch.get(replies.size()), now));
         }
         if (machine.rows().isEmpty()) {
-            return reads.confirmed().table().revision() == revision ? replies : List.of();
+            return reads.awaitLatestState().table().revision() == revision ? replies : List.of();
         }
         // a controller of an earlier version would accept the table without raising the level
-        MetadataLevel.obstacle(reads.images().current(), MetadataRecord.Feature.SCHEMAS_LEVEL)
+        MetadataLevel.upgradeBlocker(reads.images().current(), MetadataRecord.Feature.SCHEMAS_LEVEL)
                 .ifPresent(reason -> {
                     throw RegistryError.notPermitted(reason);
                 });
-        Outcome<Long> outcome = tables.change(FeatureTable.SCHEMAS, revision, machine.rows(), COMMIT_MS)
+        Outcome<Long> outcome = tables.change(FeatureTable.SCHEMAS, revision, machine.rows(), COMMIT_TIMEOUT_MS)
                 .join()
                 .outcomes()
                 .getFirst();
-        if (!(outcome instanceof Outcome.Refused<Long> refused)) {
+        if (!(outcome instanceof Outcome.Rejected<Long> rejected)) {
             return replies;
         }
-        return switch (refused.fault()) {
+        return switch (rejected.fault()) {
             case PRECONDITION_FAILED -> List.of();
-            case FEATURE_OFF -> throw RegistryError.notPermitted(refused.detail());
-            case NOT_CONTROLLER, OVERLOADED -> throw RegistryError.unavailable(refused.detail());
+            case FEATURE_OFF -> throw RegistryError.notPermitted(rejected.detail());
+            case NOT_CONTROLLER, OVERLOADED -> throw RegistryError.unavailable(rejected.detail());
             default -> Collections.nCopies(replies.size(), RegistryMachine.reply(RegistryReply.Status.UNKNOWN));
         };
     }
 
-    private RegistryReply decide(RegistryMachine machine, Waiting next, long now) {
+    private RegistryReply decide(RegistryMachine machine, PendingCommand next, long now) {
         if (now - next.deadlineNanos() > 0) {
-            return busy();
+            return overloadedReply();
         }
         if (!next.command().hasAdd()) {
             return machine.decide(next.command());
@@ -166,8 +166,8 @@ public final class BatchCommitter {
         return reply;
     }
 
-    static RegistryReply busy() {
-        return RegistryMachine.refused(
+    static RegistryReply overloadedReply() {
+        return RegistryMachine.rejected(
                 RegistryError.unavailable("Too many changes of the registry are waiting. Try again."));
     }
 }

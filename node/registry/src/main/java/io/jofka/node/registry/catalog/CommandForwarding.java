@@ -36,7 +36,7 @@ public record CommandForwarding(Platform platform, BatchCommitter committer) {
     /** Blocks until there is a reply. */
     RegistryReply send(RegistryCommand change) {
         RegistryCommand command = change.toBuilder().setTimeoutMs(TIMEOUT_MS).build();
-        int leader = platform.metadata().quorum().pulse().leader();
+        int leader = platform.metadata().quorum().raftSummary().leader();
         Optional<RegistryReply> reply =
                 leader < 0 || leader == platform.nodeId() ? Optional.empty() : forward(leader, command);
         return reply.orElseGet(

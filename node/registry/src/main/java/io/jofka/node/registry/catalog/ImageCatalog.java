@@ -65,7 +65,7 @@ public record ImageCatalog(RegistryReads reads, Supplier<SchemaParsing> parsing)
     @Override
     public Optional<ParsedSchema> parsed(int id) {
         RegistryState state = reads.state();
-        return state.hasSchema(id) ? Optional.of(parsing.get().stored(state, id)) : Optional.empty();
+        return state.hasSchema(id) ? Optional.of(parsing.get().parseStored(state, id)) : Optional.empty();
     }
 
     @Override

@@ -23,8 +23,8 @@ import java.util.function.Supplier;
 /** Carries out and audits the changes that clients ask this node for. Methods block, and throw refusals. Thread-safe. */
 public final class RegistryChanges {
     private static final int MAX_WAITING = 128;
-    private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(20);
-    private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
+    private static final long RETRY_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(20);
+    private static final long RETRY_BACKOFF_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
 
     private final RegistryReads reads;
     private final SchemaParsing parsing;
@@ -33,11 +33,11 @@ public final class RegistryChanges {
             MAX_WAITING,
             Fault.OVERLOADED,
             "The node has reached its limit of " + MAX_WAITING + " waiting schema changes. Try again.");
-    private final LoadingCache<String, ReentrantLock> contended =
+    private final LoadingCache<String, ReentrantLock> subjectLocks =
             CacheBuilder.newBuilder().weakValues().build(CacheLoader.from(() -> new ReentrantLock(true)));
 
-    /** A registration on one state: its answer if there is nothing to store, else its command. */
-    private record Plan(Optional<RegistryReply> answer, RegistryCommand command) {}
+    /** A planned registration: the response if the schema is already registered, otherwise the command to send. */
+    private record Plan(Optional<RegistryReply> response, RegistryCommand command) {}
 
     public RegistryChanges(RegistryReads reads, SchemaParsing parsing, CommandForwarding commands) {
         this.reads = reads;
@@ -54,12 +54,12 @@ public final class RegistryChanges {
 
     /** @param importing whether to act as in the mode IMPORT */
     public RegistryReply register(SchemaRequest request, boolean importing, Rights rights) {
-        Supplier<Plan> planner = () -> reads.recent(state -> plan(state, request, importing, rights));
+        Supplier<Plan> planner = () -> reads.readAfterCatchUp(state -> plan(state, request, importing, rights));
         String operation = request.version().getId() > 0 ? "importSchema" : "registerSchema";
         try {
             Plan plan = planner.get();
-            if (plan.answer().isPresent()) {
-                return plan.answer().get();
+            if (plan.response().isPresent()) {
+                return plan.response().get();
             }
             RegistryReply reply = admit(() -> add(plan.command(), planner));
             StoredVersion version = reply.getVersions(0);
@@ -69,15 +69,15 @@ public final class RegistryChanges {
                     "version=" + version.getNumber() + " id=" + version.getId(),
                     ClientChange.OK);
             return reply;
-        } catch (RegistryError refusal) {
-            audit(operation, request.subject(), "", Integer.toString(refusal.code()));
-            throw refusal;
+        } catch (RegistryError rejection) {
+            audit(operation, request.subject(), "", Integer.toString(rejection.code()));
+            throw rejection;
         }
     }
 
     /** Like {@link #register}, but stores nothing. An import whose references are missing is only checked for conflicts. */
     public RegistryReply dryRun(SchemaRequest request, boolean importing, Rights rights) {
-        RegistryState state = reads.confirmed();
+        RegistryState state = reads.awaitLatestState();
         if (importing
                 && request.version().getId() > 0
                 && request.schema().getReferencesList().stream()
@@ -88,11 +88,11 @@ public final class RegistryChanges {
                     .setSchema(request.schema().toBuilder().clearReferences())
                     .setVersion(request.version())
                     .build();
-            return done(commands.committer()
+            return requireDone(commands.committer()
                     .dryRun(state, command(request, true).setAdd(unparsed).build()));
         }
         Plan plan = plan(state, request, importing, rights);
-        return plan.answer().orElseGet(() -> done(commands.committer().dryRun(state, plan.command())));
+        return plan.response().orElseGet(() -> requireDone(commands.committer().dryRun(state, plan.command())));
     }
 
     private Plan plan(RegistryState state, SchemaRequest request, boolean importing, Rights rights) {
@@ -104,15 +104,16 @@ public final class RegistryChanges {
             rights.requireNewVersion(request.subject());
             return new Plan(
                     Optional.empty(),
-                    command.setAdd(SchemaProposal.with(state, parsing, request, SchemaProposal::imported))
+                    command.setAdd(SchemaProposal.with(state, parsing, request, SchemaProposal::toImport))
                             .build());
         }
         return SchemaProposal.with(state, parsing, request, proposal -> {
-            Optional<RegistryReply> answer = proposal.registered();
-            if (answer.isEmpty()) {
+            Optional<RegistryReply> response = proposal.findRegistered();
+            if (response.isEmpty()) {
                 rights.requireNewVersion(request.subject());
             }
-            return new Plan(answer, (answer.isPresent() ? command : command.setAdd(proposal.registration())).build());
+            return new Plan(
+                    response, (response.isPresent() ? command : command.setAdd(proposal.toRegistration())).build());
         });
     }
 
@@ -120,27 +121,27 @@ public final class RegistryChanges {
         return RegistryCommand.newBuilder().setSubject(request.subject()).setImporting(importing);
     }
 
-    /** Those that lose a race line up, so that each is checked again only a few times. Newcomers join the line. */
+    /** Conflicting registrations retry under a fair lock per subject, which limits retries. New ones queue behind them. */
     private RegistryReply add(RegistryCommand first, Supplier<Plan> planner) {
         long began = reads.clock().nanos();
-        ReentrantLock line = contended.getUnchecked(first.getSubject());
-        boolean mustWait = line.isLocked() || line.hasQueuedThreads();
+        ReentrantLock subjectLock = subjectLocks.getUnchecked(first.getSubject());
+        boolean mustWait = subjectLock.isLocked() || subjectLock.hasQueuedThreads();
         RegistryReply reply = mustWait && first.getAdd().getBasis().getVersionsCount() > 0
                 ? RegistryMachine.reply(RegistryReply.Status.STALE)
                 : commands.send(first);
         if (isFinal(reply)) {
-            return done(reply);
+            return requireDone(reply);
         }
-        line.lock();
+        subjectLock.lock();
         try {
-            for (int attempt = 0; !isFinal(reply) && reads.clock().nanos() - began < RETRY_NANOS; attempt++) {
-                LockSupport.parkNanos(Math.min(attempt, 10) * PAUSE_NANOS);
+            for (int attempt = 0; !isFinal(reply) && reads.clock().nanos() - began < RETRY_TIMEOUT_NANOS; attempt++) {
+                LockSupport.parkNanos(Math.min(attempt, 10) * RETRY_BACKOFF_NANOS);
                 Plan plan = planner.get();
-                reply = plan.answer().orElseGet(() -> commands.send(plan.command()));
+                reply = plan.response().orElseGet(() -> commands.send(plan.command()));
             }
-            return done(reply);
+            return requireDone(reply);
         } finally {
-            line.unlock();
+            subjectLock.unlock();
         }
     }
 
@@ -156,34 +157,34 @@ public final class RegistryChanges {
                 do {
                     parts.clearStatus().mergeFrom(commands.send(command));
                 } while (parts.getStatus() == RegistryReply.Status.PARTIAL);
-                return done(parts.build());
+                return requireDone(parts.build());
             });
             String deleted = reply.getVersionsCount() == 1
                     ? " id=" + reply.getVersions(0).getId()
                     : "";
             audit(operation, command.getSubject(), details + deleted, ClientChange.OK);
             return reply;
-        } catch (RegistryError refusal) {
-            audit(operation, command.getSubject(), details, Integer.toString(refusal.code()));
-            throw refusal;
+        } catch (RegistryError rejection) {
+            audit(operation, command.getSubject(), details, Integer.toString(rejection.code()));
+            throw rejection;
         }
     }
 
     /** Like {@link #change}, but stores nothing. */
     public RegistryReply check(RegistryCommand command) {
-        return done(commands.committer().dryRun(reads.confirmed(), command));
+        return requireDone(commands.committer().dryRun(reads.awaitLatestState(), command));
     }
 
     private RegistryReply admit(Supplier<RegistryReply> change) {
-        waiting.enter(1);
+        waiting.acquire(1);
         try {
             return change.get();
         } finally {
-            waiting.leave(1);
+            waiting.release(1);
         }
     }
 
-    private static RegistryReply done(RegistryReply reply) {
+    private static RegistryReply requireDone(RegistryReply reply) {
         return switch (reply.getStatus()) {
             case DONE -> reply;
             case REFUSED -> throw new RegistryError(reply.getErrorCode(), reply.getMessage());

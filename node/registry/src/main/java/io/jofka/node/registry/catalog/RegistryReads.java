@@ -11,7 +11,7 @@ import java.util.function.Function;
 
 /** Reads the registry from this node's metadata, and never reports as missing what the node may not know yet. Thread-safe. */
 public record RegistryReads(MetadataImages images, Clock clock) {
-    private static final int ATTEMPT_MS = 1_000;
+    private static final int CATCH_UP_TIMEOUT_MS = 1_000;
     private static final long ELECTION_NANOS = TimeUnit.SECONDS.toNanos(5);
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(25);
 
@@ -19,25 +19,27 @@ public record RegistryReads(MetadataImages images, Clock clock) {
         return new RegistryState(images.current().table(FeatureTable.SCHEMAS));
     }
 
-    /** For answers that never change. Catches up only to confirm a refusal. */
-    public <T> T local(Function<RegistryState, T> read) {
+    /** Reads immutable data from the local state. If the read fails, catches up and tries again. */
+    public <T> T readLocalFirst(Function<RegistryState, T> read) {
         try {
             return read.apply(state());
         } catch (RegistryError perhapsStale) {
-            return read.apply(confirmed());
+            return read.apply(awaitLatestState());
         }
     }
 
     /** Catches up first. Without a controller, it still answers with what it finds. */
-    public <T> T recent(Function<RegistryState, T> read) {
-        return catchUp() ? read.apply(state()) : local(read);
+    public <T> T readAfterCatchUp(Function<RegistryState, T> read) {
+        return catchUp() ? read.apply(state()) : readLocalFirst(read);
     }
 
     /** A state with all changes that were committed before the call. Waits for an election, and then gives 503. */
-    public RegistryState confirmed() {
+    public RegistryState awaitLatestState() {
         long began = clock.nanos();
         while (!catchUp()) {
-            if (isCutOff() || Thread.currentThread().isInterrupted() || clock.nanos() - began > ELECTION_NANOS) {
+            if (hasLostController()
+                    || Thread.currentThread().isInterrupted()
+                    || clock.nanos() - began > ELECTION_NANOS) {
                 throw RegistryError.unavailable(
                         "This node cannot reach the active controller, so its schemas may be out of date. Try again.");
             }
@@ -46,13 +48,13 @@ public record RegistryReads(MetadataImages images, Clock clock) {
         return state();
     }
 
-    private boolean isCutOff() {
+    private boolean hasLostController() {
         return images.contact() == MetadataImages.ControllerContact.LOST;
     }
 
     private boolean catchUp() {
         try {
-            return !isCutOff() && images.catchUp(ATTEMPT_MS);
+            return !hasLostController() && images.catchUp(CATCH_UP_TIMEOUT_MS);
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
             return false;

@@ -39,6 +39,6 @@ public interface SchemaCatalog {
     /** From a cache, or parsed now. */
     Optional<ParsedSchema> parsed(int id);
 
-    /** Whether a subject has or references the schema whose topic the caller may describe. */
+    /** Whether the caller may describe the topic of some subject that has or references the schema. */
     boolean mayRead(int id, Predicate<String> mayDescribe);
 }

@@ -44,9 +44,9 @@ public final class SchemaParsing {
     private static final int WEIGHT_PER_SCHEMA = 2_048;
 
     private final MemoryBudget.Account memory;
-    private final ReentrantLock largeRequest = new ReentrantLock(true);
-    private final Cache<Integer, Sized> cache;
-    private final ExecutorService large = new ThreadPoolExecutor(
+    private final ReentrantLock largeSchemaLock = new ReentrantLock(true);
+    private final Cache<Integer, SizedSchema> cache;
+    private final ExecutorService largeSchemaExecutor = new ThreadPoolExecutor(
             0,
             1,
             10,
@@ -55,14 +55,14 @@ public final class SchemaParsing {
             Thread.ofPlatform().name("jofka-large-schemas").daemon().factory());
 
     /** @param bytes of its text and of all that it references */
-    record Sized(ParsedSchema schema, int bytes) {}
+    record SizedSchema(ParsedSchema schema, int bytes) {}
 
     public SchemaParsing(MemoryBudget.Account memory) {
         this.memory = memory;
         this.cache = CacheBuilder.newBuilder()
                 .concurrencyLevel(1)
                 .maximumWeight(memory.maxBytes())
-                .weigher((Integer _, Sized parsed) -> weight(parsed))
+                .weigher((Integer _, SizedSchema parsed) -> weight(parsed))
                 .removalListener(removed -> memory.release(weight(Objects.requireNonNull(removed.getValue()))))
                 .build();
         memory.onPressure(this::evict);
@@ -77,19 +77,19 @@ public final class SchemaParsing {
     }
 
     /** Even the largest schema must fit, or it would be parsed for every batch. */
-    private int weight(Sized parsed) {
+    private int weight(SizedSchema parsed) {
         return (int) Math.min(memory.maxBytes() * 3 / 4, WEIGHT_PER_SCHEMA + (long) WEIGHT_PER_BYTE * parsed.bytes());
     }
 
-    public ParsedSchema stored(RegistryState state, int id) {
-        return sized(state, id).schema();
+    public ParsedSchema parseStored(RegistryState state, int id) {
+        return getOrParse(state, id).schema();
     }
 
-    Sized sized(RegistryState state, int id) {
+    SizedSchema getOrParse(RegistryState state, int id) {
         try {
             return cache.get(id, () -> {
                 evict();
-                Sized parsed = parse(state, state.requireSchema(id), true);
+                SizedSchema parsed = parse(state, state.requireSchema(id), true);
                 memory.add(weight(parsed));
                 return parsed;
             });
@@ -99,14 +99,14 @@ public final class SchemaParsing {
     }
 
     /** @param lenient whether names and defaults are not checked */
-    Sized parse(RegistryState state, StoredSchema schema, boolean lenient) {
+    SizedSchema parse(RegistryState state, StoredSchema schema, boolean lenient) {
         Map<String, StoredSchema> imports = imports(state, schema);
         int bytes = bytes(schema, imports);
         if (bytes > MAX_TOTAL_BYTES) {
             throw RegistryError.overLimit(
                     "A schema with all that it references may have at most " + MAX_TOTAL_BYTES + " bytes.");
         }
-        return new Sized(run(bytes, () -> parse(schema, imports, lenient)), bytes);
+        return new SizedSchema(run(bytes, () -> parse(schema, imports, lenient)), bytes);
     }
 
     private static ParsedSchema parse(StoredSchema schema, Map<String, StoredSchema> imports, boolean lenient) {
@@ -162,15 +162,15 @@ public final class SchemaParsing {
     }
 
     /** Lets only one request at a time hold a large schema that is not in the cache. */
-    <T> T inTurn(RegistryState state, StoredSchema schema, Supplier<T> use) {
+    <T> T withLockIfLarge(RegistryState state, StoredSchema schema, Supplier<T> use) {
         if (bytes(schema, imports(state, schema)) <= SMALL_BYTES) {
             return use.get();
         }
-        largeRequest.lock();
+        largeSchemaLock.lock();
         try {
             return use.get();
         } finally {
-            largeRequest.unlock();
+            largeSchemaLock.unlock();
         }
     }
 
@@ -188,9 +188,9 @@ public final class SchemaParsing {
             return work.get();
         }
         try {
-            return CompletableFuture.supplyAsync(work, large).join();
+            return CompletableFuture.supplyAsync(work, largeSchemaExecutor).join();
         } catch (CompletionException e) {
-            throw e.getCause() instanceof RegistryError refusal ? refusal : e;
+            throw e.getCause() instanceof RegistryError rejection ? rejection : e;
         }
     }
 }

@@ -29,24 +29,24 @@ public final class SchemaProposal {
     private final SchemaRequest request;
     private final String subject;
     private final CheckBasis basis;
-    private final SchemaParsing.Sized parsed;
+    private final SchemaParsing.SizedSchema parsed;
     /** With the metadata and rules as sent. */
     private final StoredSchema sent;
-    /** With those that it inherits, and those of the configuration. */
+    /** The schema with inherited and configured metadata and rules merged in. */
     private final StoredSchema merged;
     /** Why it cannot become a new version. It can still be imported, and found afterwards. */
-    private @Nullable RegistryError flaw;
+    private @Nullable RegistryError validationError;
 
     private SchemaProposal(RegistryState state, SchemaParsing parsing, SchemaRequest request, StoredSchema source) {
         this.state = state;
         this.parsing = parsing;
         this.request = request;
         this.subject = request.subject();
-        this.basis = state.basis(subject);
+        this.basis = state.checkBasis(subject);
         for (StoredReference reference : source.getReferencesList()) {
             if (state.version(reference.getSubject(), reference.getVersion(), false)
                     .isEmpty()) {
-                flaw = badReference(reference, "is deleted");
+                validationError = badReference(reference, "is deleted");
             }
         }
         this.parsed = parse(source);
@@ -63,8 +63,8 @@ public final class SchemaProposal {
                 .setRuleSet(request.ruleSet().orElse(""))
                 .build();
         this.merged = sent.toBuilder()
-                .setMetadata(configured("Metadata", request.metadata().orElse(basis.getMetadata())))
-                .setRuleSet(configured("RuleSet", request.ruleSet().orElse(basis.getRuleSet())))
+                .setMetadata(mergeWithConfig("Metadata", request.metadata().orElse(basis.getMetadata())))
+                .setRuleSet(mergeWithConfig("RuleSet", request.ruleSet().orElse(basis.getRuleSet())))
                 .build();
     }
 
@@ -72,7 +72,8 @@ public final class SchemaProposal {
     public static <T> T with(
             RegistryState state, SchemaParsing parsing, SchemaRequest request, Function<SchemaProposal, T> use) {
         StoredSchema source = resolve(state, source(state, request), request.rights());
-        return parsing.inTurn(state, source, () -> use.apply(new SchemaProposal(state, parsing, request, source)));
+        return parsing.withLockIfLarge(
+                state, source, () -> use.apply(new SchemaProposal(state, parsing, request, source)));
     }
 
     /** A request with only metadata or rules applies them to the newest schema. */
@@ -121,25 +122,25 @@ public final class SchemaProposal {
         return resolved.build();
     }
 
-    private SchemaParsing.Sized parse(StoredSchema source) {
+    private SchemaParsing.SizedSchema parse(StoredSchema source) {
         try {
             return parsing.parse(state, source, false);
         } catch (RegistryError strict) {
-            flaw = strict;
+            validationError = strict;
             return parsing.parse(state, source, true);
         }
     }
 
-    private String configured(String kind, String own) {
+    private String mergeWithConfig(String kind, String own) {
         return Attachments.merge(
                 basis.getConfigOrDefault("default" + kind, ""), own, basis.getConfigOrDefault("override" + kind, ""));
     }
 
-    /** The answer to a registration that has nothing to store. */
-    Optional<RegistryReply> registered() {
+    /** The response if this schema is already registered; otherwise empty. */
+    Optional<RegistryReply> findRegistered() {
         StoredVersion given = request.version();
-        boolean configured = !configured("Metadata", "").isEmpty()
-                || !configured("RuleSet", "").isEmpty();
+        boolean configured = !mergeWithConfig("Metadata", "").isEmpty()
+                || !mergeWithConfig("RuleSet", "").isEmpty();
         return state.find(subject, merged, false)
                 .or(() -> configured ? Optional.empty() : state.find(subject, sent, false))
                 .or(() -> findRenumbered(false))
@@ -160,20 +161,20 @@ public final class SchemaProposal {
     }
 
     private boolean differsOnlyInNumber(StoredSchema stored) {
-        return Attachments.unnumbered(stored.getMetadata()).equals(Attachments.unnumbered(merged.getMetadata()))
-                && SchemaIdentity.finds(
+        return Attachments.withoutVersion(stored.getMetadata()).equals(Attachments.withoutVersion(merged.getMetadata()))
+                && SchemaIdentity.matchesLookup(
                         merged.toBuilder().setMetadata(stored.getMetadata()).build(), stored);
     }
 
     /** The version with this schema or, failing that, one that differs only in what serializers add or do not know. */
     public StoredVersion lookUp(boolean withDeleted) {
         return state.find(subject, sent, withDeleted)
-                .or(() -> state.find(subject, sent, withDeleted, this::resembles))
+                .or(() -> state.find(subject, sent, withDeleted, this::matchesLoosely))
                 .or(() -> findRenumbered(withDeleted))
-                .orElseThrow(() -> flaw == null ? RegistryError.noSchema() : flaw);
+                .orElseThrow(() -> validationError == null ? RegistryError.noSchema() : validationError);
     }
 
-    private boolean resembles(StoredSchema stored) {
+    private boolean matchesLoosely(StoredSchema stored) {
         return (sent.getReferencesCount() == 0
                         || Set.copyOf(sent.getReferencesList()).equals(Set.copyOf(stored.getReferencesList())))
                 && (request.metadata().isEmpty() || merged.getMetadata().equals(stored.getMetadata()))
@@ -181,7 +182,7 @@ public final class SchemaProposal {
     }
 
     /** Throws unless it can be a new version. */
-    AddVersion registration() {
+    AddVersion toRegistration() {
         if (request.version().getId() > 0) {
             RegistryMachine.requireImport(subject, state.mode(subject));
         }
@@ -193,7 +194,7 @@ public final class SchemaProposal {
                     "Schema being registered is incompatible with an earlier schema for subject \"" + subject + "\". "
                             + String.join(" ", reasons));
         }
-        String metadata = Attachments.numbered(merged.getMetadata(), state.highestVersion(subject) + 1);
+        String metadata = Attachments.withVersion(merged.getMetadata(), state.highestVersion(subject) + 1);
         return AddVersion.newBuilder()
                 .setSchema(withinLimit(merged.toBuilder().setMetadata(metadata).build()))
                 .setVersion(request.version())
@@ -202,7 +203,7 @@ public final class SchemaProposal {
     }
 
     /** An import keeps the text as it was sent, unless that is a Protobuf descriptor in base64. */
-    AddVersion imported() {
+    AddVersion toImport() {
         ByteString text = request.schema().getText();
         boolean keep = text.toStringUtf8().chars().anyMatch(character -> character == '{' || character == ';');
         return AddVersion.newBuilder()
@@ -221,8 +222,8 @@ public final class SchemaProposal {
 
     /** The reasons against the first of these versions that it is not compatible with. */
     public List<String> incompatibilities(List<StoredVersion> newestFirst) {
-        if (flaw != null) {
-            throw flaw;
+        if (validationError != null) {
+            throw validationError;
         }
         String level = basis.getConfigOrThrow(RegistryState.LEVEL);
         return newestFirst.stream()
@@ -253,7 +254,7 @@ public final class SchemaProposal {
                     + ". Use another subject, or the level NONE.");
         }
         LockSupport.parkNanos(1); // lets other virtual threads run between thousands of versions
-        SchemaParsing.Sized old = parsing.sized(state, id);
+        SchemaParsing.SizedSchema old = parsing.getOrParse(state, id);
         boolean lenient = basis.getConfigOrDefault(RegistryState.POLICY, "").equals("LENIENT");
         return parsing.run(Math.max(old.bytes(), parsed.bytes()), () -> {
             List<String> reasons = new ArrayList<>();

@@ -9,7 +9,7 @@ import java.util.Optional;
  * A schema as a client has sent it.
  *
  * @param schema its type, text and references, and for an import its GUID
- * @param version what the client has given of it; 0 for the rest
+ * @param version the id and version number that the client has sent; 0 if absent
  * @param metadata absent to inherit that of the newest version; likewise the rule set
  * @param rights checks the references
  */

@@ -44,7 +44,7 @@ public final class CsvCell {
         }
     }
 
-    /** The same for a type that holds amounts as well as measurements, which may have other exponents. */
+    /** For floating-point fields: rejects only the exponents with which spreadsheets shorten long numbers. */
     public static void checkNumber(String cell) {
         if (SHORTENED.matcher(cell.strip()).matches()) {
             checkDecimal(cell, -1);

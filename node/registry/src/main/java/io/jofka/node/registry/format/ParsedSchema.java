@@ -50,9 +50,9 @@ public interface ParsedSchema {
      * Whether JSON that both schemas accept means the same with this one as with an older one of the same type.
      *
      * @param between the versions between the two that {@linkplain #hasAliases have aliases}, oldest first
-     * @param value that JSON, or {@link PostedValue#ANY}
+     * @param value that JSON, or {@link JsonOutline#ANY}
      */
-    boolean keepsMeaningOf(ParsedSchema older, List<ParsedSchema> between, @Nullable String message, PostedValue value);
+    boolean keepsMeaningOf(ParsedSchema older, List<ParsedSchema> between, @Nullable String message, JsonOutline value);
 
     /** Whether it gives other names to fields or types of earlier versions. */
     default boolean hasAliases() {

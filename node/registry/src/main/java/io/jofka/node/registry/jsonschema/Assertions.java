@@ -46,7 +46,7 @@ final class Assertions {
                 yield (value, run, _) -> !value.isTextual() || pattern.matches(value.textValue(), run.steps);
             }
             case "propertyNames" -> names(subschema.get());
-            case "contains" -> owner.knows("minContains") ? null : contains(subschema.get());
+            case "contains" -> owner.draftSupports("minContains") ? null : contains(subschema.get());
             case "minContains", "maxContains" -> (_, _, _) -> true; // part of "contains"
             // The library would compile these twice at each level.
             case "then", "else" -> owner.node.has("if") ? (_, _, _) -> true : null;
@@ -56,7 +56,7 @@ final class Assertions {
     }
 
     /** Never writes out a power of ten. */
-    static boolean isMultiple(JsonNode value, JsonNode divisor, Steps steps) {
+    static boolean isMultiple(JsonNode value, JsonNode divisor, StepBudget steps) {
         if (value.isLong() && divisor.isLong()) {
             return value.longValue() % divisor.longValue() == 0;
         }
@@ -82,7 +82,7 @@ final class Assertions {
                 : !others.isEmpty() && others.contains(key(value, run.steps));
     }
 
-    private static String key(JsonNode value, Steps steps) {
+    private static String key(JsonNode value, StepBudget steps) {
         String key = JsonTree.canonical(value);
         steps.spend(key.length() / 2);
         return key;

@@ -39,6 +39,6 @@ record Bound(BigDecimal limit, boolean lower, boolean exclusive) {
     String describe() {
         String inclusive = lower ? "at least " : "at most ";
         String strict = lower ? "greater than " : "less than ";
-        return (exclusive ? strict : inclusive) + JsonTree.brief(limit);
+        return (exclusive ? strict : inclusive) + JsonTree.abbreviate(limit);
     }
 }

@@ -93,7 +93,7 @@ final class EcmaPattern implements RegularExpression {
             require(conditions.isEmpty() || !alternatives, "a lookahead must apply to all alternatives");
             add(flags + (conditions.isEmpty() ? anchor + rest : "^(?:" + rest + ")"), true);
         } catch (PatternSyntaxException e) {
-            problem = "The pattern " + JsonTree.brief(source) + " cannot be used: "
+            problem = "The pattern " + JsonTree.abbreviate(source) + " cannot be used: "
                     + e.getDescription().replace("invalid repeat count", "a repeat count is invalid or above 1000")
                     + ".";
         }
@@ -122,7 +122,7 @@ final class EcmaPattern implements RegularExpression {
         return true;
     }
 
-    boolean matches(String text, Steps steps) {
+    boolean matches(String text, StepBudget steps) {
         steps.match(text, instructions);
         return matches(text);
     }

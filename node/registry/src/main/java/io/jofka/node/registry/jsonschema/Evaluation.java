@@ -12,13 +12,13 @@ import org.jspecify.annotations.Nullable;
 
 /** One run of the validator. It keeps only the first violation of each alternative. */
 final class Evaluation extends ExecutionContext {
-    final Steps steps;
+    final StepBudget steps;
 
-    Evaluation(Steps steps) {
+    Evaluation(StepBudget steps) {
         this.steps = steps;
     }
 
-    static @Nullable Error violation(Schema schema, JsonNode value, Steps steps) {
+    static @Nullable Error violation(Schema schema, JsonNode value, StepBudget steps) {
         Evaluation run = new Evaluation(steps);
         try {
             schema.validate(run, value);

@@ -10,8 +10,8 @@ import io.jofka.api.json.JsonFault;
 import io.jofka.api.json.JsonScanner;
 import io.jofka.api.json.Utf8;
 import io.jofka.node.registry.format.InvalidSchema;
+import io.jofka.node.registry.format.JsonOutline;
 import io.jofka.node.registry.format.ParsedSchema;
-import io.jofka.node.registry.format.PostedValue;
 import io.jofka.node.registry.format.SchemaSource;
 import io.jofka.node.rest.data.json.JsonOut;
 import io.jofka.node.rest.data.json.LargeNumbers;
@@ -51,24 +51,24 @@ public final class JsonSchema implements ParsedSchema {
 
     private static final int MAX_PATH_LENGTH = 500;
 
-    /** A tree takes up to 50 times the bytes of its JSON, so large records take turns in a fifth of the heap. */
-    private static final int BYTES_AT_ONCE =
+    /** A tree takes up to 50 times the bytes of its JSON, so concurrent checks of large records share a fifth of the heap. */
+    private static final int MAX_CONCURRENT_BYTES =
             (int) Math.min(1 << 30, Runtime.getRuntime().maxMemory() / 250);
 
     private static final int LARGE_RECORD = 32 << 10;
-    private static final Semaphore TREES = new Semaphore(BYTES_AT_ONCE, true);
+    private static final Semaphore TREE_MEMORY = new Semaphore(MAX_CONCURRENT_BYTES, true);
 
     private final String text;
     private final List<SchemaSource.Import> imports;
     private final JsonNode tree;
     private final SchemaGraph graph;
-    private volatile @Nullable Cells cells;
+    private volatile @Nullable CsvCoercion cells;
 
     /** Soft, since caches weigh a schema only by its text. */
     private volatile SoftReference<@Nullable Map<String, String>> defaults = new SoftReference<>(null);
 
     private JsonSchema(SchemaSource source) {
-        byte[] bytes = Documents.bytes(source.text());
+        byte[] bytes = ReferenceLoader.bytes(source.text());
         tree = JsonTree.read(bytes, 0, bytes.length);
         text = new String(compact(bytes, 0, bytes.length), UTF_8);
         imports = source.imports();
@@ -92,8 +92,8 @@ public final class JsonSchema implements ParsedSchema {
     @Override
     public String canonical() {
         ObjectNode references = JsonNodeFactory.instance.objectNode();
-        imports.forEach(
-                reference -> references.put(reference.name(), JsonTree.canonical(Documents.read(reference.text()))));
+        imports.forEach(reference ->
+                references.put(reference.name(), JsonTree.canonical(ReferenceLoader.read(reference.text()))));
         return JsonTree.canonical(tree) + (imports.isEmpty() ? "" : JsonTree.canonical(references));
     }
 
@@ -101,7 +101,7 @@ public final class JsonSchema implements ParsedSchema {
     public List<String> incompatibilities(ParsedSchema writer, boolean readerIsNewer, boolean lenient) {
         return canonical().equals(writer.canonical())
                 ? List.of()
-                : new Inclusion(readerIsNewer, lenient).reasons(((JsonSchema) writer).graph, graph);
+                : new JsonSchemaCompatibility(readerIsNewer, lenient).reasons(((JsonSchema) writer).graph, graph);
     }
 
     @Override
@@ -142,7 +142,7 @@ public final class JsonSchema implements ParsedSchema {
     /** The JSON is stored as it is, but its version tells readers the defaults. */
     @Override
     public boolean keepsMeaningOf(
-            ParsedSchema older, List<ParsedSchema> between, @Nullable String message, PostedValue value) {
+            ParsedSchema older, List<ParsedSchema> between, @Nullable String message, JsonOutline value) {
         Map<String, String> before = older.propertyDefaults();
         return propertyDefaults().entrySet().stream()
                 .noneMatch(now ->
@@ -150,12 +150,12 @@ public final class JsonSchema implements ParsedSchema {
                                 && mayLack(value, now.getKey()));
     }
 
-    private boolean mayLack(PostedValue value, String path) {
+    private boolean mayLack(JsonOutline value, String path) {
         Map<String, Integer> mapDepths = new HashMap<>();
         var _ = property(path, mapDepths);
         List<String> names = List.of(path.split("\\.", -1));
-        Optional<PostedValue> owner =
-                Optional.of(mapDepths.values().stream().anyMatch(depth -> depth > 0) ? PostedValue.ANY : value);
+        Optional<JsonOutline> owner =
+                Optional.of(mapDepths.values().stream().anyMatch(depth -> depth > 0) ? JsonOutline.ANY : value);
         for (String name : names.subList(0, names.size() - 1)) {
             owner = owner.flatMap(above -> above.member(name));
         }
@@ -240,17 +240,18 @@ public final class JsonSchema implements ParsedSchema {
             validate(data, from, to);
             return;
         }
-        int share = Math.min(to - from, BYTES_AT_ONCE);
-        TREES.acquireUninterruptibly(share);
+        int share = Math.min(to - from, MAX_CONCURRENT_BYTES);
+        TREE_MEMORY.acquireUninterruptibly(share);
         try {
             validate(data, from, to);
         } finally {
-            TREES.release(share);
+            TREE_MEMORY.release(share);
         }
     }
 
     private void validate(byte[] data, int from, int to) {
-        Steps steps = new Steps(STEPS_PER_RECORD + STEPS_PER_SCHEMA_PART * graph.size() + STEPS_PER_BYTE * (to - from));
+        StepBudget steps =
+                new StepBudget(STEPS_PER_RECORD + STEPS_PER_SCHEMA_PART * graph.size() + STEPS_PER_BYTE * (to - from));
         Error violation = Evaluation.violation(graph.validator(), JsonTree.read(data, from, to), steps);
         if (violation != null) {
             throw Violations.explain(violation);
@@ -277,8 +278,8 @@ public final class JsonSchema implements ParsedSchema {
         checkSyntax(json, start, to);
         byte[] data = compact(json, start, to);
         if (coerce) {
-            Steps steps = new Steps(STEPS_FOR_COLUMNS);
-            Cells known = Objects.requireNonNullElseGet(cells, () -> new Cells(graph.root(), steps));
+            StepBudget steps = new StepBudget(STEPS_FOR_COLUMNS);
+            CsvCoercion known = Objects.requireNonNullElseGet(cells, () -> new CsvCoercion(graph.root(), steps));
             cells = known;
             data = known.coerce(data, steps);
         }
@@ -288,7 +289,7 @@ public final class JsonSchema implements ParsedSchema {
 
     @Override
     public String example(@Nullable String message) {
-        return Sample.of(graph.root());
+        return JsonSchemaExample.of(graph.root());
     }
 
     private static void checkSyntax(byte[] json, int from, int to) {

@@ -197,7 +197,7 @@ final class JsonTree {
     }
 
     /** Shortens a user's text for a message. */
-    static String brief(Object value) {
+    static String abbreviate(Object value) {
         String text = value.toString();
         return text.length() <= MAX_QUOTED ? text : text.substring(0, MAX_QUOTED) + "...";
     }

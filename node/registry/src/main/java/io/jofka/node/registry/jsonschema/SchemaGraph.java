@@ -54,8 +54,8 @@ final class SchemaGraph {
     private final Map<SpecificationVersion, Dialect> dialects = new EnumMap<>(SpecificationVersion.class);
     private final List<Link> links = new ArrayList<>();
     private final Set<AbsoluteIri> resources = new HashSet<>();
-    private final Subschema anything = new Subschema(this, BooleanNode.TRUE, null);
-    private final Subschema nothing = new Subschema(this, BooleanNode.FALSE, null);
+    private final Subschema trueSchema = new Subschema(this, BooleanNode.TRUE, null);
+    private final Subschema falseSchema = new Subschema(this, BooleanNode.FALSE, null);
     private final boolean imported;
     private final Schema root;
     private boolean dynamicRefs;
@@ -64,9 +64,9 @@ final class SchemaGraph {
     /** @param meta whether it only refers to a meta-schema, which is not itself checked */
     private SchemaGraph(JsonNode tree, SchemaSource source, SpecificationVersion implied, boolean meta) {
         imported = source.imported();
-        Documents documents = new Documents(tree, source.imports());
+        ReferenceLoader documents = new ReferenceLoader(tree, source.imports());
         SpecificationVersion draft = draft(tree.path("$schema").asText(implied.getDialectId()));
-        Steps steps = new Steps(Long.MAX_VALUE);
+        StepBudget steps = new StepBudget(Long.MAX_VALUE);
         if (!meta) {
             checkSyntax(tree, draft, SchemaLocation.DOCUMENT, steps);
         }
@@ -83,7 +83,7 @@ final class SchemaGraph {
                         .regularExpressionFactory(this::pattern)
                         .build())
                 .build()
-                .getSchema(SchemaLocation.of(Documents.BASE), tree);
+                .getSchema(SchemaLocation.of(ReferenceLoader.BASE), tree);
         Set<Schema> checked = new HashSet<>(Set.of(root));
         // Resolving a link may add more. Its target may lie where the meta-schema has not looked.
         for (int i = 0; i < links.size(); i++) {
@@ -102,7 +102,7 @@ final class SchemaGraph {
         links.forEach(link -> height(link.from, 0, heights, link));
     }
 
-    /** Pydantic writes draft 2020-12 without saying so. Its tuples show that. */
+    /** Pydantic writes draft 2020-12 without {@code $schema}; {@code prefixItems} identifies that draft. */
     static SchemaGraph compile(JsonNode tree, SchemaSource source) {
         if (!tree.has("$schema") && tree.findValues("prefixItems").stream().anyMatch(JsonNode::isArray)) {
             try {
@@ -118,7 +118,7 @@ final class SchemaGraph {
         try {
             return new SchemaGraph(tree, source, implied, false);
         } catch (SchemaException | IllegalArgumentException | IndexOutOfBoundsException e) {
-            throw invalid(e, "Invalid JSON Schema: " + JsonTree.brief(String.valueOf(e.getMessage())));
+            throw invalid(e, "Invalid JSON Schema: " + JsonTree.abbreviate(String.valueOf(e.getMessage())));
         }
     }
 
@@ -132,10 +132,10 @@ final class SchemaGraph {
     }
 
     static InvalidSchema invalid(String place, String rule) {
-        return new InvalidSchema("Invalid JSON Schema at " + JsonTree.brief(place) + ": " + rule);
+        return new InvalidSchema("Invalid JSON Schema at " + JsonTree.abbreviate(place) + ": " + rule);
     }
 
-    private static String place(SchemaLocation location) {
+    private static String formatLocation(SchemaLocation location) {
         return location.toString().replaceFirst("^registry://schema(/-)*/?", "");
     }
 
@@ -149,7 +149,7 @@ final class SchemaGraph {
 
     /** A node that is missing or has no constraints accepts everything. */
     Subschema subschema(JsonNode node) {
-        return node.equals(BooleanNode.FALSE) ? nothing : subschemas.getOrDefault(node, anything);
+        return node.equals(BooleanNode.FALSE) ? falseSchema : subschemas.getOrDefault(node, trueSchema);
     }
 
     /** Roughly the number of its keywords, their entries and the instructions of its patterns. */
@@ -157,7 +157,7 @@ final class SchemaGraph {
         return size;
     }
 
-    /** Whether the target of a reference can depend on the way to it. */
+    /** Whether the target of a reference can depend on the evaluation path. */
     boolean isDynamic() {
         return dynamicRefs && resources.size() > 1;
     }
@@ -197,10 +197,11 @@ final class SchemaGraph {
             return SpecificationVersion.DRAFT_7;
         }
         throw new InvalidSchema(
-                "The $schema " + JsonTree.brief(id) + " is not supported. Use draft 4, 6, 7, 2019-09 or 2020-12.");
+                "The $schema " + JsonTree.abbreviate(id) + " is not supported. Use draft 4, 6, 7, 2019-09 or 2020-12.");
     }
 
-    private static void checkSyntax(JsonNode schema, SpecificationVersion draft, SchemaLocation location, Steps steps) {
+    private static void checkSyntax(
+            JsonNode schema, SpecificationVersion draft, SchemaLocation location, StepBudget steps) {
         Schema meta = META_SCHEMAS.computeIfAbsent(draft, _ -> {
             JsonNode ref = JsonNodeFactory.instance.objectNode().put("$ref", draft.getDialectId());
             return new SchemaGraph(ref, SchemaSource.of(""), SpecificationVersion.DRAFT_7, true).root;
@@ -208,7 +209,7 @@ final class SchemaGraph {
         Error violation = Evaluation.violation(meta, schema, steps);
         if (violation != null) {
             InvalidValue reason = Violations.explain(violation);
-            throw invalid(place(location) + reason.pointer(), reason.rule());
+            throw invalid(formatLocation(location) + reason.pointer(), reason.rule());
         }
     }
 
@@ -229,12 +230,12 @@ final class SchemaGraph {
                         try {
                             return keyword(keyword, location, rule, parent);
                         } catch (InvalidValue e) {
-                            throw new SchemaException(invalid(place(location), e.rule()));
+                            throw new SchemaException(invalid(formatLocation(location), e.rule()));
                         } catch (RuntimeException e) {
                             // The library logs every other kind of exception.
                             throw new SchemaException(invalid(
                                     e,
-                                    "Invalid JSON Schema at " + JsonTree.brief(place(location))
+                                    "Invalid JSON Schema at " + JsonTree.abbreviate(formatLocation(location))
                                             + ": The keyword has an invalid value."));
                         }
                     }
@@ -273,8 +274,8 @@ final class SchemaGraph {
         }
         // The library would cut a size such as 2^32 down to its lower bits.
         JsonNode capped = rule.isNumber() && !rule.canConvertToInt() ? IntNode.valueOf(Integer.MAX_VALUE) : rule;
-        KeywordValidator library =
-                keyword.newValidator(location, name.equals("$ref") ? keepingZeros(rule) : capped, parent, context);
+        KeywordValidator library = keyword.newValidator(
+                location, name.equals("$ref") ? escapeLeadingZeros(rule) : capped, parent, context);
         if (Subschema.REFERENCES.contains(name)) {
             dynamicRefs |= !name.equals("$ref");
             links.add(new Link(owner, name, location, () -> switch (library) {
@@ -291,7 +292,7 @@ final class SchemaGraph {
     }
 
     /** The library would take the name 007 in a pointer for the index 7, unless it is percent-encoded. */
-    private static JsonNode keepingZeros(JsonNode ref) {
+    private static JsonNode escapeLeadingZeros(JsonNode ref) {
         String text = ref.asText();
         int fragment = text.indexOf('#');
         return fragment < 0
@@ -300,16 +301,17 @@ final class SchemaGraph {
                         text.substring(0, fragment) + text.substring(fragment).replaceAll("/0(?=\\d++(/|$))", "/%30"));
     }
 
-    private Schema resolve(Link link, Documents documents) {
+    private Schema resolve(Link link, ReferenceLoader documents) {
         String ref = link.from.node.path(link.keyword).asText();
-        documents.resolving(ref);
+        documents.setCurrentRef(ref);
         try {
             Schema target = Objects.requireNonNull(link.target.get());
             link.from.link(link.keyword, subschema(target.getSchemaNode()));
             return target;
         } catch (RuntimeException | StackOverflowError e) {
             // For a missing target, the library follows "id" from document to document, even in a circle.
-            InvalidSchema missing = invalid(place(link.location), JsonTree.brief(ref) + " does not point to a schema.");
+            InvalidSchema missing =
+                    invalid(formatLocation(link.location), JsonTree.abbreviate(ref) + " does not point to a schema.");
             throw ref.startsWith("#") && e instanceof InvalidSchema
                     ? missing
                     : invalid(e, String.valueOf(missing.getMessage()));
@@ -321,7 +323,7 @@ final class SchemaGraph {
         int height = heights.getOrDefault(schema, 0);
         if (depth + height > ParsedSchema.MAX_DEPTH) {
             throw invalid(
-                    place(start.location),
+                    formatLocation(start.location),
                     "The references form a loop, or a chain of more than " + ParsedSchema.MAX_DEPTH
                             + " schemas, that enters no property or item.");
         }

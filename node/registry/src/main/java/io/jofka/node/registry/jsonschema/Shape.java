@@ -63,7 +63,7 @@ record Shape(Kind kind, Set<Subschema> parts, @Nullable JsonNode value) {
         }
     }
 
-    static List<Shape> of(List<Subschema> schemas, Steps steps) {
+    static List<Shape> of(List<Subschema> schemas, StepBudget steps) {
         List<Shape> shapes = new ArrayList<>();
         for (Kind kind : Kind.values()) {
             shapes.addAll(new Shape(kind, Set.of(), null).and(schemas, steps));
@@ -72,7 +72,7 @@ record Shape(Kind kind, Set<Subschema> parts, @Nullable JsonNode value) {
     }
 
     /** Shapes that cover those of its values that also match the schemas. */
-    List<Shape> and(List<Subschema> schemas, Steps steps) {
+    List<Shape> and(List<Subschema> schemas, StepBudget steps) {
         List<Shape> shapes = List.of(this);
         for (Subschema schema : schemas) {
             shapes = narrow(shapes, schema, steps);
@@ -82,7 +82,7 @@ record Shape(Kind kind, Set<Subschema> parts, @Nullable JsonNode value) {
         return split;
     }
 
-    private List<Shape> narrow(List<Shape> before, Subschema schema, Steps steps) {
+    private List<Shape> narrow(List<Shape> before, Subschema schema, StepBudget steps) {
         steps.spend(1L + before.size());
         if (schema.isFalse() || (schema.has("not") && schema.child("not").isTrue()) || !kind.isIn(schema.get("type"))) {
             return List.of();
@@ -115,7 +115,7 @@ record Shape(Kind kind, Set<Subschema> parts, @Nullable JsonNode value) {
         return shapes;
     }
 
-    private void enumerate(List<Shape> out, Steps steps) {
+    private void enumerate(List<Shape> out, StepBudget steps) {
         Iterable<JsonNode> candidates = candidates();
         if (candidates == null) {
             out.add(this);
@@ -143,16 +143,16 @@ record Shape(Kind kind, Set<Subschema> parts, @Nullable JsonNode value) {
                 : null;
     }
 
-    boolean admits(JsonNode candidate, Steps steps) {
+    boolean admits(JsonNode candidate, StepBudget steps) {
         return parts.stream().allMatch(part -> part.accepts(candidate, steps));
     }
 
     /** Whether it provably has no value: its bounds, or those of a required property such as a tag, contradict each other. */
-    boolean isEmpty(Steps steps) {
+    boolean isEmpty(StepBudget steps) {
         return isEmpty(0, steps);
     }
 
-    private boolean isEmpty(int depth, Steps steps) {
+    private boolean isEmpty(int depth, StepBudget steps) {
         Bound lower = bound(true);
         Bound upper = bound(false);
         if (lower != null && upper != null && !(lower.admits(upper.limit()) && upper.admits(lower.limit()))) {
@@ -197,7 +197,7 @@ record Shape(Kind kind, Set<Subschema> parts, @Nullable JsonNode value) {
         return tightest != null && kind == Kind.INTEGER ? tightest.rounded(BigDecimal.ONE) : tightest;
     }
 
-    Set<String> required(Steps steps) {
+    Set<String> required(StepBudget steps) {
         Set<String> names = new LinkedHashSet<>();
         rules("required").forEach(list -> {
             steps.spend(list.size());
@@ -207,7 +207,7 @@ record Shape(Kind kind, Set<Subschema> parts, @Nullable JsonNode value) {
     }
 
     /** The names under {@code properties}. */
-    Set<String> declared(Steps steps) {
+    Set<String> declared(StepBudget steps) {
         Set<String> names = new LinkedHashSet<>();
         parts.stream().flatMap(part -> part.scope(false, steps).stream()).forEach(part -> {
             steps.spend(1L + part.get("properties").size());
@@ -217,7 +217,7 @@ record Shape(Kind kind, Set<Subschema> parts, @Nullable JsonNode value) {
     }
 
     /** Schemas that the property matches, if it is present. */
-    List<Subschema> property(String name, Steps steps) {
+    List<Subschema> property(String name, StepBudget steps) {
         return parts.stream()
                 .flatMap(part -> part.property(name, false, steps).stream())
                 .filter(schema -> !schema.isTrue())
@@ -225,7 +225,7 @@ record Shape(Kind kind, Set<Subschema> parts, @Nullable JsonNode value) {
                 .toList();
     }
 
-    List<Subschema> item(int index, Steps steps) {
+    List<Subschema> item(int index, StepBudget steps) {
         steps.spend(parts.size());
         return parts.stream()
                 .map(part -> part.item(index, false))

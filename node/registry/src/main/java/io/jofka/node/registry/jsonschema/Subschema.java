@@ -90,7 +90,7 @@ final class Subschema {
             throw new InvalidValue("A subschema with another $schema needs its own $id.");
         }
         // Up to draft 7, $ref hides its siblings.
-        if (!has(keyword) && (keyword.equals("$ref") || !node.has("$ref") || knows("$defs"))) {
+        if (!has(keyword) && (keyword.equals("$ref") || !node.has("$ref") || draftSupports("$defs"))) {
             keywords.add(keyword);
         }
     }
@@ -100,7 +100,7 @@ final class Subschema {
     }
 
     /** Whether its draft has the keyword. */
-    boolean knows(String keyword) {
+    boolean draftSupports(String keyword) {
         return validator != null
                 && validator.getSchemaContext().getDialect().getKeywords().containsKey(keyword);
     }
@@ -118,7 +118,7 @@ final class Subschema {
         return List.of("$ref", "allOf", "anyOf", "oneOf").containsAll(keywords);
     }
 
-    boolean accepts(JsonNode value, Steps steps) {
+    boolean accepts(JsonNode value, StepBudget steps) {
         steps.spend(4);
         return validator == null ? isTrue() : Evaluation.violation(validator, value, steps) == null;
     }
@@ -172,7 +172,7 @@ final class Subschema {
      *
      * @param strict here and below: where the answer depends on the value, whether to err towards rejecting it
      */
-    Set<Subschema> scope(boolean strict, Steps steps) {
+    Set<Subschema> scope(boolean strict, StepBudget steps) {
         if (!has("unevaluatedProperties") || has("additionalProperties")) {
             return Set.of(this);
         }
@@ -189,7 +189,7 @@ final class Subschema {
     }
 
     /** The subschemas that apply to a property. */
-    List<Subschema> property(String name, boolean strict, Steps steps) {
+    List<Subschema> property(String name, boolean strict, StepBudget steps) {
         steps.spend(1L + get("patternProperties").size());
         List<Subschema> all = new ArrayList<>();
         if (get("properties").has(name)) {
@@ -209,7 +209,7 @@ final class Subschema {
     }
 
     /** The subschema for properties that its scope does not name and its patterns do not match. */
-    Subschema otherProperties(boolean strict, Steps steps) {
+    Subschema otherProperties(boolean strict, StepBudget steps) {
         boolean uncertain = !strict
                 && scope(false, steps).stream()
                         .skip(1)

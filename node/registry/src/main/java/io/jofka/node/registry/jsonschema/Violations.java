@@ -53,7 +53,7 @@ final class Violations {
         return error.getKeyword().endsWith("Of") && error.getSchemaNode().isMissingNode();
     }
 
-    /** Lowest for another type, then for another tag. */
+    /** Scores how nearly an alternative matched: 0 for a wrong type, 1 for a wrong discriminator, otherwise 2. */
     private static int closeness(Error error, NodePath at) {
         return switch (error.getKeyword()) {
             case "type", "false" -> error.getInstanceLocation().equals(at) ? 0 : 2;
@@ -71,29 +71,29 @@ final class Violations {
                     .map(Violations::explain)
                     .map(cause -> cause.pointer().equals(pointer(at))
                             ? cause.rule()
-                            : JsonTree.brief(cause.pointer()) + ": " + cause.rule())
+                            : JsonTree.abbreviate(cause.pointer()) + ": " + cause.rule())
                     .distinct()
                     .collect(Collectors.joining(" Or: "));
             return new InvalidValue(pointer(at), "The value matches no alternative (" + keyword + "). " + causes);
         }
-        String rule = sentence(error) + (keyword.equals("false") ? "." : " (" + keyword + ").");
+        String rule = message(error) + (keyword.equals("false") ? "." : " (" + keyword + ").");
         return new InvalidValue(pointer(error.getProperty() == null ? at : at.append(error.getProperty())), rule);
     }
 
     static String pointer(NodePath at) {
         return at.getParent() == null
                 ? ""
-                : pointer(at.getParent()) + step(at.getElement(-1).toString());
+                : pointer(at.getParent()) + pointerSegment(at.getElement(-1).toString());
     }
 
-    static String step(String name) {
+    static String pointerSegment(String name) {
         return "/" + name.replace("~", "~0").replace("/", "~1");
     }
 
-    private static String sentence(Error error) {
+    private static String message(Error error) {
         String keyword = error.getKeyword();
         JsonNode rule = error.getSchemaNode();
-        String text = JsonTree.brief(rule);
+        String text = JsonTree.abbreviate(rule);
         String limit = (keyword.startsWith("min") ? "at least " : "at most ") + text;
         Object[] arguments = error.getArguments();
         return switch (keyword) {
@@ -109,12 +109,12 @@ final class Violations {
             case "minLength", "maxLength" -> "The length of the string must be " + limit;
             case "minItems", "maxItems" -> "The number of items must be " + limit;
             case "minProperties", "maxProperties" -> "The number of properties must be " + limit;
-            case "pattern" -> "The string must match " + JsonTree.brief(rule.asText());
+            case "pattern" -> "The string must match " + JsonTree.abbreviate(rule.asText());
             case "required" -> "The property is missing";
             case "additionalProperties", "unevaluatedProperties" -> "The schema does not allow this property";
             case "propertyNames" -> "The name of the property must match " + text;
             case "dependencies", "dependentRequired" ->
-                "The property also requires " + JsonTree.brief(rule.path(error.getProperty()));
+                "The property also requires " + JsonTree.abbreviate(rule.path(error.getProperty()));
             case "items", "additionalItems", "unevaluatedItems" -> "The array has more items than the schema allows";
             case "uniqueItems" -> "The items must be unique";
             case "contains", "minContains" -> "Too few items match " + text;

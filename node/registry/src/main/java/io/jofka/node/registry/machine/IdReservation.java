@@ -13,13 +13,13 @@ record IdReservation(RowDraft draft, int maxId, Map<Integer, RetiredId> retired)
         }
         draft.raiseMaxId(maxId);
         Map<Integer, RetiredId> byGuidHash = new HashMap<>();
-        retired.forEach((id, meaning) -> {
-            byGuidHash.put(meaning.getGuidHash(), meaning);
+        retired.forEach((id, fingerprint) -> {
+            byGuidHash.put(fingerprint.getGuidHash(), fingerprint);
             if (draft.state().hasSchema(id)) {
-                requireSame(id, meaning, "id");
-            } else if (!draft.state().retiredNear(id).containsIds(id)) {
+                requireSame(id, fingerprint, "id");
+            } else if (!draft.state().retiredIdsBucket(id).containsIds(id)) {
                 draft.raiseMaxId(id);
-                draft.retire(id, meaning);
+                draft.retire(id, fingerprint);
             }
         });
         for (String key : draft.state()
@@ -27,16 +27,17 @@ record IdReservation(RowDraft draft, int maxId, Map<Integer, RetiredId> retired)
                 .rows()
                 .subMap(RowKeys.GUIDS, RowKeys.GUIDS + Character.MAX_VALUE)
                 .keySet()) {
-            RetiredId meaning = byGuidHash.get(RowKeys.guidIn(key).hashCode());
-            if (meaning != null) {
-                requireSame(RowKeys.number(key), meaning, "GUID");
+            RetiredId fingerprint = byGuidHash.get(RowKeys.guidIn(key).hashCode());
+            if (fingerprint != null) {
+                requireSame(RowKeys.number(key), fingerprint, "GUID");
             }
         }
         return RegistryReply.newBuilder().setMaxId(draft.state().maxId()).build();
     }
 
-    private void requireSame(int id, RetiredId meaning, String shared) {
-        if (SchemaIdentity.retired(draft.state().requireSchema(id)).getIdentityHash() != meaning.getIdentityHash()) {
+    private void requireSame(int id, RetiredId fingerprint, String shared) {
+        if (SchemaIdentity.fingerprint(draft.state().requireSchema(id)).getIdentityHash()
+                != fingerprint.getIdentityHash()) {
             throw RegistryError.notPermitted(
                     "Schema " + id + " has the " + shared
                             + " of another schema that the source has deleted permanently, and that its records may still name.");

@@ -12,7 +12,7 @@ public final class RecoveredIds {
     private RecoveredIds() {}
 
     /** The record that keeps those ids from being issued again; empty if the cluster never had a registry. */
-    public static Optional<MetadataRecord> skipped(ClusterImage image, int factor) {
+    public static Optional<MetadataRecord> skipIdsRecord(ClusterImage image, int factor) {
         FeatureTable table = image.table(FeatureTable.SCHEMAS);
         RowDraft draft = new RowDraft(new RegistryState(table));
         draft.raiseMaxId(draft.state().maxId() + factor * MARGIN);

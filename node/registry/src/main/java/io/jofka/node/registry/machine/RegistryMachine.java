@@ -43,7 +43,7 @@ public final class RegistryMachine {
         try {
             RegistryReply reply = decide(draft, command);
             long size = draft.state().table().bytes();
-            if (size > maxBytes && size > state.table().bytes() && !helpsToDelete(command)) {
+            if (size > maxBytes && size > state.table().bytes() && !isExemptFromSizeLimit(command)) {
                 throw RegistryError.overLimit("The registry has reached its limit of " + maxBytes
                         + " bytes. Delete subjects permanently, or raise jofka.registry.max-bytes.");
             }
@@ -52,7 +52,7 @@ public final class RegistryMachine {
             bytes += draft.bytes();
             return reply;
         } catch (RegistryError error) {
-            return refused(error);
+            return rejected(error);
         }
     }
 
@@ -75,7 +75,7 @@ public final class RegistryMachine {
         };
     }
 
-    private boolean helpsToDelete(RegistryCommand command) {
+    private boolean isExemptFromSizeLimit(RegistryCommand command) {
         String subject = command.getSubject();
         return command.hasDelete()
                 || (command.hasMode() && (subject.equals(RegistryState.GLOBAL) || state.versionCount(subject) > 0));
@@ -143,7 +143,7 @@ public final class RegistryMachine {
         return subject.equals(RegistryState.GLOBAL) ? "The registry" : "Subject " + subject;
     }
 
-    public static RegistryReply refused(RegistryError error) {
+    public static RegistryReply rejected(RegistryError error) {
         return RegistryReply.newBuilder()
                 .setStatus(RegistryReply.Status.REFUSED)
                 .setErrorCode(error.code())

@@ -50,7 +50,7 @@ public record RegistryState(FeatureTable table) {
     }
 
     public int schemaCount() {
-        return numbered(RowKeys.SCHEMAS).size();
+        return numberedRows(RowKeys.SCHEMAS).size();
     }
 
     public boolean hasSchema(int id) {
@@ -73,18 +73,18 @@ public record RegistryState(FeatureTable table) {
         return numbers(RowKeys.form(schema.getLookupForm()));
     }
 
-    RetiredIds retiredNear(int id) {
+    RetiredIds retiredIdsBucket(int id) {
         return row(RowKeys.retired(id), RetiredIds.parser()).orElse(RetiredIds.getDefaultInstance());
     }
 
-    /** What the ids of permanently deleted schemas meant. */
+    /** The fingerprints of permanently deleted schemas, by id. */
     public Stream<Map.Entry<Integer, RetiredId>> retired() {
-        return numbered(RowKeys.RETIRED).values().stream()
+        return numberedRows(RowKeys.RETIRED).values().stream()
                 .flatMap(row -> decode(row, RetiredIds.parser()).getIdsMap().entrySet().stream())
                 .filter(each -> !hasSchema(each.getKey()));
     }
 
-    RetiredGuids retiredGuidsNear(int guidHash) {
+    RetiredGuids retiredGuidsBucket(int guidHash) {
         return row(RowKeys.retiredGuid(guidHash), RetiredGuids.parser()).orElse(RetiredGuids.getDefaultInstance());
     }
 
@@ -101,7 +101,7 @@ public record RegistryState(FeatureTable table) {
 
     /** Includes soft-deleted versions. */
     public int versionCount(String subject) {
-        return numbered(RowKeys.versions(subject)).size();
+        return numberedRows(RowKeys.versions(subject)).size();
     }
 
     /** Includes soft-deleted versions; 0 if there are none. */
@@ -111,7 +111,7 @@ public record RegistryState(FeatureTable table) {
 
     /** Oldest first. */
     public Stream<StoredVersion> versions(String subject, boolean withDeleted) {
-        return versions(numbered(RowKeys.versions(subject)), withDeleted);
+        return versions(numberedRows(RowKeys.versions(subject)), withDeleted);
     }
 
     private static Stream<StoredVersion> versions(Map<String, ByteString> rows, boolean withDeleted) {
@@ -121,7 +121,7 @@ public record RegistryState(FeatureTable table) {
     }
 
     public Stream<StoredVersion> newestFirst(String subject, boolean withDeleted) {
-        return versions(numbered(RowKeys.versions(subject)).descendingMap(), withDeleted);
+        return versions(numberedRows(RowKeys.versions(subject)).descendingMap(), withDeleted);
     }
 
     public Optional<StoredVersion> version(String subject, int number, boolean withDeleted) {
@@ -150,7 +150,7 @@ public record RegistryState(FeatureTable table) {
 
     /** The newest version of the subject that has this schema. */
     public Optional<StoredVersion> find(String subject, StoredSchema schema, boolean withDeleted) {
-        return find(subject, schema, withDeleted, stored -> SchemaIdentity.finds(schema, stored));
+        return find(subject, schema, withDeleted, stored -> SchemaIdentity.matchesLookup(schema, stored));
     }
 
     /** The newest version whose schema has the same form for look-ups, and passes the test. */
@@ -184,7 +184,7 @@ public record RegistryState(FeatureTable table) {
         return numbers(RowKeys.referrers(subject, version));
     }
 
-    /** Whether such a subject has one of the schemas or references it, also indirectly. */
+    /** Whether a subject that passes the test has one of the schemas or references it, also indirectly. */
     public boolean isReachable(List<Integer> ids, Predicate<String> fromSubject) {
         Set<Integer> seen = new HashSet<>(ids);
         Deque<Integer> open = new ArrayDeque<>(ids);
@@ -223,7 +223,7 @@ public record RegistryState(FeatureTable table) {
     }
 
     /** What a new version is checked against. Its registration is stale if this has changed. */
-    public CheckBasis basis(String subject) {
+    public CheckBasis checkBasis(String subject) {
         CheckBasis.Builder basis = CheckBasis.newBuilder().putAllConfig(config(subject));
         String level = basis.getConfigOrThrow(LEVEL);
         if (!level.equals("NONE")) {
@@ -244,7 +244,7 @@ public record RegistryState(FeatureTable table) {
                 .map(RowKeys::number);
     }
 
-    private TreePMap<String, ByteString> numbered(String prefix) {
+    private TreePMap<String, ByteString> numberedRows(String prefix) {
         return table.rows().subMap(RowKeys.key(prefix, 0), true, RowKeys.key(prefix, Integer.MAX_VALUE), true);
     }
 

@@ -46,13 +46,13 @@ public final class RestoredSubjects {
     private void addVersion(String subject, StoredVersion version, boolean revives) {
         int id = version.getId();
         StoredSchema schema = saved.requireSchema(id);
-        RetiredId meaning = SchemaIdentity.retired(schema);
+        RetiredId fingerprint = SchemaIdentity.fingerprint(schema);
         Optional<StoredVersion> present = draft.state().version(subject, version.getNumber(), true);
         RetiredId here = draft.state()
                 .schema(id)
-                .map(SchemaIdentity::retired)
-                .orElse(draft.state().retiredNear(id).getIdsOrDefault(id, meaning));
-        if (present.orElse(version).getId() != id || here.getIdentityHash() != meaning.getIdentityHash()) {
+                .map(SchemaIdentity::fingerprint)
+                .orElse(draft.state().retiredIdsBucket(id).getIdsOrDefault(id, fingerprint));
+        if (present.orElse(version).getId() != id || here.getIdentityHash() != fingerprint.getIdentityHash()) {
             throw conflict.apply("Version " + version.getNumber() + " of subject '" + subject + "', or its id " + id
                     + ", means another schema in this cluster. Restore under another name, or into a new cluster.");
         }

@@ -58,7 +58,7 @@ final class RowDraft {
         }
     }
 
-    /** A schema goes with its last usage, and a subject's settings go with its last version. */
+    /** Also removes a schema that is no longer used, and the settings of a subject that has no versions left. */
     void removeVersion(String subject, StoredVersion version) {
         int id = version.getId();
         set(RowKeys.key(RowKeys.versions(subject), version.getNumber()), Optional.empty());
@@ -67,22 +67,22 @@ final class RowDraft {
             StoredSchema schema = state.requireSchema(id);
             set(RowKeys.key(RowKeys.SCHEMAS, id), Optional.empty());
             index(id, schema, Optional.empty());
-            retire(id, SchemaIdentity.retired(schema));
+            retire(id, SchemaIdentity.fingerprint(schema));
         }
         if (state.versionCount(subject) == 0) {
             set(RowKeys.SUBJECTS + subject, Optional.empty());
         }
     }
 
-    void retire(int id, RetiredId meaning) {
-        int guidHash = meaning.getGuidHash();
+    void retire(int id, RetiredId fingerprint) {
+        int guidHash = fingerprint.getGuidHash();
         put(
                 RowKeys.retired(id),
-                state.retiredNear(id).toBuilder().putIds(id, meaning).build());
+                state.retiredIdsBucket(id).toBuilder().putIds(id, fingerprint).build());
         put(
                 RowKeys.retiredGuid(guidHash),
-                state.retiredGuidsNear(guidHash).toBuilder()
-                        .putIdentities(guidHash, meaning.getIdentityHash())
+                state.retiredGuidsBucket(guidHash).toBuilder()
+                        .putIdentities(guidHash, fingerprint.getIdentityHash())
                         .build());
     }
 

@@ -2,13 +2,13 @@ package io.jofka.node.registry.machine;
 
 import java.util.HexFormat;
 
-/** The keys of the table. Indexes are rows as well, so a start has none to build. Numbers are in hexadecimal, which sorts. */
+/** The keys of the table. Indexes are rows as well, so none is built at startup. Numbers are in hexadecimal, which sorts. */
 final class RowKeys {
     /** Has {@code StoredTotals}. */
     static final String TOTALS = "h";
-    /** With an id: {@code StoredSchema}. */
+    /** Key prefix, followed by an id. The value is a {@code StoredSchema}. */
     static final String SCHEMAS = "s";
-    /** With a name: {@code StoredSubject}. Exists while the subject has versions or settings. */
+    /** Key prefix, followed by a name, of a {@code StoredSubject}. Exists while the subject has versions or settings. */
     static final String SUBJECTS = "n";
 
     static final String RETIRED = "t";
@@ -28,7 +28,7 @@ final class RowKeys {
         return HexFormat.fromHexDigits(key, key.length() - DIGITS, key.length());
     }
 
-    /** With a version: {@code StoredVersion}. */
+    /** Key prefix, followed by a version. The value is a {@code StoredVersion}. */
     static String versions(String subject) {
         return "v" + shortened(subject);
     }
@@ -37,17 +37,17 @@ final class RowKeys {
         return key("u", id);
     }
 
-    /** With a version: the subject's name. */
+    /** Key prefix, followed by a version. The value is the subject's name. */
     static String usages(int id, String subject) {
         return usages(id) + shortened(subject);
     }
 
-    /** With an id: no value. */
+    /** Prefix of an index key, followed by a schema id. The value is empty. */
     static String form(String hash) {
         return "f" + hash;
     }
 
-    /** With an id: no value. */
+    /** Prefix of an index key, followed by a schema id. The value is empty. */
     static String guid(String guid) {
         return GUIDS + guid;
     }
@@ -56,7 +56,7 @@ final class RowKeys {
         return key.substring(GUIDS.length(), key.length() - DIGITS);
     }
 
-    /** With the id of a schema that references the version: no value. */
+    /** Key prefix, followed by the id of a schema that references the version. The value is empty. */
     static String referrers(String subject, int version) {
         return key("r" + shortened(subject), version);
     }

@@ -23,17 +23,17 @@ public final class SchemaIdentity {
                 .encodeToString(digest("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8)));
     }
 
-    static boolean same(StoredSchema one, StoredSchema other) {
+    static boolean areEqual(StoredSchema one, StoredSchema other) {
         return identity(one).equals(identity(other));
     }
 
     /** Also true for an Avro schema that spells out the types that the stored one references, as generated classes do. */
-    public static boolean finds(StoredSchema asked, StoredSchema stored) {
+    public static boolean matchesLookup(StoredSchema asked, StoredSchema stored) {
         boolean inlined = asked.getReferencesCount() == 0
                 && stored.getReferencesCount() > 0
                 && asked.getType().equals("AVRO")
                 && asked.getLookupForm().equals(stored.getLookupForm());
-        return same(
+        return areEqual(
                 asked,
                 inlined
                         ? stored.toBuilder()
@@ -54,7 +54,7 @@ public final class SchemaIdentity {
                 .build();
     }
 
-    static RetiredId retired(StoredSchema schema) {
+    static RetiredId fingerprint(StoredSchema schema) {
         return RetiredId.newBuilder()
                 .setIdentityHash(ByteBuffer.wrap(
                                 digest("SHA-256").digest(identity(schema).toByteArray()))

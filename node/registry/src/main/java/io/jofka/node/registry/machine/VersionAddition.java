@@ -35,7 +35,7 @@ record VersionAddition(RowDraft draft, String subject, AddVersion command) {
             return store(existing.get());
         }
         RegistryMachine.requireReadWrite(subject, mode);
-        if (!state.basis(subject).equals(command.getBasis())) {
+        if (!state.checkBasis(subject).equals(command.getBasis())) {
             return RegistryMachine.reply(RegistryReply.Status.STALE);
         }
         int number = nextVersion();
@@ -54,7 +54,7 @@ record VersionAddition(RowDraft draft, String subject, AddVersion command) {
         RegistryState state = draft.state();
         StoredVersion version = command.getVersion();
         int id = version.getId();
-        requireMeaningKept(id);
+        requireNoIdConflict(id);
         int number = version.getNumber() > 0
                 ? version.getNumber()
                 : state.versionsWith(subject, id)
@@ -69,32 +69,32 @@ record VersionAddition(RowDraft draft, String subject, AddVersion command) {
         return store(version.toBuilder().setNumber(number).build());
     }
 
-    private void requireMeaningKept(int id) {
-        String refusal = "Overwrite new schema with id " + id + " is not permitted: ";
+    private void requireNoIdConflict(int id) {
+        String rejection = "Overwrite new schema with id " + id + " is not permitted: ";
         String guid = command.getSchema().getGuid();
         if (draft.state().hasSchema(id)) {
             if (!hasThisSchema(id)) {
-                throw RegistryError.notPermitted(refusal + "another schema has this id.");
+                throw RegistryError.notPermitted(rejection + "another schema has this id.");
             }
             if (!guid.isEmpty() && !guid.equals(draft.state().requireSchema(id).getGuid())) {
-                throw RegistryError.notPermitted(refusal + "it has another GUID here.");
+                throw RegistryError.notPermitted(rejection + "it has another GUID here.");
             }
             return;
         }
-        RetiredId now = SchemaIdentity.retired(command.getSchema());
-        RetiredId before = draft.state().retiredNear(id).getIdsOrDefault(id, now);
+        RetiredId now = SchemaIdentity.fingerprint(command.getSchema());
+        RetiredId before = draft.state().retiredIdsBucket(id).getIdsOrDefault(id, now);
         // a dry run cannot parse a schema whose references are still to be imported
         boolean parsed = !command.getSchema().getForm().isEmpty();
         if (parsed
                 ? before.getIdentityHash() != now.getIdentityHash()
                 : !guid.isEmpty() && before.getGuidHash() != now.getGuidHash()) {
             throw RegistryError.notPermitted(
-                    refusal + "a permanently deleted schema had this id, and records may still name it.");
+                    rejection + "a permanently deleted schema had this id, and records may still name it.");
         }
-        if (!guid.isEmpty() && isTaken(guid)) {
+        if (!guid.isEmpty() && isGuidInUse(guid)) {
             throw RegistryError.notPermitted("Another schema has the GUID " + guid + ".");
         }
-        if (!guid.isEmpty() && parsed && wasTaken(guid)) {
+        if (!guid.isEmpty() && parsed && isGuidRetired(guid)) {
             throw RegistryError.notPermitted(
                     "A permanently deleted schema had the GUID " + guid + ", and records may still name it.");
         }
@@ -130,24 +130,24 @@ record VersionAddition(RowDraft draft, String subject, AddVersion command) {
     private String unusedGuid() {
         for (int collisions = 0; ; collisions++) {
             String guid = SchemaIdentity.guid(command.getSchema(), collisions);
-            if (!wasTaken(guid) && !isTaken(guid)) {
+            if (!isGuidRetired(guid) && !isGuidInUse(guid)) {
                 return guid;
             }
         }
     }
 
-    private boolean wasTaken(String guid) {
-        long identity = SchemaIdentity.retired(command.getSchema()).getIdentityHash();
-        return draft.state().retiredGuidsNear(guid.hashCode()).getIdentitiesOrDefault(guid.hashCode(), identity)
+    private boolean isGuidRetired(String guid) {
+        long identity = SchemaIdentity.fingerprint(command.getSchema()).getIdentityHash();
+        return draft.state().retiredGuidsBucket(guid.hashCode()).getIdentitiesOrDefault(guid.hashCode(), identity)
                 != identity;
     }
 
-    private boolean isTaken(String guid) {
+    private boolean isGuidInUse(String guid) {
         return !draft.state().idsOfGuid(guid).limit(1).allMatch(this::hasThisSchema);
     }
 
     private boolean hasThisSchema(int id) {
-        return SchemaIdentity.same(command.getSchema(), draft.state().requireSchema(id));
+        return SchemaIdentity.areEqual(command.getSchema(), draft.state().requireSchema(id));
     }
 
     private int nextVersion() {

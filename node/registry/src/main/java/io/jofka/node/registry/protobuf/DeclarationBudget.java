@@ -54,10 +54,10 @@ final class DeclarationBudget {
         if (++declarations > MAX_DECLARATIONS) {
             throw new InvalidSchema("The schema and its imports have more than 50,000 declarations and options.");
         }
-        keep(text);
+        countChars(text);
     }
 
-    String keep(String text) {
+    String countChars(String text) {
         characters += text.length();
         if (characters > MAX_CHARACTERS) {
             throw new InvalidSchema("The full names and options of the schema and its imports exceed 4 MiB.");

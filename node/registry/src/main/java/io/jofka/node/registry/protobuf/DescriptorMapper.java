@@ -102,8 +102,10 @@ final class DescriptorMapper {
             for (MethodDescriptor method : service.getMethods()) {
                 file.getServiceBuilder(service.getIndex())
                         .getMethodBuilder(method.getIndex())
-                        .setInputType(budget.keep("." + method.getInputType().getFullName()))
-                        .setOutputType(budget.keep("." + method.getOutputType().getFullName()));
+                        .setInputType(
+                                budget.countChars("." + method.getInputType().getFullName()))
+                        .setOutputType(
+                                budget.countChars("." + method.getOutputType().getFullName()));
             }
         }
         options.forEach(pending -> interpreter.apply(pending.owner(), pending.builder(), pending.options()));
@@ -114,10 +116,10 @@ final class DescriptorMapper {
         FieldDescriptorProto.Builder field =
                 pending.builder().setType(linked.getType().toProto());
         if (field.hasTypeName()) {
-            field.setTypeName(budget.keep("." + Symbols.typeName(linked)));
+            field.setTypeName(budget.countChars("." + Symbols.typeName(linked)));
         }
         if (field.hasExtendee()) {
-            field.setExtendee(budget.keep("." + linked.getContainingType().getFullName()));
+            field.setExtendee(budget.countChars("." + linked.getContainingType().getFullName()));
         }
         if (pending.defaultValue() != null) {
             field.setDefaultValue(ProtoLiterals.defaultValue(linked, pending.defaultValue()));

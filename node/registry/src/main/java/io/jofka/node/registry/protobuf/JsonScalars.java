@@ -127,7 +127,7 @@ final class JsonScalars {
         }
         if (!NUMBER.matcher(text).matches()) {
             throw new InvalidValue("Expected a value of the enum %s: %s."
-                    .formatted(type.getFullName(), some(type.getValues(), EnumValueDescriptor::getName)));
+                    .formatted(type.getFullName(), formatChoices(type.getValues(), EnumValueDescriptor::getName)));
         }
         long number = integer(field, token, text);
         field.checkEnum((int) number);
@@ -197,7 +197,7 @@ final class JsonScalars {
     }
 
     /** The first few choices, for an error message. */
-    static <T> String some(List<T> choices, Function<T, String> name) {
+    static <T> String formatChoices(List<T> choices, Function<T, String> name) {
         return choices.stream()
                 .limit(NAMES_IN_ERRORS)
                 .map(name)

@@ -151,7 +151,8 @@ final class JsonToWire {
             if (field == null) {
                 throw new InvalidValue("%s has no such field. Its fields are: %s."
                                 .formatted(
-                                        type.name(), JsonScalars.some(Arrays.asList(type.fields), each -> each.name)))
+                                        type.name(),
+                                        JsonScalars.formatChoices(Arrays.asList(type.fields), each -> each.name)))
                         .within(name);
             }
             int from = out.length();

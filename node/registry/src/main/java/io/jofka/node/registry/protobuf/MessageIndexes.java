@@ -82,7 +82,7 @@ final class MessageIndexes {
                     .formatted(
                             matches.isEmpty() ? "no message" : "several messages",
                             name,
-                            JsonScalars.some(
+                            JsonScalars.formatChoices(
                                     matches.isEmpty()
                                             ? names
                                             : matches.stream()

@@ -32,7 +32,7 @@ record ProtoOptions(Symbols symbols, DeclarationBudget budget, boolean strict, L
         // Concatenated messages merge, as options do that set parts of one value.
         ByteString parts = ByteString.EMPTY;
         for (OptionElement option : options) {
-            budget.keep(owner);
+            budget.countChars(owner);
             var text = new StringBuilder(owner);
             describe(option, text, 0);
             try {
@@ -73,10 +73,11 @@ record ProtoOptions(Symbols symbols, DeclarationBudget budget, boolean strict, L
             throw new InvalidSchema("An option is nested more than 100 levels deep.");
         }
         switch (value) {
-            case List<?> list -> list.forEach(element -> describe(element, out.append(budget.keep(",")), depth + 1));
+            case List<?> list ->
+                list.forEach(element -> describe(element, out.append(budget.countChars(",")), depth + 1));
             case OptionElement.OptionPrimitive word ->
-                out.append(budget.keep(word.getValue().toString()));
-            case String text -> out.append(ProtoLiterals.quote(budget.keep(text)));
+                out.append(budget.countChars(word.getValue().toString()));
+            case String text -> out.append(ProtoLiterals.quote(budget.countChars(text)));
             default -> {
                 out.append('{');
                 members(value).forEach((name, member) -> {

@@ -5,8 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
 import io.jofka.api.json.Utf8;
 import io.jofka.node.registry.format.InvalidSchema;
+import io.jofka.node.registry.format.JsonOutline;
 import io.jofka.node.registry.format.ParsedSchema;
-import io.jofka.node.registry.format.PostedValue;
 import io.jofka.node.registry.format.SchemaFields;
 import io.jofka.node.registry.format.SchemaSource;
 import io.jofka.node.rest.data.json.JsonOut;
@@ -63,9 +63,9 @@ public final class ProtobufSchema implements ParsedSchema {
 
     @Override
     public boolean keepsMeaningOf(
-            ParsedSchema older, List<ParsedSchema> between, @Nullable String message, PostedValue value) {
-        return new ProtobufMeaning()
-                .isKept(((ProtobufSchema) older).messages.named(message), messages.named(message), value);
+            ParsedSchema older, List<ParsedSchema> between, @Nullable String message, JsonOutline value) {
+        return new ProtobufEquivalence()
+                .isEquivalent(((ProtobufSchema) older).messages.named(message), messages.named(message), value);
     }
 
     @Override

@@ -34,7 +34,7 @@ final class WireToJson {
     private final MessageTypes types;
     private final JsonView view;
     private final JsonOut out;
-    /** Zero values make JSON out of no data. Each field that is visited lowers this limit of the output. */
+    /** Default values produce output without consuming input. Each field that is visited lowers this limit of the output. */
     private long limit;
     /** The index of a field in the upper half, the position of its tag in the lower. */
     private long[] stack = new long[32];

@@ -28,7 +28,7 @@ final class DeletedIds {
                 .ifPresent(list -> list.forEach(item -> {
                     Matcher parts = FORM.matcher(item.asText());
                     if (!parts.matches() || Long.parseLong(parts.group(1)) > Integer.MAX_VALUE) {
-                        throw RegistryBodies.wrong("deleted", expected);
+                        throw RegistryBodies.invalidMember("deleted", expected);
                     }
                     ids.put(
                             Integer.valueOf(parts.group(1)),

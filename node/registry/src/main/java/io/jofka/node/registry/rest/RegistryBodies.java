@@ -36,7 +36,7 @@ final class RegistryBodies {
         String type = text(body, "schemaType").filter(given -> !given.isEmpty()).orElse("AVRO");
         if (Stream.of(SchemaType.values()).noneMatch(known -> known.name().equals(type))) {
             throw RegistryError.invalidSchema(
-                    "'schemaType' must be AVRO, PROTOBUF or JSON, not '" + Parameters.shown(type) + "'.");
+                    "'schemaType' must be AVRO, PROTOBUF or JSON, not '" + Parameters.abbreviate(type) + "'.");
         }
         StoredSchema.Builder schema = StoredSchema.newBuilder()
                 .setType(type)
@@ -45,10 +45,10 @@ final class RegistryBodies {
                 .addAllReferences(references(body));
         text(body, "guid")
                 .filter(given -> !given.isEmpty())
-                .ifPresent(given -> schema.setGuid(guid(given).orElseThrow(() -> wrong("guid", "a UUID"))));
+                .ifPresent(given -> schema.setGuid(guid(given).orElseThrow(() -> invalidMember("guid", "a UUID"))));
         StoredVersion version = StoredVersion.newBuilder()
-                .setId(Math.max(0, whole(body, "id").orElse(0)))
-                .setNumber(Math.max(0, whole(body, "version").orElse(0)))
+                .setId(Math.max(0, integer(body, "id").orElse(0)))
+                .setNumber(Math.max(0, integer(body, "version").orElse(0)))
                 .setDeleted(flag(body, "deleted").orElse(false))
                 .build();
         return new SchemaRequest(
@@ -74,7 +74,7 @@ final class RegistryBodies {
                             .setSubject(text(item, "subject")
                                     .filter(RegistryCall::isName)
                                     .orElseThrow(incomplete))
-                            .setVersion(whole(item, "version").orElseThrow(incomplete))
+                            .setVersion(integer(item, "version").orElseThrow(incomplete))
                             .build();
                     if (!byName.computeIfAbsent(reference.getName(), _ -> reference)
                             .equals(reference)) {
@@ -137,7 +137,7 @@ final class RegistryBodies {
                 .map(JsonNode::asText);
     }
 
-    static Optional<Integer> whole(JsonNode body, String name) {
+    static Optional<Integer> integer(JsonNode body, String name) {
         return member(body, name, node -> RegistryCall.number(node.asText()).isPresent(), "a 32-bit integer")
                 .flatMap(node -> RegistryCall.number(node.asText()));
     }
@@ -150,12 +150,12 @@ final class RegistryBodies {
     static Optional<JsonNode> member(JsonNode body, String name, Predicate<JsonNode> valid, String expected) {
         Optional<JsonNode> member = Optional.ofNullable(body.get(name)).filter(node -> !node.isNull());
         if (member.isPresent() && !valid.test(member.get())) {
-            throw wrong(name, expected);
+            throw invalidMember(name, expected);
         }
         return member;
     }
 
-    static RegistryError wrong(String name, String expected) {
+    static RegistryError invalidMember(String name, String expected) {
         return new RegistryError(422, "'" + name + "' must be " + expected + ".");
     }
 }

@@ -15,26 +15,26 @@ import java.util.stream.Stream;
 /**
  * A request to the registry. Unknown parameters and members are ignored, because clients send those of newer registries.
  *
- * @param names the decoded parameters of the path
+ * @param pathParameters the decoded parameters of the path
  * @param body an object; empty for methods without a body
  */
-record RegistryCall(ServerRequest request, Map<String, String> names, JsonNode body) {
+record RegistryCall(ServerRequest request, Map<String, String> pathParameters, JsonNode body) {
     static final int MAX_NAME = 1_000;
 
-    String name(String parameter) {
-        return Objects.requireNonNull(names.get(parameter));
+    String pathParameter(String parameter) {
+        return Objects.requireNonNull(pathParameters.get(parameter));
     }
 
     /** {@link RegistryState#GLOBAL} if the path has none. */
     String subject() {
-        return names.containsKey("subject") ? validSubject(name("subject")) : RegistryState.GLOBAL;
+        return pathParameters.containsKey("subject") ? validSubject(pathParameter("subject")) : RegistryState.GLOBAL;
     }
 
     static String validSubject(String subject) {
         if (!isName(subject) || subject.startsWith(":.") || subject.equals(".") || subject.equals("..")) {
             throw new RegistryError(
                     42208,
-                    "The specified subject '" + Parameters.shown(subject) + "' is not valid. It must have 1 to "
+                    "The specified subject '" + Parameters.abbreviate(subject) + "' is not valid. It must have 1 to "
                             + MAX_NAME
                             + " characters and no control characters. It must not be '.' or '..', or begin with ':.': contexts are not supported.");
         }
@@ -48,7 +48,7 @@ record RegistryCall(ServerRequest request, Map<String, String> names, JsonNode b
     }
 
     int version() {
-        String text = name("version").strip();
+        String text = pathParameter("version").strip();
         if (text.equalsIgnoreCase("latest")) {
             return RegistryState.LATEST;
         }
@@ -57,12 +57,13 @@ record RegistryCall(ServerRequest request, Map<String, String> names, JsonNode b
                 .orElseThrow(
                         () -> new RegistryError(
                                 42202,
-                                "The specified version '" + Parameters.shown(text)
+                                "The specified version '" + Parameters.abbreviate(text)
                                         + "' is not a valid version id. Allowed values are between [1, 2^31-1] and the string \"latest\""));
     }
 
     int id() {
-        return number(name("id")).orElseThrow(() -> new RegistryError(404, "A schema id must be a 32-bit integer."));
+        return number(pathParameter("id"))
+                .orElseThrow(() -> new RegistryError(404, "A schema id must be a 32-bit integer."));
     }
 
     List<String> all(String parameter) {
@@ -73,7 +74,7 @@ record RegistryCall(ServerRequest request, Map<String, String> names, JsonNode b
         return all(parameter).stream().findFirst().orElse("");
     }
 
-    /** Tools put "all contexts" or "the default context" before it. */
+    /** Removes the qualifier for all contexts or the default context, which some tools prepend. */
     String subjectPrefix() {
         return text("subjectPrefix").replaceFirst("^:[*.]:", "");
     }
@@ -87,7 +88,7 @@ record RegistryCall(ServerRequest request, Map<String, String> names, JsonNode b
     }
 
     /** Whether the request acts as in the mode IMPORT. Requires the right to do so. */
-    boolean importing() {
+    boolean isImport() {
         if (flag("import")) {
             SchemaRights.requireImport();
         }
@@ -96,13 +97,13 @@ record RegistryCall(ServerRequest request, Map<String, String> names, JsonNode b
 
     /** Applies {@code offset} and {@code limit}. */
     <T> List<T> page(Stream<T> items) {
-        int limit = whole("limit");
-        return items.skip(Math.max(0, whole("offset")))
+        int limit = intParameter("limit");
+        return items.skip(Math.max(0, intParameter("offset")))
                 .limit(limit > 0 ? limit : Long.MAX_VALUE)
                 .toList();
     }
 
-    private int whole(String parameter) {
+    private int intParameter(String parameter) {
         String text = text(parameter);
         return text.isEmpty()
                 ? 0

@@ -87,18 +87,18 @@ public final class RegistryService {
             return;
         }
         try {
-            answer(route, match, request, response);
-        } catch (RegistryError refusal) {
-            RegistryProtocol.refuse(
-                    request, response, refusal.status(), refusal.code(), String.valueOf(refusal.getMessage()));
-        } catch (ProblemException refusal) {
-            data.metrics().refused(refusal.problem().fault());
-            data.answers().refuse(request, response, refusal);
+            respond(route, match, request, response);
+        } catch (RegistryError rejection) {
+            RegistryProtocol.reject(
+                    request, response, rejection.status(), rejection.code(), String.valueOf(rejection.getMessage()));
+        } catch (ProblemException rejection) {
+            data.metrics().rejected(rejection.problem().fault());
+            data.responses().reject(request, response, rejection);
         }
-        route.requests().answered(response.status().code());
+        route.requests().recordResponse(response.status().code());
     }
 
-    private void answer(Route route, OperationMatch match, ServerRequest request, ServerResponse response) {
+    private void respond(Route route, OperationMatch match, ServerRequest request, ServerResponse response) {
         OpenApiContract.Operation operation = match.operation().orElseThrow();
         String type = MediaTypes.ofResponse(
                 request.headers(), operation.path().endsWith("/schema") ? TEXT_TYPES : RegistryProtocol.MEDIA_TYPES);
@@ -120,14 +120,14 @@ public final class RegistryService {
             AdmissionLimit memory = data.admission().bodies();
             // a change is already made, and must be answered
             if (operation.method().equals("GET")) {
-                memory.enter(bytes.length);
+                memory.acquire(bytes.length);
             } else {
-                memory.force(bytes.length);
+                memory.forceAcquire(bytes.length);
             }
             try {
                 response.send(bytes);
             } finally {
-                memory.leave(bytes.length);
+                memory.release(bytes.length);
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -135,7 +135,7 @@ public final class RegistryService {
     }
 
     private Object withBody(ServerRequest request, Function<JsonNode, Object> handler) {
-        String type = MediaTypes.bare(request.headers());
+        String type = MediaTypes.withoutParameters(request.headers());
         if (!type.isEmpty()
                 && !type.equals("application/octet-stream")
                 && !RegistryProtocol.MEDIA_TYPES.contains(type)) {
@@ -146,11 +146,11 @@ public final class RegistryService {
         AdmissionLimit memory = data.admission().bodies();
         try (RequestBody body = RequestBody.read(request, MAX_BODY_BYTES, memory)) {
             long copies = Math.min((long) COPIES * body.length(), memory.limit() / 2);
-            memory.enter(copies);
+            memory.acquire(copies);
             try {
                 return handler.apply(object(body));
             } finally {
-                memory.leave(copies);
+                memory.release(copies);
             }
         }
     }

@@ -34,7 +34,7 @@ final class RuleSetValidation {
     private static void checkRule(JsonNode rule, List<String> modes, Set<String> names) {
         String name = RegistryBodies.text(rule, "name").orElse("");
         if (name.isEmpty() || !names.add(name)) {
-            throw RegistryBodies.wrong("name", "set, and unique in the rule set");
+            throw RegistryBodies.invalidMember("name", "set, and unique in the rule set");
         }
         requireOneOf(KINDS, rule, "kind", "TRANSFORM");
         requireOneOf(modes, rule, "mode", "WRITEREAD");
@@ -46,7 +46,7 @@ final class RuleSetValidation {
 
     private static void requireOneOf(List<String> valid, JsonNode rule, String member, String byDefault) {
         if (!valid.contains(RegistryBodies.text(rule, member).orElse(byDefault))) {
-            throw RegistryBodies.wrong(member, "one of " + String.join(", ", valid));
+            throw RegistryBodies.invalidMember(member, "one of " + String.join(", ", valid));
         }
     }
 }

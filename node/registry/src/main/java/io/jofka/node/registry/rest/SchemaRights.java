@@ -12,7 +12,7 @@ import io.jofka.node.security.AccessPolicy.Enforcement;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The rights of the current caller that do not follow from the address. */
+/** Authorization checks that cannot be derived from the request path. */
 final class SchemaRights {
     private SchemaRights() {}
 
@@ -48,11 +48,12 @@ final class SchemaRights {
         access.requireLoginForList(AclOperation.DESCRIBE, ResourceType.TOPIC);
         boolean complete = call.flag("complete");
         return state.subjects(call.subjectPrefix())
-                .filter(subject -> access.lists(ResourceType.TOPIC, OperationRight.topicOf(subject), complete));
+                .filter(subject -> access.includeInList(ResourceType.TOPIC, OperationRight.topicOf(subject), complete));
     }
 
-    static boolean shows(String subject) {
-        return CallerAccess.current().shows(AclOperation.DESCRIBE, ResourceType.TOPIC, OperationRight.topicOf(subject));
+    static boolean isVisible(String subject) {
+        return CallerAccess.current()
+                .isVisible(AclOperation.DESCRIBE, ResourceType.TOPIC, OperationRight.topicOf(subject));
     }
 
     private static boolean mayDescribe(String subject) {

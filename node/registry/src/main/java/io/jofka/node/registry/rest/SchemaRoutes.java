@@ -42,12 +42,12 @@ record SchemaRoutes(RegistryReads reads, SchemaParsing parsing, RegistryChanges 
 
     private Map<String, Object> byId(RegistryCall call) {
         int id = call.id();
-        return reads.local(state -> view(state, call, List.of(id)));
+        return reads.readLocalFirst(state -> view(state, call, List.of(id)));
     }
 
     private Map<String, Object> byGuid(RegistryCall call) {
-        String guid = RegistryBodies.guid(call.name("guid")).orElseThrow(RegistryError::noSchema);
-        return reads.local(state -> {
+        String guid = RegistryBodies.guid(call.pathParameter("guid")).orElseThrow(RegistryError::noSchema);
+        return reads.readLocalFirst(state -> {
             List<Integer> ids = state.idsOfGuid(guid).toList();
             if (ids.isEmpty()) {
                 throw RegistryError.noSchema(guid);
@@ -71,20 +71,22 @@ record SchemaRoutes(RegistryReads reads, SchemaParsing parsing, RegistryChanges 
     private Stream<RegistryState.Usage> usages(RegistryCall call) {
         int id = call.id();
         boolean deleted = call.flag("deleted");
-        return reads.recent(state -> {
+        return reads.readAfterCatchUp(state -> {
             if (!state.hasSchema(id)) {
                 throw RegistryError.noSchema(id);
             }
             SchemaRights.requireSchema(state, List.of(id));
             return state.usages(id)
-                    .filter(usage -> (deleted || !usage.version().getDeleted()) && SchemaRights.shows(usage.subject()))
+                    .filter(usage ->
+                            (deleted || !usage.version().getDeleted()) && SchemaRights.isVisible(usage.subject()))
                     .sorted(Comparator.comparing(RegistryState.Usage::subject));
         });
     }
 
     /** Rights are decided before the response begins; texts are decoded while it is sent. */
     private Iterator<Map<String, Object>> list(RegistryCall call) {
-        RegistryState state = call.flag("complete") ? reads.confirmed() : reads.recent(Function.identity());
+        RegistryState state =
+                call.flag("complete") ? reads.awaitLatestState() : reads.readAfterCatchUp(Function.identity());
         boolean deleted = call.flag("deleted");
         boolean latestOnly = call.flag("latestOnly");
         String ruleType = call.text("ruleType");
@@ -103,7 +105,7 @@ record SchemaRoutes(RegistryReads reads, SchemaParsing parsing, RegistryChanges 
     }
 
     private Map<String, ?> maxId(RegistryCall call) {
-        RegistryState state = reads.confirmed();
+        RegistryState state = reads.awaitLatestState();
         return call.flag("deleted")
                 ? Map.of(
                         "maxId",
@@ -114,11 +116,11 @@ record SchemaRoutes(RegistryReads reads, SchemaParsing parsing, RegistryChanges 
     }
 
     private Map<String, Integer> raiseMaxId(RegistryCall call) {
-        int id = RegistryBodies.whole(call.body(), "maxId")
+        int id = RegistryBodies.integer(call.body(), "maxId")
                 .filter(given -> given >= 0)
-                .orElseThrow(() -> RegistryBodies.wrong("maxId", "0 or more"));
+                .orElseThrow(() -> RegistryBodies.invalidMember("maxId", "0 or more"));
         RegistryCommand command = RegistryCommand.newBuilder()
-                .setImporting(call.importing())
+                .setImporting(call.isImport())
                 .setMaxId(id)
                 .putAllRetired(DeletedIds.parse(call.body()))
                 .build();

@@ -64,6 +64,6 @@ record SchemaViews(RegistryState state, SchemaParsing parsing, RegistryCall call
         String format = call.text("format").toLowerCase(Locale.ROOT);
         return format.isEmpty() || !state.hasSchema(id)
                 ? schema.getText().toStringUtf8()
-                : parsing.stored(state, id).text(format);
+                : parsing.parseStored(state, id).text(format);
     }
 }

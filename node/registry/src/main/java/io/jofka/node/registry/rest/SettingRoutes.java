@@ -29,7 +29,7 @@ record SettingRoutes(RegistryReads reads, RegistryChanges changes) {
             Map.of("alias", "", "validateFields", "false", "validateNewSchemas", "true");
 
     private static final String NORMALIZE = "normalize";
-    private static final String SHOWN_LEVEL = "compatibilityLevel";
+    private static final String RESPONSE_LEVEL_KEY = "compatibilityLevel";
 
     void addTo(RegistryService service) {
         List.of("Registry", "Subject").forEach(scope -> {
@@ -48,7 +48,7 @@ record SettingRoutes(RegistryReads reads, RegistryChanges changes) {
 
     private Map<String, Object> config(RegistryCall call) {
         String subject = call.subject();
-        return reads.recent(state -> {
+        return reads.readAfterCatchUp(state -> {
             Map<String, String> config = inherits(call)
                     ? state.config(subject)
                     : state.settings(subject).getConfigMap();
@@ -56,7 +56,7 @@ record SettingRoutes(RegistryReads reads, RegistryChanges changes) {
                 throw new RegistryError(
                         40408, "Subject '" + subject + "' does not have subject-level compatibility configured");
             }
-            return view(config, SHOWN_LEVEL);
+            return view(config, RESPONSE_LEVEL_KEY);
         });
     }
 
@@ -69,7 +69,7 @@ record SettingRoutes(RegistryReads reads, RegistryChanges changes) {
         });
         Map<String, String> values = new TreeMap<>();
         RegistryBodies.text(body, RegistryState.LEVEL)
-                .or(() -> RegistryBodies.text(body, SHOWN_LEVEL))
+                .or(() -> RegistryBodies.text(body, RESPONSE_LEVEL_KEY))
                 .ifPresent(
                         level -> values.put(RegistryState.LEVEL, choice(level, LEVELS, 42203, "compatibility level")));
         RegistryBodies.text(body, RegistryState.POLICY)
@@ -78,7 +78,7 @@ record SettingRoutes(RegistryReads reads, RegistryChanges changes) {
                         choice(policy, List.of("STRICT", "LENIENT"), 42203, "compatibility policy")));
         RegistryBodies.text(body, RegistryState.GROUP).ifPresent(group -> {
             if (!group.isEmpty() && !RegistryCall.isName(group)) {
-                throw RegistryBodies.wrong(
+                throw RegistryBodies.invalidMember(
                         RegistryState.GROUP, "a name of at most " + RegistryCall.MAX_NAME + " characters");
             }
             values.put(RegistryState.GROUP, group);
@@ -117,7 +117,7 @@ record SettingRoutes(RegistryReads reads, RegistryChanges changes) {
                 command(call).setConfig(SetConfig.newBuilder().setReset(true)).build());
         Map<String, String> previous = new TreeMap<>(reply.getPrevious().getConfigMap());
         previous.computeIfAbsent(RegistryState.LEVEL, reads.state().config(call.subject())::get);
-        return view(previous, SHOWN_LEVEL);
+        return view(previous, RESPONSE_LEVEL_KEY);
     }
 
     private static Map<String, Object> view(Map<String, String> config, String levelName) {
@@ -133,7 +133,7 @@ record SettingRoutes(RegistryReads reads, RegistryChanges changes) {
 
     private Map<String, String> mode(RegistryCall call) {
         String subject = call.subject();
-        return reads.recent(state -> {
+        return reads.readAfterCatchUp(state -> {
             String mode = inherits(call)
                     ? state.mode(subject)
                     : state.settings(subject).getMode();
@@ -173,7 +173,7 @@ record SettingRoutes(RegistryReads reads, RegistryChanges changes) {
     }
 
     private static RegistryCommand.Builder command(RegistryCall call) {
-        return RegistryCommand.newBuilder().setSubject(call.subject()).setImporting(call.importing());
+        return RegistryCommand.newBuilder().setSubject(call.subject()).setImporting(call.isImport());
     }
 
     private static String choice(String given, List<String> valid, int code, String what) {

@@ -41,7 +41,8 @@ record SubjectRoutes(RegistryReads reads, SchemaParsing parsing, RegistryChanges
     }
 
     private List<String> list(RegistryCall call) {
-        RegistryState state = call.flag("complete") ? reads.confirmed() : reads.recent(Function.identity());
+        RegistryState state =
+                call.flag("complete") ? reads.awaitLatestState() : reads.readAfterCatchUp(Function.identity());
         boolean configured = call.flag("configured");
         boolean deleted = call.flag("deleted");
         boolean deletedOnly = call.flag("deletedOnly");
@@ -59,7 +60,7 @@ record SubjectRoutes(RegistryReads reads, SchemaParsing parsing, RegistryChanges
         String subject = call.subject();
         boolean deletedOnly = call.flag("deletedOnly");
         boolean deleted = call.flag("deleted") || deletedOnly;
-        return reads.recent(state -> {
+        return reads.readAfterCatchUp(state -> {
             state.requireSubject(subject, deleted);
             return call.page(state.versions(subject, deleted)
                     .filter(version -> !deletedOnly || version.getDeleted())
@@ -70,7 +71,7 @@ record SubjectRoutes(RegistryReads reads, SchemaParsing parsing, RegistryChanges
     private Map<String, Object> version(RegistryCall call) {
         String subject = call.subject();
         int number = call.version();
-        return reads.recent(state -> {
+        return reads.readAfterCatchUp(state -> {
             SchemaRights.requireVersion(state, subject, number);
             // clients always send deleted=true for references, and must not get a deleted version as the newest
             boolean deleted =
@@ -84,7 +85,7 @@ record SubjectRoutes(RegistryReads reads, SchemaParsing parsing, RegistryChanges
         String subject = call.subject();
         int number = call.version();
         boolean deleted = call.flag("deleted");
-        return reads.recent(state -> call.page(state.referrers(
+        return reads.readAfterCatchUp(state -> call.page(state.referrers(
                         subject,
                         state.requireVersion(subject, number, number != RegistryState.LATEST)
                                 .getNumber())
@@ -102,7 +103,7 @@ record SubjectRoutes(RegistryReads reads, SchemaParsing parsing, RegistryChanges
         Predicate<StoredSchema> matches = schema -> IntStream.range(0, keys.size())
                 .allMatch(i ->
                         Attachments.property(schema.getMetadata(), keys.get(i)).equals(Optional.of(values.get(i))));
-        return reads.recent(state -> {
+        return reads.readAfterCatchUp(state -> {
             state.requireSubject(subject, call.flag("deleted"));
             StoredVersion found = state.newestFirst(subject, call.flag("deleted"))
                     .filter(version -> matches.test(state.requireSchema(version.getId())))
@@ -115,7 +116,7 @@ record SubjectRoutes(RegistryReads reads, SchemaParsing parsing, RegistryChanges
     private Map<String, Object> lookUp(RegistryCall call) {
         SchemaRequest request = RegistryBodies.schema(call);
         boolean deleted = call.flag("deleted");
-        return reads.recent(state -> {
+        return reads.readAfterCatchUp(state -> {
             state.requireSubject(request.subject(), deleted);
             return new SchemaViews(state, parsing, call)
                     .version(
@@ -128,8 +129,8 @@ record SubjectRoutes(RegistryReads reads, SchemaParsing parsing, RegistryChanges
         SchemaRequest request = RegistryBodies.schema(call);
         boolean dryRun = call.flag("dryRun");
         RegistryReply reply = dryRun
-                ? changes.dryRun(request, call.importing(), rights)
-                : changes.register(request, call.importing(), rights);
+                ? changes.dryRun(request, call.isImport(), rights)
+                : changes.register(request, call.isImport(), rights);
         // the id from a dry run may since have gone to another schema
         RegistryState state = dryRun ? new RegistryState(FeatureTable.EMPTY) : reads.state();
         return new SchemaViews(state, parsing, call)
@@ -153,9 +154,9 @@ record SubjectRoutes(RegistryReads reads, SchemaParsing parsing, RegistryChanges
 
     private Map<String, Object> check(RegistryCall call) {
         SchemaRequest request = RegistryBodies.schema(call);
-        RegistryState state = reads.confirmed();
+        RegistryState state = reads.awaitLatestState();
         List<String> reasons;
-        if (call.names().containsKey("version")) {
+        if (call.pathParameters().containsKey("version")) {
             Optional<StoredVersion> version = state.version(request.subject(), call.version(), false);
             if (version.isEmpty() && call.version() != RegistryState.LATEST) {
                 throw RegistryError.noVersion(call.version());

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 final class AliasedValues {
     private static final Set<String> ZEROS = Set.of("0", "0.0", "\"0\"", "false", "\"\"", "[]", "{}");
 
-    /** How sure it is that the writer has meant a value. */
+    /** How likely it is that the writer set the value explicitly, in ascending order. */
     private enum Rank {
         ABSENT,
         DEFAULT,
@@ -34,7 +34,7 @@ final class AliasedValues {
         Rank before = ranks.get(field);
         if (rank != Rank.ZERO && before == rank && !json.equals(values.get(field))) {
             throw new InvalidValue(
-                    "The record has different values for '" + Parameters.shown(field) + "' and its alias.");
+                    "The record has different values for '" + Parameters.abbreviate(field) + "' and its alias.");
         }
         if (before == null || rank.compareTo(before) > 0) {
             values.put(field, json);

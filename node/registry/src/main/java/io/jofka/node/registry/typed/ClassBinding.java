@@ -30,18 +30,18 @@ import java.util.stream.Stream;
 final class ClassBinding {
     private static final int MAX_DIGITS = 400;
     private static final Pattern OFFSET = Pattern.compile("[+-](?!00:00)\\d\\d:\\d\\d");
-    private static final Comparator<Fit> BEST_FIRST = Comparator.<Fit>comparingInt(
+    private static final Comparator<VersionMatch> BEST_FIRST = Comparator.<VersionMatch>comparingInt(
                     fit -> fit.match().missing().size())
-            .thenComparingInt(fit -> fit.match().notHeld())
+            .thenComparingInt(fit -> fit.match().incompatibleFields())
             .thenComparingInt(fit -> fit.match().otherTypes())
             .thenComparingInt(fit -> fit.match().otherFields());
 
     private final ClassFields fields;
     /** Oldest version first. */
-    private final List<Fit> fits = new ArrayList<>();
+    private final List<VersionMatch> fits = new ArrayList<>();
 
     /** A record or message of one version. */
-    record Fit(Version version, String recordName, SchemaFields fields, FieldMatch match) {
+    record VersionMatch(Version version, String recordName, SchemaFields fields, FieldMatch match) {
         boolean isComplete() {
             return match.missing().isEmpty();
         }
@@ -63,8 +63,8 @@ final class ClassBinding {
     private void add(Version version, ParsedSchema schema) {
         for (String name : schema.recordNames()) {
             schema.fields(name, fields.names())
-                    .ifPresent(
-                            own -> fits.add(new Fit(version, name, own, FieldMatch.of(own.types(), fields.types()))));
+                    .ifPresent(own ->
+                            fits.add(new VersionMatch(version, name, own, FieldMatch.of(own.types(), fields.types()))));
         }
     }
 
@@ -79,13 +79,13 @@ final class ClassBinding {
      * @param hasMessages whether the records of a version are different kinds of messages
      * @param isKey a key keeps its version, and so its partition; a value goes first to the versions that change it least
      */
-    List<Fit> forWriting(boolean hasMessages, boolean isKey) {
+    List<VersionMatch> forWriting(boolean hasMessages, boolean isKey) {
         Optional<String> message = hasMessages ? Optional.of(message()) : Optional.empty();
-        List<Fit> usable = complete()
+        List<VersionMatch> usable = completeMatches()
                 .filter(fit -> !fit.version().deleted()
                         && message.map(fit.recordName()::equals).orElse(true))
                 .toList();
-        return own(usable)
+        return findClassVersion(usable)
                 .map(own -> usable.subList(usable.indexOf(own), usable.size()).stream()
                         .filter(later -> later.fields()
                                 .hasSameNumbers(own.fields(), fields.types().keySet()))
@@ -96,7 +96,7 @@ final class ClassBinding {
     }
 
     /** Keeps a version from changing values: Avro would store its default for a null that a mapper leaves out. */
-    FieldRules rulesForWriting(Fit target, boolean isProtobuf) {
+    FieldRules rulesForWriting(VersionMatch target, boolean isProtobuf) {
         Map<String, String> types = target.fields().types();
         Map<String, String> nulls = new HashMap<>();
         Map<String, Consumer<String>> checks = new HashMap<>();
@@ -128,7 +128,8 @@ final class ClassBinding {
                             ? zeroesNull
                             : (mayRound && isRounded(json, declared.startsWith("float")))) {
                         throw new InvalidValue("The " + declared.replaceAll("\\W.*", "") + " field '"
-                                + Parameters.shown(path) + "' cannot store " + Parameters.shown(json) + " unchanged."
+                                + Parameters.abbreviate(path) + "' cannot store " + Parameters.abbreviate(json)
+                                + " unchanged."
                                 + (json.equals("null") ? " Declare it as optional." : ""));
                     }
                 });
@@ -143,7 +144,7 @@ final class ClassBinding {
         boolean isNumber = !json.startsWith("\"") && !json.equals("null");
         if (isNumber || OFFSET.matcher(json).find()) {
             throw new InvalidValue(
-                    "The time field '" + Parameters.shown(path) + "' cannot store " + Parameters.shown(json)
+                    "The time field '" + Parameters.abbreviate(path) + "' cannot store " + Parameters.abbreviate(json)
                             + (isNumber
                                     ? ", whose unit is unknown. Have the mapper write times as text; in Jackson, disable WRITE_DATES_AS_TIMESTAMPS."
                                     : " with its offset. Send an Instant, or a time in UTC."));
@@ -174,10 +175,10 @@ final class ClassBinding {
     }
 
     private String message() {
-        List<Fit> complete = complete().toList();
+        List<VersionMatch> complete = completeMatches().toList();
         List<String> first = complete.stream()
                 .filter(fit -> fit.version().equals(complete.getFirst().version()))
-                .map(Fit::recordName)
+                .map(VersionMatch::recordName)
                 .toList();
         return namedAsClass().orElseGet(() -> {
             if (first.size() > 1) {
@@ -191,25 +192,25 @@ final class ClassBinding {
     }
 
     private Optional<String> namedAsClass() {
-        return complete()
-                .map(Fit::recordName)
+        return completeMatches()
+                .map(VersionMatch::recordName)
                 .filter(name -> name.substring(name.lastIndexOf('.') + 1).equals(fields.className()))
                 .findFirst();
     }
 
     /** The version as which to read a record. An Avro schema with one record may have renamed it. */
-    Fit forReading(int id, String recordName, boolean isOnlyRecord) {
+    VersionMatch forReading(int id, String recordName, boolean isOnlyRecord) {
         boolean isOfClass =
                 isOnlyRecord || namedAsClass().map(recordName::equals).orElse(true);
-        List<Fit> usable = complete()
+        List<VersionMatch> usable = completeMatches()
                 .filter(fit -> isOfClass && (isOnlyRecord || fit.recordName().equals(recordName)))
                 .toList();
-        Fit own = own(usable)
+        VersionMatch own = findClassVersion(usable)
                 .orElseThrow(() ->
                         new InvalidValue("The record is a " + recordName + ", which the class does not describe."));
         return usable.stream()
                 .filter(written -> written.version().id() == id
-                        && written.match().notHeld() <= own.match().notHeld()
+                        && written.match().incompatibleFields() <= own.match().incompatibleFields()
                         && written.fields()
                                 .hasSameNumbers(own.fields(), fields.types().keySet()))
                 .findFirst()
@@ -217,23 +218,23 @@ final class ClassBinding {
     }
 
     /** Throws a problem if no record has all fields of the class, which is not the fault of any record. */
-    private Stream<Fit> complete() {
-        List<Fit> allowed = fits.stream()
+    private Stream<VersionMatch> completeMatches() {
+        List<VersionMatch> allowed = fits.stream()
                 .filter(fit -> fields.allowsVersion(fit.version().number()))
                 .toList();
-        Fit nearest = allowed.reversed().stream().min(BEST_FIRST).orElseThrow(() -> unknownVersion(fields));
+        VersionMatch nearest = allowed.reversed().stream().min(BEST_FIRST).orElseThrow(() -> unknownVersion(fields));
         if (!nearest.isComplete()) {
             throw new ProblemException(
                     Fault.INVALID_BODY,
                     "Subject '" + nearest.version().subject() + "' does not have all fields of the class. Version "
                             + nearest.version().number() + " lacks '"
-                            + Parameters.shown(nearest.match().missing().getFirst())
+                            + Parameters.abbreviate(nearest.match().missing().getFirst())
                             + "'. Register the schema of the class, or have its mapper rename or ignore the field."
                             + (fields.aliases().isEmpty()
                                     ? ""
                                     : " One version must have all fields under their own names, not their aliases. Add and rename fields in separate deployments."));
         }
-        return allowed.stream().filter(Fit::isComplete);
+        return allowed.stream().filter(VersionMatch::isComplete);
     }
 
     static ProblemException unknownVersion(ClassFields fields) {
@@ -243,12 +244,12 @@ final class ClassBinding {
     }
 
     /** Throws a problem if a name of the class has meant two fields, and the class is not exactly one version. */
-    private Optional<Fit> own(List<Fit> usable) {
-        Optional<Fit> best = usable.stream().min(BEST_FIRST);
-        for (Fit other : usable) {
-            Fit own = best.orElseThrow();
+    private Optional<VersionMatch> findClassVersion(List<VersionMatch> usable) {
+        Optional<VersionMatch> best = usable.stream().min(BEST_FIRST);
+        for (VersionMatch other : usable) {
+            VersionMatch own = best.orElseThrow();
             if (own.match().otherFields() > 0
-                    && other.match().notHeld() <= own.match().notHeld()
+                    && other.match().incompatibleFields() <= own.match().incompatibleFields()
                     && !other.fields()
                             .hasSameNumbers(own.fields(), fields.types().keySet())) {
                 throw new ProblemException(

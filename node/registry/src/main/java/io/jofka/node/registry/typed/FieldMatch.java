@@ -10,11 +10,11 @@ import java.util.Set;
  * How the fields of a record compare with those of a client's class.
  *
  * @param missing fields of the class that the record lacks
- * @param notHeld the number of fields whose JSON the class would misread or reject
+ * @param incompatibleFields the number of fields whose JSON the class would misread or reject
  * @param otherTypes the number of fields with another type, held or not
  * @param otherFields the number of fields that the class is not known to have
  */
-record FieldMatch(List<String> missing, int notHeld, int otherTypes, int otherFields) {
+record FieldMatch(List<String> missing, int incompatibleFields, int otherTypes, int otherFields) {
     /** The type of a field that only some subclasses have. */
     static final String OPTIONAL = "optional";
 
@@ -24,7 +24,7 @@ record FieldMatch(List<String> missing, int notHeld, int otherTypes, int otherFi
 
     static FieldMatch of(Map<String, String> schema, Map<String, String> ofClass) {
         List<String> missing = new ArrayList<>();
-        int notHeld = 0;
+        int incompatibleFields = 0;
         int otherTypes = 0;
         for (Map.Entry<String, String> field : ofClass.entrySet()) {
             String path = field.getKey();
@@ -36,7 +36,7 @@ record FieldMatch(List<String> missing, int notHeld, int otherTypes, int otherFi
                 missing.add(path + " as one record; it is a union");
             } else if (declared != null && differs(declared, field.getValue())) {
                 otherTypes++;
-                notHeld += holds(notNull(field.getValue()), notNull(declared)) ? 0 : 1;
+                incompatibleFields += isAssignable(notNull(field.getValue()), notNull(declared)) ? 0 : 1;
             } else if (declared == null
                     && !path.isEmpty()
                     && !field.getValue().equals(OPTIONAL)
@@ -47,7 +47,7 @@ record FieldMatch(List<String> missing, int notHeld, int otherTypes, int otherFi
         int otherFields = (int) schema.keySet().stream()
                 .filter(path -> !ofClass.containsKey(path))
                 .count();
-        return new FieldMatch(missing, notHeld, otherTypes, otherFields);
+        return new FieldMatch(missing, incompatibleFields, otherTypes, otherFields);
     }
 
     /** How much a version would change the values of a class without rejecting them: by rounding, or by storing zero for null. */
@@ -99,9 +99,9 @@ record FieldMatch(List<String> missing, int notHeld, int otherTypes, int otherFi
     }
 
     /** The client rejects an integer that is too large and a null for a primitive, so these need no other version. */
-    private static boolean holds(String ofClass, String declared) {
+    private static boolean isAssignable(String ofClass, String declared) {
         if (ofClass.endsWith(SchemaFields.LIST) && declared.endsWith(SchemaFields.LIST)) {
-            return holds(element(ofClass), element(declared));
+            return isAssignable(element(ofClass), element(declared));
         }
         if (ofClass.endsWith(SchemaFields.LIST) || declared.endsWith(SchemaFields.LIST)) {
             return false;

@@ -28,7 +28,7 @@ final class KeyEncodings {
     private record Fit(Version version, @Nullable String message, byte[] data) {}
 
     private final SchemaCatalog catalog;
-    private final List<byte[]> readings = new ArrayList<>();
+    private final List<byte[]> interpretations = new ArrayList<>();
     private final Set<ByteBuffer> usual = new LinkedHashSet<>();
     private final Set<ByteBuffer> rare = new LinkedHashSet<>();
 
@@ -37,14 +37,14 @@ final class KeyEncodings {
         this.catalog = catalog;
         byte[] text = key.getBytes(StandardCharsets.UTF_8);
         if (JsonText.isJson(text, 0, text.length, ParsedSchema.MAX_DEPTH)) {
-            readings.add(text);
+            interpretations.add(text);
         }
         JsonOut quoted = new JsonOut(text.length + 2).string(key);
-        readings.add(Arrays.copyOf(quoted.array(), quoted.length()));
+        interpretations.add(Arrays.copyOf(quoted.array(), quoted.length()));
     }
 
     /** Uses all versions, whatever the caller may read: the bytes only select among records that it may read. */
-    List<byte[]> in(TopicRule rule) {
+    List<byte[]> collect(TopicRule rule) {
         for (String subject : rule.hasOneSubject() ? List.of(rule.subject()) : catalog.subjects(rule.subject())) {
             // spares parsing the schemas of all other topics
             if (!rule.hasOneSubject() && (subject.endsWith("-key") || subject.endsWith("-value"))) {
@@ -84,7 +84,7 @@ final class KeyEncodings {
                 .filter(version -> catalog.type(version.id()).equals(Optional.of(type)))
                 .toList();
         List<ParsedSchema> schemas = versions.stream()
-                .map(version -> ClassReading.parsed(catalog, version))
+                .map(version -> ClassProjection.parsed(catalog, version))
                 .toList();
         Set<Version> done = fits.stream().map(Fit::version).collect(Collectors.toSet());
         int from = versions.indexOf(given.version());
@@ -117,7 +117,7 @@ final class KeyEncodings {
     }
 
     private Optional<byte[]> encode(ParsedSchema schema, @Nullable String message) {
-        for (byte[] json : readings) {
+        for (byte[] json : interpretations) {
             try {
                 return Optional.of(schema.fromJson(json, 0, json.length, message, false));
             } catch (InvalidValue doesNotFit) {

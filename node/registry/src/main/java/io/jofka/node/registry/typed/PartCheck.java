@@ -27,7 +27,7 @@ final class PartCheck {
     private final WireFormat wire = new WireFormat();
     private SchemaLookup.Subjects subjects;
 
-    /** A schema whose id has passed, whatever its data. The next record almost always has it too. */
+    /** The last schema that the topic accepts for all its record names. The next record almost always has it too. */
     private @Nullable TopicSchema previous;
 
     /** @param catchUp waits at most once, however often it is called */
@@ -36,7 +36,7 @@ final class PartCheck {
         this.rule = rule;
         this.catchUp = catchUp;
         this.isKey = rule.part() == RecordPart.KEY;
-        this.isFull = rule.isFull();
+        this.isFull = rule.isFullValidation();
         this.subjects = lookup.subjects(rule);
     }
 
@@ -72,7 +72,7 @@ final class PartCheck {
             if (schema != null && schema.isAllLive) {
                 previous = schema;
             } else {
-                schema = accepted(data, start, length);
+                schema = requireInSubject(data, start, length);
             }
         }
         if (decodes) {
@@ -86,18 +86,18 @@ final class PartCheck {
         if (!wire.readHeader(id, id.position(), id.remaining())) {
             throw noId(true);
         }
-        return existing();
+        return requireSchema();
     }
 
-    private TopicSchema existing() {
+    private TopicSchema requireSchema() {
         TopicSchema schema = subjects.find(wire);
-        return schema == null ? current() : schema;
+        return schema == null ? findAfterCatchUp() : schema;
     }
 
-    private TopicSchema current() {
+    private TopicSchema findAfterCatchUp() {
         hasMissed = true;
         if (!catchUp.getAsBoolean()) {
-            throw SchemaLookup.behind("schema " + wire.idText());
+            throw SchemaLookup.metadataBehind("schema " + wire.idText());
         }
         subjects = lookup.subjects(rule);
         TopicSchema schema = subjects.find(wire);
@@ -107,8 +107,8 @@ final class PartCheck {
         return schema;
     }
 
-    private TopicSchema accepted(ByteBuffer data, int start, int length) {
-        TopicSchema schema = existing();
+    private TopicSchema requireInSubject(ByteBuffer data, int start, int length) {
+        TopicSchema schema = requireSchema();
         String subject = rule.subject();
         if (!rule.hasOneSubject()) {
             wire.load(data, start, length, schema.type);
@@ -117,9 +117,10 @@ final class PartCheck {
                     .orElseThrow(() -> new InvalidValue("The data has no record name in schema " + wire.idText()
                             + ", but schema.subjects is " + rule.strategy() + "."));
         }
-        if (!schema.isLiveIn(subject) && !current().isLiveIn(subject)) {
+        if (!schema.isLiveIn(subject) && !findAfterCatchUp().isLiveIn(subject)) {
             throw new InvalidValue("Schema " + wire.idText()
-                    + (schema.isOwn && !schema.isLive ? " was deleted from" : " is not a version of") + " subject '"
+                    + (schema.belongsToTopic && !schema.isLive ? " was deleted from" : " is not a version of")
+                    + " subject '"
                     + subject + "'.");
         }
         return schema;

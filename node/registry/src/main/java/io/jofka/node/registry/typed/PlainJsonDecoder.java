@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Decodes for one reader. What it remembers of topics and rights lasts until the metadata changes. Not thread-safe. */
 final class PlainJsonDecoder implements RecordDecoder {
-    /** Where a queue has read a dead letter. */
+    /** The header that names the original topic of a dead letter. */
     private static final String ORIGIN = "__dlq.errors.topic";
 
     private static final int MAX_TOPIC_NAME = 249;
@@ -37,9 +37,9 @@ final class PlainJsonDecoder implements RecordDecoder {
     private final Map<RecordPart, SchemaLookup.Subjects> recent = new EnumMap<>(RecordPart.class);
     private final Map<TopicSchema, Boolean> rights = new HashMap<>();
     /** A reader has the same class for all its keys, and for all its values. */
-    private final Map<Written, ClassReading> readings = new HashMap<>();
+    private final Map<Written, ClassProjection> readings = new HashMap<>();
 
-    private final Map<Written, VersionReading> projections = new HashMap<>();
+    private final Map<Written, VersionProjection> projections = new HashMap<>();
     private final Map<String, FieldRules> untyped = new HashMap<>();
 
     private record Written(TopicSchema schema, String recordName) {}
@@ -68,7 +68,7 @@ final class PlainJsonDecoder implements RecordDecoder {
             boolean isExpected = (anyId || subjects.rule.isTyped()) && !mayBeNumber;
             TopicSchema schema =
                     subjects.revision == 0 && !isExpected ? null : find(subjects, record, anyId, mayBeNumber);
-            if (schema == null || !(schema.isOwn || anyId)) {
+            if (schema == null || !(schema.belongsToTopic || anyId)) {
                 if (isExpected) {
                     throw new InvalidValue("Schema " + wire.idText()
                             + (schema == null
@@ -77,7 +77,7 @@ final class PlainJsonDecoder implements RecordDecoder {
                 }
                 return NO_SCHEMA;
             }
-            mayBeNumber &= !(schema.isOwn && subjects.rule.isTyped());
+            mayBeNumber &= !(schema.belongsToTopic && subjects.rule.isTyped());
             return write(schema, data, part == RecordPart.KEY ? view.as(VersionPin.AUTO) : view, out);
         } catch (InvalidValue invalid) {
             out.length(length);
@@ -111,7 +111,7 @@ final class PlainJsonDecoder implements RecordDecoder {
         }
         ByteBuffer completed = untyped.computeIfAbsent(
                         origin,
-                        _ -> ClassReading.forUntyped(
+                        _ -> ClassProjection.forUntyped(
                                 versions.stream()
                                         .flatMap(version -> lookup.catalog.parsed(version.id()).stream())
                                         .toList(),
@@ -143,7 +143,7 @@ final class PlainJsonDecoder implements RecordDecoder {
     private @Nullable TopicSchema find(
             SchemaLookup.Subjects subjects, LogRecord record, boolean anyId, boolean mayBeNumber) {
         TopicSchema schema = subjects.isUnused && !anyId ? null : subjects.find(wire);
-        if (schema != null && (schema.isOwn || anyId)) {
+        if (schema != null && (schema.belongsToTopic || anyId)) {
             return schema;
         }
         for (RecordHeader header : record.headers()) {
@@ -152,7 +152,7 @@ final class PlainJsonDecoder implements RecordDecoder {
                 String origin = StandardCharsets.UTF_8.decode(name.duplicate()).toString();
                 TopicSchema original = lookup.subjects(lookup.rule(origin, subjects.rule.part()))
                         .find(wire);
-                if (original != null && original.isOwn) {
+                if (original != null && original.belongsToTopic) {
                     return original;
                 }
             }
@@ -178,9 +178,9 @@ final class PlainJsonDecoder implements RecordDecoder {
             String name = schema.type == SchemaType.JSON
                     ? ""
                     : parsed.recordName(wire.array, wire.from, wire.to).orElse("");
-            ClassReading reading = readings.computeIfAbsent(
+            ClassProjection reading = readings.computeIfAbsent(
                     new Written(schema, name),
-                    _ -> new ClassReading(lookup.catalog, schema, name, view.reader(), mayDescribe));
+                    _ -> new ClassProjection(lookup.catalog, schema, name, view.reader(), mayDescribe));
             reading.write(wire, view, out);
             isExact = Optional.of(reading.isExact());
         } else {
@@ -195,8 +195,8 @@ final class PlainJsonDecoder implements RecordDecoder {
 
     private int writeAsVersion(TopicSchema schema, JsonView view, JsonOut out) {
         String name = schema.parsed().recordName(wire.array, wire.from, wire.to).orElse("");
-        VersionReading reading = projections.computeIfAbsent(new Written(schema, name), _ -> {
-            VersionReading found = VersionReading.of(lookup.catalog, schema, name, view.version());
+        VersionProjection reading = projections.computeIfAbsent(new Written(schema, name), _ -> {
+            VersionProjection found = VersionProjection.of(lookup.catalog, schema, name, view.version());
             if (!lookup.catalog.mayRead(found.id(), mayDescribe)) {
                 throw new InvalidValue("readerVersion requires the right to describe the subject.");
             }

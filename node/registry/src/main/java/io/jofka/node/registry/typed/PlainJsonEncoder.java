@@ -29,23 +29,23 @@ import org.jspecify.annotations.Nullable;
 final class PlainJsonEncoder implements RecordEncoder {
     private static final String SEPARATOR = "\n";
 
-    private record Selecting(VersionSelection rule, BitSet noted) {}
+    private record SelectionState(VersionSelection rule, BitSet noted) {}
 
     private final SchemaLookup lookup;
-    private final Rejections rejections;
+    private final RejectionReporter rejections;
     private final TopicRule rule;
     private final Predicate<String> mayDescribe;
     private final SchemaChoices choices;
     private final PartCheck check;
     private final boolean isTyped;
-    private final Map<String, Selecting> byMessage = new HashMap<>();
+    private final Map<String, SelectionState> byMessage = new HashMap<>();
     private final Map<Integer, TopicSchema> permitted = new HashMap<>();
     private List<Target> targets = List.of();
     private long stableSince = -1;
 
     PlainJsonEncoder(
             SchemaLookup lookup,
-            Rejections rejections,
+            RejectionReporter rejections,
             TopicRule rule,
             Predicate<String> mayDescribe,
             SchemaChoices choices) {
@@ -83,9 +83,9 @@ final class PlainJsonEncoder implements RecordEncoder {
     public Encoded encode(
             ByteBuffer json, int schemaId, @Nullable String message, boolean coerce, @Nullable ByteBuffer idHeader) {
         try {
-            return encoded(json, schemaId, message, coerce, idHeader);
+            return encodeAndCheck(json, schemaId, message, coerce, idHeader);
         } catch (InvalidValue invalid) {
-            throw reported(invalid);
+            throw reportRejection(invalid);
         }
     }
 
@@ -94,24 +94,24 @@ final class PlainJsonEncoder implements RecordEncoder {
         InvalidValue first = null;
         try {
             if (targets.isEmpty()) {
-                var _ = byMessage.computeIfAbsent("", this::selecting);
+                var _ = byMessage.computeIfAbsent("", this::newSelectionState);
                 int newest = lookup.catalog
                         .latest(rule.subject())
-                        .orElseThrow(() -> SchemaLookup.behind("subject '" + rule.subject() + "'"))
+                        .orElseThrow(() -> SchemaLookup.metadataBehind("subject '" + rule.subject() + "'"))
                         .id();
-                targets = targets(permitted.computeIfAbsent(newest, this::readable), fields);
+                targets = targets(permitted.computeIfAbsent(newest, this::requireReadable), fields);
             }
         } catch (InvalidValue invalid) {
-            throw reported(invalid);
+            throw reportRejection(invalid);
         }
         for (Target target : targets) {
             try {
-                return encoded(target.rules().apply(json), target.id(), target.message(), coerce, null);
+                return encodeAndCheck(target.rules().apply(json), target.id(), target.message(), coerce, null);
             } catch (InvalidValue invalid) {
                 first = target.id() == targets.getFirst().id() ? invalid : first;
             }
         }
-        throw reported(
+        throw reportRejection(
                 first != null
                         ? first
                         : new InvalidValue("All versions that have the fields of the class are deleted."));
@@ -123,7 +123,8 @@ final class PlainJsonEncoder implements RecordEncoder {
      * @param omitsForbidden a class cannot leave a field out, and a JSON Schema may allow that rather than null
      */
     private FieldRules nullRules(int id, ClassFields fields, boolean omitsForbidden) {
-        ParsedSchema schema = permitted.computeIfAbsent(id, this::readable).parsed();
+        ParsedSchema schema =
+                permitted.computeIfAbsent(id, this::requireReadable).parsed();
         Map<String, Integer> mapDepths = new HashMap<>();
         Map<String, String> nulls = new HashMap<>();
         fields.types()
@@ -173,9 +174,10 @@ final class PlainJsonEncoder implements RecordEncoder {
                 .toList();
     }
 
-    /** A value goes without its copies if an alias has another type. */
+    /** Tries to write each value also under its aliases, then without them, since an alias may have another type. */
     private Stream<Target> jsonTargets(int id, ClassFields fields) {
-        ParsedSchema schema = permitted.computeIfAbsent(id, this::readable).parsed();
+        ParsedSchema schema =
+                permitted.computeIfAbsent(id, this::requireReadable).parsed();
         Map<String, String> copies = fields.aliasesIf(
                 (alias, _) -> schema.property(alias, new HashMap<>()).isPresent());
         return Stream.of(copies, Map.<String, String>of())
@@ -192,7 +194,7 @@ final class PlainJsonEncoder implements RecordEncoder {
                 .toList();
         return newestFirst.stream()
                 .takeWhile(id -> {
-                    TopicSchema older = permitted.computeIfAbsent(id, this::readable);
+                    TopicSchema older = permitted.computeIfAbsent(id, this::requireReadable);
                     return older.type == SchemaType.JSON
                             && declared.stream()
                                     .allMatch(path -> older.parsed()
@@ -202,7 +204,7 @@ final class PlainJsonEncoder implements RecordEncoder {
                 .toList();
     }
 
-    private Encoded encoded(
+    private Encoded encodeAndCheck(
             ByteBuffer json, int schemaId, @Nullable String message, boolean coerce, @Nullable ByteBuffer idHeader) {
         Encoded encoded;
         if (schemaId == DEFAULT_SCHEMA && idHeader == null) {
@@ -214,7 +216,7 @@ final class PlainJsonEncoder implements RecordEncoder {
         } else {
             int id = schemaId == DEFAULT_SCHEMA ? check.schema(idHeader).id : schemaId;
             encoded = withHeader(
-                    permitted.computeIfAbsent(id, this::readable), data(json, id, message, coerce), idHeader);
+                    permitted.computeIfAbsent(id, this::requireReadable), data(json, id, message, coerce), idHeader);
         }
         checkUnlessRetry(encoded.data(), encoded.idHeader(), true);
         return encoded;
@@ -222,15 +224,14 @@ final class PlainJsonEncoder implements RecordEncoder {
 
     /** Notes the candidates that have accepted a record. A retry that has only these makes the same choices. */
     private VersionSelection.Result select(ByteBuffer json, String message, boolean coerce) {
-        Selecting selecting = byMessage.computeIfAbsent(message, this::selecting);
-        return selecting
-                .rule()
+        SelectionState state = byMessage.computeIfAbsent(message, this::newSelectionState);
+        return state.rule()
                 .select(
                         json,
                         (rank, candidate) -> {
                             byte[] data = data(json, candidate.id(), candidate.message(), coerce);
-                            if (!selecting.noted().get(rank) && !choices.isRetry()) {
-                                selecting.noted().set(rank);
+                            if (!state.noted().get(rank) && !choices.isRetry()) {
+                                state.noted().set(rank);
                                 choices.put(
                                         choiceName(message)
                                                 + SEPARATOR
@@ -245,11 +246,11 @@ final class PlainJsonEncoder implements RecordEncoder {
     }
 
     private byte[] data(ByteBuffer json, int id, @Nullable String message, boolean coerce) {
-        TopicSchema schema = permitted.computeIfAbsent(id, this::readable);
+        TopicSchema schema = permitted.computeIfAbsent(id, this::requireReadable);
         if (message != null
                 && schema.type != SchemaType.PROTOBUF
                 && !schema.parsed().recordNames().contains(message)) {
-            throw new InvalidValue("Schema " + id + " has no record named '" + Parameters.shown(message) + "'.");
+            throw new InvalidValue("Schema " + id + " has no record named '" + Parameters.abbreviate(message) + "'.");
         }
         int from = json.arrayOffset() + json.position();
         return schema.parsed().fromJson(json.array(), from, from + json.remaining(), message, coerce);
@@ -260,7 +261,7 @@ final class PlainJsonEncoder implements RecordEncoder {
         try {
             checkUnlessRetry(data, idHeader, false);
         } catch (InvalidValue invalid) {
-            throw reported(invalid);
+            throw reportRejection(invalid);
         }
     }
 
@@ -271,7 +272,7 @@ final class PlainJsonEncoder implements RecordEncoder {
         }
     }
 
-    private InvalidValue reported(InvalidValue invalid) {
+    private InvalidValue reportRejection(InvalidValue invalid) {
         if (check.hasMissed) {
             stableSince = lookup.changedIndex();
         }
@@ -291,7 +292,7 @@ final class PlainJsonEncoder implements RecordEncoder {
         return new Encoded(ByteBuffer.wrap(data, start, data.length - start), header);
     }
 
-    private TopicSchema readable(int id) {
+    private TopicSchema requireReadable(int id) {
         TopicSchema schema = check.schema(WireFormat.withId(id, new byte[0], 0));
         if (!lookup.catalog.mayRead(id, mayDescribe)
                 && !(choices.catchUp(lookup::catchUp) && lookup.catalog.mayRead(id, mayDescribe))) {
@@ -313,7 +314,7 @@ final class PlainJsonEncoder implements RecordEncoder {
                         .toList());
     }
 
-    private Selecting selecting(String recordName) {
+    private SelectionState newSelectionState(String recordName) {
         String member = rule.part().text();
         if (!isTyped) {
             throw new InvalidValue(member + "Message requires " + member + "SchemaId, because schema." + member
@@ -321,7 +322,7 @@ final class PlainJsonEncoder implements RecordEncoder {
         }
         List<VersionSelection.Candidate> earlier = choices.isRetry() ? earlierCandidates(recordName) : List.of();
         if (!earlier.isEmpty()) {
-            return new Selecting(
+            return new SelectionState(
                     new VersionSelection(
                             lookup.catalog, rule.part(), earlier, lookup.catalog.versions(rule.subject(recordName))),
                     new BitSet());
@@ -336,14 +337,14 @@ final class PlainJsonEncoder implements RecordEncoder {
         VersionPin pin = choices.pin(rule.part()).orElse(rule.version());
         Optional<VersionSelection> selection = subjects.selection(pin, Strings.emptyToNull(recordName));
         if (selection.isEmpty()) {
-            String shown = "'" + rule.subject(Parameters.shown(recordName)) + "'";
+            String quotedSubject = "'" + rule.subject(Parameters.abbreviate(recordName)) + "'";
             throw isCurrent
-                    ? new InvalidValue("Subject " + shown + " has no version"
+                    ? new InvalidValue("Subject " + quotedSubject + " has no version"
                             + (pin.number() > 0
                                     ? " " + pin.number() + ", which the request or schema." + member + ".version names."
                                     : ". Register a schema first."))
-                    : SchemaLookup.behind("subject " + shown);
+                    : SchemaLookup.metadataBehind("subject " + quotedSubject);
         }
-        return new Selecting(selection.get(), new BitSet());
+        return new SelectionState(selection.get(), new BitSet());
     }
 }

@@ -19,7 +19,7 @@ final class SchemaGate implements RecordCheck {
     private static final int MAX_ERRORS = 100;
 
     private final SchemaLookup lookup;
-    private final Rejections rejections;
+    private final RejectionReporter rejections;
     private final String topic;
     private final @Nullable PartCheck keys;
     private final @Nullable PartCheck values;
@@ -28,7 +28,7 @@ final class SchemaGate implements RecordCheck {
     private boolean isCurrent;
     private @Nullable String undecided;
 
-    SchemaGate(SchemaLookup lookup, Rejections rejections, TopicImage topic, boolean mayBlock) {
+    SchemaGate(SchemaLookup lookup, RejectionReporter rejections, TopicImage topic, boolean mayBlock) {
         this.lookup = lookup;
         this.rejections = rejections;
         this.topic = topic.name();
@@ -75,14 +75,14 @@ final class SchemaGate implements RecordCheck {
     }
 
     @Override
-    public Optional<ProduceOutcome.Refused> refusal() {
+    public Optional<ProduceOutcome.Rejected> rejection() {
         if (errors.isEmpty()) {
             // unlike METADATA_BEHIND, Kafka clients and forwarding nodes retry this
             return Optional.ofNullable(undecided)
-                    .map(why -> new ProduceOutcome.Refused(Fault.LEADER_NOT_AVAILABLE, why));
+                    .map(why -> new ProduceOutcome.Rejected(Fault.LEADER_NOT_AVAILABLE, why));
         }
         ProduceOutcome.RecordError first = errors.getFirst();
-        return Optional.of(new ProduceOutcome.Refused(
+        return Optional.of(new ProduceOutcome.Rejected(
                 Fault.INVALID_RECORD,
                 "Topic '" + topic + "' rejected the batch because of record " + first.batchIndex() + ". "
                         + first.detail(),
@@ -90,7 +90,7 @@ final class SchemaGate implements RecordCheck {
     }
 
     @Override
-    public void refused() {
+    public void rejected() {
         if (!errors.isEmpty()) {
             rejections.report(topic, errors.size(), errors.getFirst().detail());
         }

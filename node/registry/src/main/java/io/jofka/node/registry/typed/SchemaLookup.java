@@ -22,13 +22,13 @@ import org.jspecify.annotations.Nullable;
 /** Finds the schemas of records in the subjects of their topics. Known ids cost no allocation. Thread-safe. */
 final class SchemaLookup {
     /** Entries in each of the two caches; one takes less than 500 bytes. */
-    private static final int CACHED = 1 << 14;
+    private static final int CACHE_SIZE = 1 << 14;
 
     private static final int SELECTIONS_PER_RULE = 16;
     private static final int CATCH_UP_MS = 2_000;
     private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    private record Found(
+    private record CacheEntry(
             Subjects in,
             boolean isGuid,
             long high,
@@ -39,7 +39,7 @@ final class SchemaLookup {
         }
     }
 
-    private record Wish(VersionPin pin, @Nullable String message) {}
+    private record SelectionKey(VersionPin pin, @Nullable String message) {}
 
     private record Change(long revision, long index) {}
 
@@ -47,7 +47,7 @@ final class SchemaLookup {
     final MetadataImages images;
     private final Clock clock;
     private final Map<TopicRule, Subjects> byRule = new ConcurrentHashMap<>();
-    private final AtomicReferenceArray<@Nullable Found> byId = new AtomicReferenceArray<>(CACHED);
+    private final AtomicReferenceArray<@Nullable CacheEntry> byId = new AtomicReferenceArray<>(CACHE_SIZE);
     private volatile Change lastChange = new Change(0, 0);
     private volatile long nextCatchUpNanos;
 
@@ -79,7 +79,7 @@ final class SchemaLookup {
     Subjects subjects(TopicRule rule) {
         Subjects known = byRule.get(rule);
         if (known == null || known.revision != catalog.revision()) {
-            if (byRule.size() >= CACHED) {
+            if (byRule.size() >= CACHE_SIZE) {
                 byRule.clear();
             }
             known = new Subjects(rule, known);
@@ -107,7 +107,7 @@ final class SchemaLookup {
         return false;
     }
 
-    static ProblemException behind(String what) {
+    static ProblemException metadataBehind(String what) {
         return new ProblemException(
                 Fault.METADATA_BEHIND, "This node cannot look up " + what + ", because no active controller answers.");
     }
@@ -128,9 +128,9 @@ final class SchemaLookup {
         /** Tells whether versions were added or deleted. */
         private final int versionsHash;
 
-        private final Map<Wish, VersionSelection> selections = new ConcurrentHashMap<>();
-        /** Apart from the shared cache, which bytes that merely look like ids would flush. */
-        private volatile @Nullable Found lastMiss;
+        private final Map<SelectionKey, VersionSelection> selections = new ConcurrentHashMap<>();
+        /** Misses stay out of the shared cache, so that bytes that only look like ids do not evict its entries. */
+        private volatile @Nullable CacheEntry lastMiss;
 
         private volatile long nextSearchNanos;
 
@@ -161,7 +161,7 @@ final class SchemaLookup {
             }
             String subject = rule.subject(Objects.requireNonNullElse(message, ""));
             return Optional.ofNullable(selections.computeIfAbsent(
-                    new Wish(pin, message),
+                    new SelectionKey(pin, message),
                     _ -> VersionSelection.of(catalog, rule.part(), catalog.versions(subject), pin, message)
                             .orElse(null)));
         }
@@ -169,13 +169,13 @@ final class SchemaLookup {
         /** Null if the registry has no such schema. */
         @Nullable
         TopicSchema find(WireFormat id) {
-            int slot = (hash + (int) id.low) & (CACHED - 1);
-            Found known = byId.get(slot);
+            int slot = (hash + (int) id.low) & (CACHE_SIZE - 1);
+            CacheEntry known = byId.get(slot);
             return known != null && known.isFor(this, id) ? known.schema() : resolve(id, slot);
         }
 
         private @Nullable TopicSchema resolve(WireFormat id, int slot) {
-            Found miss = lastMiss;
+            CacheEntry miss = lastMiss;
             if (miss != null && miss.isFor(this, id)) {
                 return null;
             }
@@ -184,11 +184,11 @@ final class SchemaLookup {
                 TopicSchema one = catalog.type(number)
                         .map(type -> new TopicSchema(catalog, rule, number, type))
                         .orElse(null);
-                if (one != null && (best == null || one.isLive || (one.isOwn && !best.isOwn))) {
+                if (one != null && (best == null || one.isLive || (one.belongsToTopic && !best.belongsToTopic))) {
                     best = one;
                 }
             }
-            Found found = new Found(this, id.isGuid, id.high, id.low, best);
+            CacheEntry found = new CacheEntry(this, id.isGuid, id.high, id.low, best);
             if (best == null) {
                 lastMiss = found;
             } else {
@@ -198,7 +198,7 @@ final class SchemaLookup {
         }
 
         /**
-         * For readers: catches up for a schema that these subjects lack, unless that was in vain a moment ago.
+         * For readers: catches up for a schema that these subjects lack, unless an attempt in the last second found nothing.
          *
          * @param isLikely whether the bytes probably are an id, so that a node that cannot catch up must throw a problem
          */
@@ -210,11 +210,11 @@ final class SchemaLookup {
             boolean isCurrent = catchUp();
             Subjects now = subjects(rule);
             TopicSchema schema = now.find(id);
-            if (schema == null || !schema.isOwn) {
+            if (schema == null || !schema.belongsToTopic) {
                 if (isCurrent) {
                     now.nextSearchNanos = clock.nanos() + PAUSE_NANOS;
                 } else if (isLikely) {
-                    throw behind("schema " + id.idText());
+                    throw metadataBehind("schema " + id.idText());
                 }
             }
             return schema;

@@ -46,7 +46,7 @@ record TopicRule(String topic, RecordPart part, String validation, String strate
         return !validation.equals("off");
     }
 
-    boolean isFull() {
+    boolean isFullValidation() {
         return validation.equals("full");
     }
 

@@ -17,7 +17,7 @@ final class TopicSchema {
     final int id;
     final SchemaType type;
     /** Whether a subject of the topic has it, possibly soft-deleted. */
-    final boolean isOwn;
+    final boolean belongsToTopic;
     /** Whether the topic accepts some of its record names. */
     final boolean isLive;
     /** Whether the topic accepts all of them. */
@@ -42,7 +42,7 @@ final class TopicSchema {
                 .filter(version -> subjects.contains(version.subject()))
                 .toList();
         own.stream().filter(version -> !version.deleted()).forEach(version -> liveSubjects.add(version.subject()));
-        isOwn = !own.isEmpty();
+        belongsToTopic = !own.isEmpty();
         isLive = !liveSubjects.isEmpty();
         isAllLive = isLive && liveSubjects.size() == subjects.size();
     }

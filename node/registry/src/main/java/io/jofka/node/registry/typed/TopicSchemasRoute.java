@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Serves {@code GET /topics/{topic}/schemas}. Thread-safe. */
-record TopicSchemasRoute(SchemaLookup lookup, ResponseSender answers) implements RouteTable.Handler {
+record TopicSchemasRoute(SchemaLookup lookup, ResponseSender responses) implements RouteTable.Handler {
     @Override
     public void serve(ServerRequest request, ServerResponse response, DataAddress address) {
         MediaTypes.ofResponse(request.headers(), List.of(MediaTypes.JSON));
@@ -39,13 +39,13 @@ record TopicSchemasRoute(SchemaLookup lookup, ResponseSender answers) implements
                                 .stream()
                                 .findFirst();
                 if (newest.isEmpty() && rule.isTyped() && !isCurrent) {
-                    throw SchemaLookup.behind("subject '" + rule.subject() + "'");
+                    throw SchemaLookup.metadataBehind("subject '" + rule.subject() + "'");
                 }
                 newest.ifPresent(version -> write(version, out));
             }
             out.raw('}');
         }
-        answers.json(response, out.raw('}'));
+        responses.json(response, out.raw('}'));
     }
 
     private void write(Version version, JsonOut out) {

@@ -22,27 +22,27 @@ import org.jspecify.annotations.Nullable;
 /** Connects the registry to the data path. Thread-safe. */
 public final class TypedTopics implements TopicSchemas, RecordCheck.Source {
     private final SchemaLookup lookup;
-    private final Rejections rejections;
+    private final RejectionReporter rejections;
 
     TypedTopics(NodeContext node, MetadataImages images, SchemaCatalog catalog) {
         this.lookup = new SchemaLookup(catalog, images, node.clock());
-        this.rejections = new Rejections(node);
+        this.rejections = new RejectionReporter(node);
     }
 
     public static void install(FeatureContext context, SchemaCatalog catalog) {
         Platform platform = context.platform();
         TypedTopics topics = new TypedTopics(platform.node(), platform.images(), catalog);
         platform.data().registry().set(topics);
-        context.broker().checkRecords(topics);
+        context.broker().setRecordCheck(topics);
         context.extensions()
                 .routes()
                 .add(
                         "getTopicSchemas",
-                        new TopicSchemasRoute(topics.lookup, platform.data().answers()));
+                        new TopicSchemasRoute(topics.lookup, platform.data().responses()));
     }
 
     /** Whether a version of this subject could change what some topic accepts. */
-    public static boolean checksWith(ClusterImage image, String subject) {
+    public static boolean isUsedByTypedTopic(ClusterImage image, String subject) {
         for (TopicImage topic : image.topics()) {
             for (RecordPart part : RecordPart.values()) {
                 TopicRule rule = TopicRule.of(topic.name(), topic.configs(), part);
@@ -96,9 +96,9 @@ public final class TypedTopics implements TopicSchemas, RecordCheck.Source {
             return List.of();
         }
         if (!lookup.catchUp()) {
-            throw SchemaLookup.behind("the versions of the key schema");
+            throw SchemaLookup.metadataBehind("the versions of the key schema");
         }
-        return new KeyEncodings(lookup.catalog, key).in(rule);
+        return new KeyEncodings(lookup.catalog, key).collect(rule);
     }
 
     @Override

@@ -3,8 +3,8 @@ package io.jofka.node.registry.typed;
 import com.google.common.base.Suppliers;
 import io.jofka.node.registry.catalog.SchemaCatalog;
 import io.jofka.node.registry.catalog.SchemaCatalog.Version;
+import io.jofka.node.registry.format.JsonOutline;
 import io.jofka.node.registry.format.ParsedSchema;
-import io.jofka.node.registry.format.PostedValue;
 import io.jofka.node.registry.format.SchemaType;
 import io.jofka.node.rest.data.schema.InvalidValue;
 import io.jofka.node.rest.data.schema.RecordPart;
@@ -142,7 +142,7 @@ final class VersionSelection {
             int rank, ByteBuffer json, byte[] data, Encoder encoder, boolean coerce, BitSet skipped) {
         boolean comparesData = coerce && isJson(rank);
         BitSet others = conflicts.computeIfAbsent(rank, this::findConflicts);
-        PostedValue value = others.isEmpty() ? PostedValue.ANY : PostedValue.of(json);
+        JsonOutline value = others.isEmpty() ? JsonOutline.ANY : JsonOutline.of(json);
         for (int older = candidates.size() - 1; older > rank; older--) {
             boolean isConflict = others.get(older) && isConflict(candidates.get(older), candidates.get(rank), value);
             try {
@@ -167,7 +167,7 @@ final class VersionSelection {
         if (part == RecordPart.KEY || candidates.size() == 1 || !isJson(0)) {
             return NONE;
         }
-        PostedValue row = PostedValue.of(json);
+        JsonOutline row = JsonOutline.of(json);
         BitSet lacking = new BitSet();
         for (int rank = 0; rank < candidates.size(); rank++) {
             lacking.set(rank, row.hasAnyOf(undeclared.computeIfAbsent(rank, this::findUndeclared)));
@@ -206,13 +206,13 @@ final class VersionSelection {
     private BitSet findConflicts(int rank) {
         BitSet found = new BitSet();
         for (int older = rank + 1; older < candidates.size(); older++) {
-            found.set(older, isConflict(candidates.get(older), candidates.get(rank), PostedValue.ANY));
+            found.set(older, isConflict(candidates.get(older), candidates.get(rank), JsonOutline.ANY));
         }
         return found;
     }
 
     /** Nobody changes the schema language by accident, so a new one takes effect. */
-    private boolean isConflict(Candidate older, Candidate newer, PostedValue value) {
+    private boolean isConflict(Candidate older, Candidate newer, JsonOutline value) {
         try {
             return catalog.type(older.id()).equals(catalog.type(newer.id()))
                     && !(Objects.equals(older.message(), newer.message())

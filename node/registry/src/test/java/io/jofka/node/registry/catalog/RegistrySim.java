@@ -155,7 +155,7 @@ class RegistrySim {
                                     .setSubject("a")
                                     .setAdd(AddVersion.newBuilder()
                                             .setSchema(schema)
-                                            .setBasis(seen.basis("a")))
+                                            .setBasis(seen.checkBasis("a")))
                                     .build());
             while (!reply.isDone()) {
                 deliver();
@@ -189,9 +189,9 @@ class RegistrySim {
                 send(RegistryCommand.newBuilder()
                         .setSubject(subject)
                         .setImporting(importing)
-                        .setAdd(importing ? proposal.imported() : proposal.registration()));
-            } catch (RegistryError refusal) {
-                assertThat(refusal.code(), oneOf(409, 42201));
+                        .setAdd(importing ? proposal.toImport() : proposal.toRegistration()));
+            } catch (RegistryError rejection) {
+                assertThat(rejection.code(), oneOf(409, 42201));
             }
         }
 
@@ -305,10 +305,10 @@ class RegistrySim {
             private ClusterImage image = MetadataImage.empty();
 
             @Override
-            public CompletableFuture<TopicAdmin.Answer<Long>> change(
+            public CompletableFuture<TopicAdmin.AdminResult<Long>> change(
                     String table, long revision, Map<String, Optional<ByteString>> rows, int timeoutMs) {
                 MetadataCommand.ChangeTable change = new MetadataCommand.ChangeTable(table, revision, Map.copyOf(rows));
-                Outcome<Long> outcome = Outcome.refused(Fault.OUTCOME_UNKNOWN, "no answer");
+                Outcome<Long> outcome = Outcome.rejected(Fault.OUTCOME_UNKNOWN, "no answer");
                 if (random.nextInt(4) == 0) {
                     pending.add(() -> commit(change));
                 }
@@ -320,7 +320,7 @@ class RegistrySim {
                         catchUp(0);
                     }
                 }
-                return CompletableFuture.completedFuture(new TopicAdmin.Answer<>(image.index(), List.of(outcome)));
+                return CompletableFuture.completedFuture(new TopicAdmin.AdminResult<>(image.index(), List.of(outcome)));
             }
 
             @Override

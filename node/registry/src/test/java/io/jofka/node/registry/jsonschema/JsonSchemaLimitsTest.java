@@ -1,6 +1,6 @@
 package io.jofka.node.registry.jsonschema;
 
-import static io.jofka.node.registry.jsonschema.JsonSchemas.refusal;
+import static io.jofka.node.registry.jsonschema.JsonSchemas.rejection;
 import static io.jofka.node.registry.jsonschema.JsonSchemas.repeat;
 import static io.jofka.node.registry.jsonschema.JsonSchemas.schema;
 import static io.jofka.node.registry.jsonschema.JsonSchemas.verdict;
@@ -46,11 +46,13 @@ final class JsonSchemaLimitsTest {
             server.bind(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0))
                     .configureBlocking(false);
             String url = "http://127.0.0.1:" + server.socket().getLocalPort() + "/a";
-            assertThat(refusal("{$ref:'" + url + "'}"), containsString("not among the schema's references"));
+            assertThat(rejection("{$ref:'" + url + "'}"), containsString("not among the schema's references"));
             assertThat(
-                    refusal("{@2020,$dynamicRef:'" + url + "'}"), containsString("not among the schema's references"));
-            assertThat(refusal("{$schema:'" + url + "'}"), containsString("is not supported"));
-            assertThat(refusal("{@4,id:'" + url + "',not:{$ref:'#/a'}}"), containsString("does not point to a schema"));
+                    rejection("{@2020,$dynamicRef:'" + url + "'}"),
+                    containsString("not among the schema's references"));
+            assertThat(rejection("{$schema:'" + url + "'}"), containsString("is not supported"));
+            assertThat(
+                    rejection("{@4,id:'" + url + "',not:{$ref:'#/a'}}"), containsString("does not point to a schema"));
             assertThat(server.accept(), is(nullValue()));
         }
     }
@@ -80,7 +82,7 @@ final class JsonSchemaLimitsTest {
         []; Expected object or boolean
         """)
     void unusableSchemasAreRefused(String schema, String reason) {
-        assertThat(refusal(schema), containsString(reason));
+        assertThat(rejection(schema), containsString(reason));
     }
 
     @Test
@@ -117,18 +119,20 @@ final class JsonSchemaLimitsTest {
         assertThat(verdict(schema, "[".repeat(100) + "]".repeat(100)), is("ok"));
         assertThat(verdict(schema, "[".repeat(100_000)), containsString("deeper than 100"));
         assertThat(verdict(schema("{@2020,items:".repeat(99) + "{}" + "}".repeat(99)), "[]"), is("ok"));
-        assertThat(refusal("{not:".repeat(20_000)), containsString("deeper than 100"));
+        assertThat(rejection("{not:".repeat(20_000)), containsString("deeper than 100"));
         assertThat(
-                refusal("{definitions:{" + repeat(2_000, "d<i>:{$ref:'#/definitions/d<next>'}") + ",d2000:{}}}"),
+                rejection("{definitions:{" + repeat(2_000, "d<i>:{$ref:'#/definitions/d<next>'}") + ",d2000:{}}}"),
                 containsString("chain of more than 100"));
     }
 
     @Test
     void smallTextsDoNotCompileToHugeSchemas() {
         assertThat(
-                refusal("{allOf:[" + repeat(2_000, "{pattern:'<i>a{999}b{999}'}") + "]}"), containsString("too large"));
+                rejection("{allOf:[" + repeat(2_000, "{pattern:'<i>a{999}b{999}'}") + "]}"),
+                containsString("too large"));
         assertThat(
-                refusal("{properties:{" + "a".repeat(100_000) + ":{definitions:{" + repeat(5_000, "d<i>:{}") + "}}}}"),
+                rejection(
+                        "{properties:{" + "a".repeat(100_000) + ":{definitions:{" + repeat(5_000, "d<i>:{}") + "}}}}"),
                 containsString("too large"));
     }
 

@@ -1,7 +1,7 @@
 package io.jofka.node.registry.jsonschema;
 
 import static io.jofka.node.registry.jsonschema.JsonSchemas.json;
-import static io.jofka.node.registry.jsonschema.JsonSchemas.refusal;
+import static io.jofka.node.registry.jsonschema.JsonSchemas.rejection;
 import static io.jofka.node.registry.jsonschema.JsonSchemas.schema;
 import static io.jofka.node.registry.jsonschema.JsonSchemas.verdict;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -91,7 +91,8 @@ final class JsonSchemaTest {
                     verdict(schema("{minItems:1000}"), "[]"),
                     is("The number of items must be at least 1000 (minItems)."));
             assertThat(
-                    refusal("{title:1}"), is("Invalid JSON Schema at #/title: Expected string, found integer (type)."));
+                    rejection("{title:1}"),
+                    is("Invalid JSON Schema at #/title: Expected string, found integer (type)."));
         } finally {
             Locale.setDefault(before);
         }
@@ -137,7 +138,7 @@ final class JsonSchemaTest {
                 "a",
                 "{$id:'urn:x',allOf:[{$ref:'#/definitions/d'}],definitions:{d:{const:1}}}");
         assertThat(verdict(schema, "[1,2]"), is("ok"));
-        assertThat(refusal("{}", "a", "true", "a", "false"), startsWith("Two different schemas"));
+        assertThat(rejection("{}", "a", "true", "a", "false"), startsWith("Two different schemas"));
     }
 
     @ParameterizedTest

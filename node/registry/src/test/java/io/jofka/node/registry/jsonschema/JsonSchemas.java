@@ -32,7 +32,7 @@ final class JsonSchemas {
         return JsonSchema.parse(new SchemaSource(json(text), imports, false));
     }
 
-    static String refusal(String text, String... references) {
+    static String rejection(String text, String... references) {
         return String.valueOf(assertThrows(InvalidSchema.class, () -> schema(text, references))
                 .getMessage());
     }

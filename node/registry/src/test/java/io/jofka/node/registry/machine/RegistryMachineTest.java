@@ -37,7 +37,7 @@ class RegistryMachineTest {
     private RegistryCommand.Builder add(String subject, String text) {
         return in(subject)
                 .setAdd(AddVersion.newBuilder()
-                        .setBasis(state.basis(subject))
+                        .setBasis(state.checkBasis(subject))
                         .setSchema(StoredSchema.newBuilder()
                                 .setText(ByteString.copyFromUtf8(text))
                                 .setForm(text)

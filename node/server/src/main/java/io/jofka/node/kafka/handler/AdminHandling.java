@@ -15,12 +15,12 @@ public final class AdminHandling {
         return Math.clamp(askedMs, 1, boundMs);
     }
 
-    /** Calls {@code ok} or {@code refused}, depending on the outcome. */
-    public static <T> void report(Outcome<T> outcome, Consumer<T> ok, BiConsumer<Errors, String> refused) {
+    /** Calls {@code ok} or {@code rejected}, depending on the outcome. */
+    public static <T> void report(Outcome<T> outcome, Consumer<T> ok, BiConsumer<Errors, String> rejected) {
         switch (outcome) {
             case Outcome.Ok<T>(T value) -> ok.accept(value);
-            case Outcome.Refused<T>(Fault fault, String detail, String pointer) ->
-                refused.accept(KafkaErrors.forAdmin(fault), detail);
+            case Outcome.Rejected<T>(Fault fault, String detail, String pointer) ->
+                rejected.accept(KafkaErrors.forAdmin(fault), detail);
         }
     }
 }

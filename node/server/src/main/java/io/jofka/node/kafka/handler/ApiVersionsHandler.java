@@ -44,7 +44,7 @@ final class ApiVersionsHandler {
 
     private static boolean isAnnounced(ServedApi<?> api, MetadataImages images) {
         return api.feature()
-                .flatMap(feature -> MetadataLevel.obstacle(images.current(), feature.metadataLevel()))
+                .flatMap(feature -> MetadataLevel.upgradeBlocker(images.current(), feature.metadataLevel()))
                 .isEmpty();
     }
 
@@ -72,7 +72,7 @@ final class ApiVersionsHandler {
             return new HandlerReply.Now(response.setErrorCode(Errors.UNSUPPORTED_VERSION.code()));
         } else if (!new ApiVersionsRequest(request, call.version()).isValid()) {
             return new HandlerReply.Now(response.setErrorCode(Errors.INVALID_REQUEST.code()));
-        } else if (call.version() >= 5 && meansAnother(request)) {
+        } else if (call.version() >= 5 && expectsOtherNode(request)) {
             return new HandlerReply.Now(response.setErrorCode(Errors.REBOOTSTRAP_REQUIRED.code()));
         }
         return new HandlerReply.Now(response.setApiKeys(keys())
@@ -111,7 +111,7 @@ final class ApiVersionsHandler {
         return keys;
     }
 
-    private boolean meansAnother(ApiVersionsRequestData request) {
+    private boolean expectsOtherNode(ApiVersionsRequestData request) {
         String cluster = images.current().clusterId();
         return request.clusterId() != null
                 && request.nodeId() >= 0

@@ -35,7 +35,7 @@ final class FindCoordinatorHandler {
     HandlerReply handle(FindCoordinatorRequestData request, RequestContext call) {
         boolean batched = call.version() >= FIRST_BATCHED_VERSION;
         List<String> keys = batched ? request.coordinatorKeys() : List.of(request.key());
-        return HandlerReply.together(
+        return HandlerReply.combine(
                 keys.stream().map(key -> find(request.keyType(), key, call)).toList(),
                 found -> batched ? new FindCoordinatorResponseData().setCoordinators(found) : single(found.getFirst()));
     }
@@ -54,10 +54,10 @@ final class FindCoordinatorHandler {
         ResourceType type = known == null ? ResourceType.GROUP : known.resource();
         if (!call.permits(type, key)) {
             Errors error = AccessDenied.error(type);
-            return now(refused(key, error, error.message()));
+            return now(rejected(key, error, error.message()));
         }
         if (known == null) {
-            return now(refused(
+            return now(rejected(
                     key,
                     Errors.INVALID_REQUEST,
                     keyType == SHARE
@@ -65,15 +65,15 @@ final class FindCoordinatorHandler {
                             : "unknown key type: " + keyType));
         }
         String listener = call.client().listener();
-        return known.lookup().apply(key, TIMEOUT_MS).thenApply(place -> answer(key, place, listener));
+        return known.lookup().apply(key, TIMEOUT_MS).thenApply(location -> response(key, location, listener));
     }
 
     private static CompletableFuture<Coordinator> now(Coordinator coordinator) {
         return CompletableFuture.completedFuture(coordinator);
     }
 
-    private Coordinator answer(String key, ShardLocation place, String listener) {
-        return switch (place) {
+    private Coordinator response(String key, ShardLocation location, String listener) {
+        return switch (location) {
             case ShardLocation.At(int node) ->
                 new BrokerEndpoints(images.current(), listener)
                         .alive(node)
@@ -82,15 +82,15 @@ final class FindCoordinatorHandler {
                                 .setNodeId(broker.id())
                                 .setHost(broker.host())
                                 .setPort(broker.port()))
-                        .orElseGet(() -> refused(
+                        .orElseGet(() -> rejected(
                                 key,
                                 Errors.COORDINATOR_NOT_AVAILABLE,
                                 "the coordinator, node " + node + ", is not available on listener " + listener));
-            case ShardLocation.Nowhere(Fault fault, String detail) -> refused(key, GroupErrors.of(fault), detail);
+            case ShardLocation.Nowhere(Fault fault, String detail) -> rejected(key, GroupErrors.of(fault), detail);
         };
     }
 
-    private static Coordinator refused(String key, Errors error, String message) {
+    private static Coordinator rejected(String key, Errors error, String message) {
         return new Coordinator()
                 .setKey(key)
                 .setErrorCode(error.code())

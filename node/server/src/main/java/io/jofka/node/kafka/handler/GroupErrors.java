@@ -10,7 +10,7 @@ public final class GroupErrors {
     /**
      * During a rebalance, some clients treat COORDINATOR_NOT_AVAILABLE as fatal. All clients rejoin on {@code instead}.
      */
-    public static Errors again(Errors error, Errors instead) {
+    public static Errors replaceIfUnavailable(Errors error, Errors instead) {
         return error == Errors.COORDINATOR_NOT_AVAILABLE ? instead : error;
     }
 

@@ -56,12 +56,12 @@ final class SaslHandlers {
     private static HandlerReply authenticate(SaslAuthenticateRequestData request, RequestContext call) {
         SaslExchange exchange = call.client().sasl();
         SaslAuthenticateResponseData response = new SaslAuthenticateResponseData();
-        if (!exchange.isUnderWay()) {
+        if (!exchange.isInProgress()) {
             return new HandlerReply.Now(response.setErrorCode(Errors.ILLEGAL_SASL_STATE.code())
                     .setErrorMessage("SaslAuthenticate must follow SaslHandshake."));
         }
         try {
-            byte[] answer = exchange.token(request.authBytes());
+            byte[] answer = exchange.evaluateToken(request.authBytes());
             return new HandlerReply.Now(response.setAuthBytes(answer).setSessionLifetimeMs(exchange.remainingMs()));
         } catch (AuthenticationFailure failure) {
             LockSupport.parkNanos(FAILURE_DELAY_NANOS);
@@ -72,7 +72,7 @@ final class SaslHandlers {
             }
             call.client().endAfterResponses("the login failed: " + failure.getMessage());
             return new HandlerReply.Now(response.setErrorCode(Errors.SASL_AUTHENTICATION_FAILED.code())
-                    .setErrorMessage(exchange.explained(failure)));
+                    .setErrorMessage(exchange.failureMessage(failure)));
         }
     }
 }

@@ -6,7 +6,7 @@ import io.jofka.node.metadata.TopicImage;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Decides about topics that requests name, or identify by id. */
+/** Authorizes access to topics that requests name, or identify by id. */
 public final class TopicAccess {
     private TopicAccess() {}
 

@@ -55,7 +55,7 @@ final class BodyBinding {
             if (known == null) {
                 fault(
                         pointer,
-                        "Unknown field '" + Parameters.shown((String) name) + "'; valid fields are "
+                        "Unknown field '" + Parameters.abbreviate((String) name) + "'; valid fields are "
                                 + String.join(", ", shape.fields().keySet()) + ".");
             } else if (member != null) {
                 Object bound = value(pointer, member, known.type());
@@ -99,11 +99,11 @@ final class BodyBinding {
             return expect(at, value, value instanceof Boolean, "true or false");
         }
         if (type == Integer.class || type == int.class) {
-            Object number = expect(at, value, isWhole(value, Integer.MAX_VALUE), "a 32-bit integer");
+            Object number = expect(at, value, isIntegerInRange(value, Integer.MAX_VALUE), "a 32-bit integer");
             return number == null ? null : ((BigDecimal) number).intValueExact();
         }
         if (type == Long.class || type == long.class) {
-            Object number = expect(at, value, isWhole(value, Long.MAX_VALUE), "a 64-bit integer");
+            Object number = expect(at, value, isIntegerInRange(value, Long.MAX_VALUE), "a 64-bit integer");
             return number == null ? null : ((BigDecimal) number).longValueExact();
         }
         if (type instanceof Class<?> record && record.isRecord()) {
@@ -121,7 +121,7 @@ final class BodyBinding {
     }
 
     /** Compares before expanding: 1e999999999 is rejected without being written out. */
-    private static boolean isWhole(Object value, long max) {
+    private static boolean isIntegerInRange(Object value, long max) {
         if (!(value instanceof BigDecimal number)) {
             return false;
         }
@@ -158,7 +158,7 @@ final class BodyBinding {
         members.forEach((name, member) -> {
             boolean texts = member instanceof List<?> list && list.stream().allMatch(String.class::isInstance);
             boolean scalar = member == null || member instanceof String || member instanceof Boolean;
-            if (!texts && !scalar && !isModest(member)) {
+            if (!texts && !scalar && !hasBoundedScale(member)) {
                 fault(
                         at + "/" + escape((String) name),
                         "The value must be a string, a number, true, false, null or an array of strings.");
@@ -167,12 +167,12 @@ final class BodyBinding {
         return members;
     }
 
-    private static boolean isModest(@Nullable Object value) {
+    private static boolean hasBoundedScale(@Nullable Object value) {
         return value instanceof BigDecimal number && Math.abs((long) number.scale()) <= 32;
     }
 
     /** Escapes a name for a JSON pointer (RFC 6901) and shortens it if it is too long to show. */
     private static String escape(String name) {
-        return Parameters.shown(name).replace("~", "~0").replace("/", "~1");
+        return Parameters.abbreviate(name).replace("~", "~0").replace("/", "~1");
     }
 }

@@ -15,7 +15,7 @@ public final class BodyFields {
     }
 
     /** Returns the number, or {@code absent} if the member is missing. */
-    public static int whole(String name, @Nullable Integer given, int min, int max, int absent) {
+    public static int integer(String name, @Nullable Integer given, int min, int max, int absent) {
         if (given == null) {
             return absent;
         }

@@ -30,7 +30,7 @@ public record DataAddress(Map<String, String> values, int partition) {
     }
 
     private static int partition(String segment) {
-        long number = NumberParser.whole(segment).orElse(-1);
+        long number = NumberParser.parseLong(segment).orElse(-1);
         if (number < 0 || number > Integer.MAX_VALUE) {
             String shown = segment.length() <= MAX_SHOWN ? segment : segment.substring(0, MAX_SHOWN) + "...";
             throw new ProblemException(

@@ -25,7 +25,7 @@ import java.io.UncheckedIOException;
  */
 public final class DataService implements HttpService {
     private final RouteTable routes;
-    private final ResponseSender answers;
+    private final ResponseSender responses;
     private final DataMetrics metrics;
 
     /** Requests with an unsupported method or an invalid address. */
@@ -33,7 +33,7 @@ public final class DataService implements HttpService {
 
     public DataService(DataContext context, RouteTable routes) {
         this.routes = routes;
-        this.answers = context.answers();
+        this.responses = context.responses();
         this.metrics = context.metrics();
         this.unrouted = metrics.requests("none");
     }
@@ -62,19 +62,19 @@ public final class DataService implements HttpService {
             DataAddress address = DataAddress.of(match.pathParameters());
             operation = route.requests();
             route.handler().serve(request, response, address);
-            operation.answered(response.status().code());
-        } catch (ProblemException refusal) {
-            metrics.refused(refusal.problem().fault());
-            answers.refuse(request, response, refusal);
-            operation.answered(response.status().code());
+            operation.recordResponse(response.status().code());
+        } catch (ProblemException rejection) {
+            metrics.rejected(rejection.problem().fault());
+            responses.reject(request, response, rejection);
+            operation.recordResponse(response.status().code());
         } catch (UncheckedIOException | ServerConnectionException gone) {
-            operation.gone();
+            operation.recordDisconnect();
             throw gone;
         } catch (RequestException broken) {
-            operation.answered(broken.status().code());
+            operation.recordResponse(broken.status().code());
             throw broken;
         } catch (RuntimeException bug) {
-            operation.answered(Status.INTERNAL_SERVER_ERROR_500.code());
+            operation.recordResponse(Status.INTERNAL_SERVER_ERROR_500.code());
             throw bug;
         }
     }

@@ -80,7 +80,7 @@ public final class ApiPageService implements HttpService {
     }
 
     private static void text(ServerResponse response, String type, String content) {
-        HtmlPage.secure(response, POLICY);
+        HtmlPage.addSecurityHeaders(response, POLICY);
         response.header(HeaderNames.CONTENT_TYPE, type);
         response.header(HeaderNames.CACHE_CONTROL, "no-cache");
         response.send(content.getBytes(StandardCharsets.UTF_8));
@@ -90,7 +90,8 @@ public final class ApiPageService implements HttpService {
         String name = request.path().pathParameters().get("file");
         String type = FILES.get(name);
         if (type == null) {
-            throw new ProblemException(Fault.NOT_FOUND, "The API page has no file '" + Parameters.shown(name) + "'.");
+            throw new ProblemException(
+                    Fault.NOT_FOUND, "The API page has no file '" + Parameters.abbreviate(name) + "'.");
         }
         response.header(HeaderNames.CONTENT_TYPE, type);
         response.header(HeaderNames.CACHE_CONTROL, "public, max-age=86400");

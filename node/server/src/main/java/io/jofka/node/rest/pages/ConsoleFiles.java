@@ -17,7 +17,7 @@ import java.util.zip.GZIPOutputStream;
  * The few files of the web console. Each is read from the class path on first use and then kept in memory. Thread-safe.
  */
 final class ConsoleFiles {
-    private static final String FOLDER = "console/";
+    private static final String DIRECTORY = "console/";
     /** Matches only files inside the folder: no parent paths, no directories. */
     private static final Pattern NAME = Pattern.compile("([A-Za-z0-9_-][A-Za-z0-9._-]*/)*[A-Za-z0-9_-][A-Za-z0-9._-]*");
 
@@ -53,7 +53,7 @@ final class ConsoleFiles {
         if (type == null || !NAME.matcher(name).matches()) {
             return Optional.empty();
         }
-        try (InputStream in = ConsoleFiles.class.getClassLoader().getResourceAsStream(FOLDER + name)) {
+        try (InputStream in = ConsoleFiles.class.getClassLoader().getResourceAsStream(DIRECTORY + name)) {
             if (in == null) {
                 return Optional.empty();
             }

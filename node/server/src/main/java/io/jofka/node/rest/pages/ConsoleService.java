@@ -74,7 +74,8 @@ public final class ConsoleService implements HttpService {
         } else if (file.isPresent()) {
             send(request, response, file.get(), name.startsWith(ASSETS));
         } else if (name.startsWith(ASSETS)) {
-            throw new ProblemException(Fault.NOT_FOUND, "The console has no file '" + Parameters.shown(name) + "'.");
+            throw new ProblemException(
+                    Fault.NOT_FOUND, "The console has no file '" + Parameters.abbreviate(name) + "'.");
         } else {
             files.find(INDEX)
                     .ifPresentOrElse(
@@ -100,7 +101,7 @@ public final class ConsoleService implements HttpService {
     }
 
     private void send(ServerRequest request, ServerResponse response, Content content, boolean immutable) {
-        HtmlPage.secure(response, POLICY + nodes(request.isSecure() ? "https" : "http"));
+        HtmlPage.addSecurityHeaders(response, POLICY + nodes(request.isSecure() ? "https" : "http"));
         response.headers().add(HeaderNames.VARY, "Accept-Encoding");
         response.header(HeaderNames.ETAG, content.tag());
         response.header(HeaderNames.CACHE_CONTROL, immutable ? "public, max-age=31536000, immutable" : "no-cache");

@@ -34,12 +34,12 @@ final class HtmlPage {
         String page = "<!doctype html>\n<html lang=\"en\"><head><meta charset=\"utf-8\"><title>" + escape(title)
                 + "</title><meta name=\"viewport\" content=\"width=device-width\"><style>" + STYLE
                 + "</style></head><body>\n" + body + "\n</body></html>\n";
-        secure(response, STRICT);
+        addSecurityHeaders(response, STRICT);
         response.header(HeaderNames.CONTENT_TYPE, "text/html; charset=UTF-8");
         response.send(page.getBytes(StandardCharsets.UTF_8));
     }
 
-    static void secure(ServerResponse response, String policy) {
+    static void addSecurityHeaders(ServerResponse response, String policy) {
         response.header(CSP, policy);
         response.header(FRAME_OPTIONS, "DENY");
         response.header(REFERRER_POLICY, "no-referrer");

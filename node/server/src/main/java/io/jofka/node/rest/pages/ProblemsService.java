@@ -80,7 +80,7 @@ public final class ProblemsService implements HttpService {
                 .filter(p -> p.slug().equals(slug))
                 .findFirst()
                 .orElseThrow(() -> new ProblemException(
-                        Fault.UNKNOWN_PROBLEM, "The catalogue has no problem '" + Parameters.shown(slug) + "'."));
+                        Fault.UNKNOWN_PROBLEM, "The catalogue has no problem '" + Parameters.abbreviate(slug) + "'."));
         if (!HtmlPage.isWanted(request)) {
             send(response, one);
             return;

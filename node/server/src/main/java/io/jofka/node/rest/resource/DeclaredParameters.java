@@ -111,10 +111,10 @@ public final class DeclaredParameters implements DynamicFeature {
             if (type == boolean.class || type == Boolean.class) {
                 var _ = given.flag(name);
             } else if (type == int.class || type == Integer.class) {
-                var _ = given.whole(
+                var _ = given.integer(
                         name, Ints.saturatedCast(schema.minimum()), Ints.saturatedCast(schema.maximum()), 0);
             } else if (type == long.class || type == Long.class) {
-                var _ = given.whole(name, schema.minimum(), schema.maximum(), 0);
+                var _ = given.integer(name, schema.minimum(), schema.maximum(), 0);
             } else if (schema.choices().isEmpty()) {
                 var _ = given.text(name, schema.maxLength());
             } else {

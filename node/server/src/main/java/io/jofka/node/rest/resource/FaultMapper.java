@@ -55,23 +55,25 @@ public final class FaultMapper implements ExceptionMapper<Throwable> {
     @Override
     public Response toResponse(Throwable thrown) {
         return switch (thrown) {
-            case ProblemException refusal -> answer(refusal.problem()).build();
+            case ProblemException rejection -> response(rejection.problem()).build();
             // Without a body, JAX-RS passes the request on to the next handler, which may serve the address.
             case NotFoundException ignored ->
                 Response.status(Response.Status.NOT_FOUND).build();
             case WebApplicationException e -> ofJaxRs(e);
             case HttpException e
             when HttpStatusFaults.ofStatus(e.status().code()) != Fault.INTERNAL ->
-                answer(Problem.of(HttpStatusFaults.ofStatus(e.status().code()))).build();
+                response(Problem.of(HttpStatusFaults.ofStatus(e.status().code())))
+                        .build();
             case RequestException e
             when HttpStatusFaults.ofStatus(e.status().code()) != Fault.INTERNAL ->
-                answer(Problem.of(HttpStatusFaults.ofStatus(e.status().code()))).build();
+                response(Problem.of(HttpStatusFaults.ofStatus(e.status().code())))
+                        .build();
             case UncheckedIOException e ->
-                answer(Problem.of(Fault.MALFORMED_REQUEST, "The body is incomplete."))
+                response(Problem.of(Fault.MALFORMED_REQUEST, "The body is incomplete."))
                         .build();
             default -> {
                 LOG.log(System.Logger.Level.ERROR, "Request " + requestId(requestIds::inLog) + " failed", thrown);
-                yield answer(Problem.of(
+                yield response(Problem.of(
                                 Fault.INTERNAL,
                                 "The request failed unexpectedly. The node's log has details under the request id."))
                         .build();
@@ -91,7 +93,7 @@ public final class FaultMapper implements ExceptionMapper<Throwable> {
                 }
                 List<String> methods = match.methods();
                 String allowed = FaultHandlers.allow(methods);
-                yield answer(Problem.of(fault, "This path supports " + allowed + ", not " + method + "."))
+                yield response(Problem.of(fault, "This path supports " + allowed + ", not " + method + "."))
                         .header(HttpHeaders.ALLOW, allowed)
                         .build();
             }
@@ -111,30 +113,30 @@ public final class FaultMapper implements ExceptionMapper<Throwable> {
                                 .orElse(List.of()));
             case 500 -> {
                 LOG.log(System.Logger.Level.ERROR, "Request " + requestId(requestIds::inLog) + " failed", e);
-                yield answer(Problem.of(fault)).build();
+                yield response(Problem.of(fault)).build();
             }
-            default -> answer(Problem.of(fault)).build();
+            default -> response(Problem.of(fault)).build();
         };
     }
 
     private Response supported(Fault fault, String what, List<String> types) {
         Problem problem = Problem.of(fault, what + ": " + String.join(", ", types) + ".");
-        return answer(problem.extra(Map.of("supported", new ArrayList<>(types))))
+        return response(problem.extra(Map.of("supported", new ArrayList<>(types))))
                 .build();
     }
 
-    private Response.ResponseBuilder answer(Problem problem) {
+    private Response.ResponseBuilder response(Problem problem) {
         String instance = uri.getRequestUri().getRawPath();
-        Response.ResponseBuilder answer = Response.status(problem.fault().status())
+        Response.ResponseBuilder response = Response.status(problem.fault().status())
                 .type(ProblemWriter.MEDIA_TYPE)
                 .header(HttpHeaders.CACHE_CONTROL, "no-store")
                 .entity(problems.bytes(problem, instance, requestId(requestIds::of)));
         if (problem.fault() == Fault.UNAUTHENTICATED) {
-            answer.header(HttpHeaders.WWW_AUTHENTICATE, LoginChallenge.of(CurrentRequest.get()));
+            response.header(HttpHeaders.WWW_AUTHENTICATE, LoginChallenge.of(CurrentRequest.get()));
         }
         return problem.retryAfterSeconds() > 0
-                ? answer.header(HttpHeaders.RETRY_AFTER, problem.retryAfterSeconds())
-                : answer;
+                ? response.header(HttpHeaders.RETRY_AFTER, problem.retryAfterSeconds())
+                : response;
     }
 
     private String requestId(Function<ServerRequest, String> form) {

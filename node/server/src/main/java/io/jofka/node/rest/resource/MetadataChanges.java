@@ -2,7 +2,7 @@ package io.jofka.node.rest.resource;
 
 import io.jofka.api.fault.Fault;
 import io.jofka.node.common.Outcome;
-import io.jofka.node.controller.TopicAdmin.Answer;
+import io.jofka.node.controller.TopicAdmin.AdminResult;
 import io.jofka.node.rest.Problem;
 import io.jofka.node.rest.ProblemException;
 import java.util.concurrent.CompletableFuture;
@@ -20,14 +20,14 @@ public final class MetadataChanges {
     public record Done<T>(T value, long index) {}
 
     /** Waits for a change of a single item. {@code prefix} is prepended to the JSON pointer of a rejection. */
-    public <T> Done<T> await(CompletableFuture<Answer<T>> change, int timeoutMs, String prefix) {
-        Answer<T> answer = join(change, timeoutMs);
-        return switch (answer.outcomes().getFirst()) {
-            case Outcome.Ok<T> ok -> new Done<>(ok.value(), answer.index());
-            case Outcome.Refused<T> refused -> {
-                Problem problem = Problem.of(refused.fault(), refused.detail());
+    public <T> Done<T> await(CompletableFuture<AdminResult<T>> change, int timeoutMs, String prefix) {
+        AdminResult<T> response = join(change, timeoutMs);
+        return switch (response.outcomes().getFirst()) {
+            case Outcome.Ok<T> ok -> new Done<>(ok.value(), response.index());
+            case Outcome.Rejected<T> rejected -> {
+                Problem problem = Problem.of(rejected.fault(), rejected.detail());
                 throw new ProblemException(
-                        refused.pointer().isEmpty() ? problem : problem.at(prefix + slash(refused.pointer())));
+                        rejected.pointer().isEmpty() ? problem : problem.at(prefix + slash(rejected.pointer())));
             }
         };
     }

@@ -46,7 +46,7 @@ public final class SessionResource {
         try {
             Login login = authenticator.password(credentials.user(), credentials.password(), "Session", address);
             return Response.ok(new Principal(login.principal().name(), login.mechanism()))
-                    .header(HttpHeaders.SET_COOKIE, cookies.storing(request, sessions.begin(login)))
+                    .header(HttpHeaders.SET_COOKIE, cookies.setCookieValue(request, sessions.begin(login)))
                     .header(HttpHeaders.CACHE_CONTROL, "no-store")
                     .build();
         } catch (AuthenticationFailure failure) {
@@ -58,7 +58,7 @@ public final class SessionResource {
     @DELETE
     public Response delete() {
         return Response.noContent()
-                .header(HttpHeaders.SET_COOKIE, cookies.removing(CurrentRequest.get()))
+                .header(HttpHeaders.SET_COOKIE, cookies.clearCookieValue(CurrentRequest.get()))
                 .build();
     }
 }

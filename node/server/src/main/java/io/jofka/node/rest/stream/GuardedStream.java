@@ -75,7 +75,7 @@ public final class GuardedStream extends OutputStream {
         return endless;
     }
 
-    /** Ends what the owner waits for. A write goes on, since an interrupt would close the connection. */
+    /** Interrupts the owning thread, but not during a write, since an interrupt would close the connection. */
     synchronized void interruptOwner() {
         if (!closed) {
             ownerInterrupted = true;

@@ -28,7 +28,7 @@ public final class StreamGuard implements AutoCloseable {
     private volatile boolean closed;
 
     /** Whether the thread waits until a stream is opened. */
-    private volatile boolean resting;
+    private volatile boolean isIdle;
 
     /** @param limit how long a single write may block */
     public StreamGuard(Clock clock, Duration limit) {
@@ -60,7 +60,7 @@ public final class StreamGuard implements AutoCloseable {
     private GuardedStream open(OutputStream stream, Thread owner, boolean endless) {
         GuardedStream guarded = new GuardedStream(stream, owner, endless, clock, this::ended);
         open.put(guarded, CallerAccess.current());
-        if (resting) {
+        if (isIdle) {
             LockSupport.unpark(watcher);
         }
         return guarded;
@@ -74,11 +74,11 @@ public final class StreamGuard implements AutoCloseable {
         while (!closed || !open.isEmpty()) {
             sweep();
             LockSupport.parkNanos(SWEEP_NANOS);
-            resting = true;
+            isIdle = true;
             while (open.isEmpty() && !closed) {
                 LockSupport.park(this);
             }
-            resting = false;
+            isIdle = false;
         }
     }
 

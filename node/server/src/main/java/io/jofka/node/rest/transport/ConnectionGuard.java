@@ -113,11 +113,11 @@ public final class ConnectionGuard implements Filter {
     /** Keeps the connection open during work that may take hours, and that neither reads the body nor writes the response. */
     public static <T> T withoutTimeLimit(ServerRequest request, Supplier<T> work) {
         Optional<WatchedConnection> connection = request.context().get(WatchedConnection.class);
-        connection.ifPresent(one -> one.working(true));
+        connection.ifPresent(one -> one.setWorking(true));
         try {
             return work.get();
         } finally {
-            connection.ifPresent(one -> one.working(false));
+            connection.ifPresent(one -> one.setWorking(false));
         }
     }
 

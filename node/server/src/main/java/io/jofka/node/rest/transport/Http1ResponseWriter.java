@@ -43,14 +43,14 @@ final class Http1ResponseWriter implements DataWriter {
 
     @Override
     public void write(BufferData buffer) {
-        if (exchange.isHeadOnly() || exchange.isOld()) {
-            pieces(rewritten(buffer.readBytes()));
+        if (exchange.isHeadOnly() || exchange.isHttp10()) {
+            writeInPieces(rewritten(buffer.readBytes()));
         } else {
-            pieces(buffer);
+            writeInPieces(buffer);
         }
     }
 
-    private void pieces(BufferData buffer) {
+    private void writeInPieces(BufferData buffer) {
         if (socket != null && buffer.available() > SocketOutput.MIN_BYTES) {
             buffer.writeTo(socket);
             return;
@@ -104,7 +104,7 @@ final class Http1ResponseWriter implements DataWriter {
     @Override
     public void writeNow(BufferData buffer) {
         exchange.continued();
-        if (!exchange.isOld()) {
+        if (!exchange.isHttp10()) {
             to.writeNow(buffer);
         }
     }

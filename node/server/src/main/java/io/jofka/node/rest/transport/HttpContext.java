@@ -37,7 +37,7 @@ final class HttpContext implements ConnectionContext {
     /** Called after the request headers were read. */
     void requested(Headers request) {
         writer.begin();
-        exchange.requested(request);
+        exchange.onRequestHeaders(request);
     }
 
     /** Called when the connection has ended. */

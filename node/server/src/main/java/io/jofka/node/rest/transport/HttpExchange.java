@@ -14,7 +14,7 @@ final class HttpExchange {
     /** Tells nginx not to buffer the response. */
     private static final Header UNBUFFERED = HeaderValues.createCached(HeaderNames.create("X-Accel-Buffering"), "no");
 
-    private boolean old;
+    private boolean isHttp10;
     private boolean headOnly;
     private boolean chunked;
     private volatile boolean awaitingContinue;
@@ -27,14 +27,14 @@ final class HttpExchange {
      * @param head whether the method is HEAD
      */
     void begin(boolean http10, boolean head) {
-        old = http10;
+        isHttp10 = http10;
         headOnly = head;
         chunked = false;
         awaitingContinue = false;
         last = http10;
     }
 
-    void requested(Headers request) {
+    void onRequestHeaders(Headers request) {
         last |= request.containsToken(HeaderValues.CONNECTION_CLOSE);
         boolean body = request.contains(HeaderNames.TRANSFER_ENCODING)
                 || (request.contains(HeaderNames.CONTENT_LENGTH)
@@ -52,22 +52,22 @@ final class HttpExchange {
      * 100-continue} and was not asked to send it, the body may or may not follow. The next bytes can therefore not be
      * read as a request (RFC 9110 10.1.1), and the connection must close.
      */
-    void answered(WritableHeaders<?> answer) {
-        if (old || awaitingContinue) {
-            answer.set(HeaderValues.CONNECTION_CLOSE);
+    void onResponseHeaders(WritableHeaders<?> response) {
+        if (isHttp10 || awaitingContinue) {
+            response.set(HeaderValues.CONNECTION_CLOSE);
         }
-        last |= answer.containsToken(HeaderValues.CONNECTION_CLOSE);
-        if (answer.contains(HeaderNames.TRANSFER_ENCODING) && isStream(answer)) {
-            answer.set(UNBUFFERED);
+        last |= response.containsToken(HeaderValues.CONNECTION_CLOSE);
+        if (response.contains(HeaderNames.TRANSFER_ENCODING) && isStream(response)) {
+            response.set(UNBUFFERED);
         }
-        if (old && answer.contains(HeaderNames.TRANSFER_ENCODING)) {
-            answer.remove(HeaderNames.TRANSFER_ENCODING);
+        if (isHttp10 && response.contains(HeaderNames.TRANSFER_ENCODING)) {
+            response.remove(HeaderNames.TRANSFER_ENCODING);
             chunked = true;
         }
     }
 
-    private static boolean isStream(Headers answer) {
-        String type = answer.first(HeaderNames.CONTENT_TYPE).orElse("");
+    private static boolean isStream(Headers response) {
+        String type = response.first(HeaderNames.CONTENT_TYPE).orElse("");
         return type.startsWith("text/event-stream") || type.startsWith("application/x-ndjson");
     }
 
@@ -77,8 +77,8 @@ final class HttpExchange {
     }
 
     /** Whether the client uses HTTP/1.0, which has neither chunked encoding nor interim responses. */
-    boolean isOld() {
-        return old;
+    boolean isHttp10() {
+        return isHttp10;
     }
 
     boolean isHeadOnly() {

@@ -48,7 +48,7 @@ final class HttpSelector implements ServerConnectionSelector {
                         .maxPrologueLength(config.maxRequestLineBytes() + HeadLimits.CURSOR_BYTES)
                         .validateRequestHostHeader(withHost)
                         .addReceiveListener(new Requests(guard))
-                        .addSendListener(new Answers())
+                        .addSendListener(new Responses())
                         .build())
                 .build();
     }
@@ -78,12 +78,12 @@ final class HttpSelector implements ServerConnectionSelector {
     public ServerConnection connection(ConnectionContext context) {
         WatchedConnection watched = guard.of(context.remotePeer().address());
         HttpContext http = new HttpContext(context, watched, limits);
-        Http1ConnectionSelector selector = isOld(context) ? lenient : strict;
+        Http1ConnectionSelector selector = isHttp10(context) ? lenient : strict;
         return new HttpConnection(selector.connection(http), http, watched);
     }
 
     /** Whether the first request uses HTTP/1.0. */
-    private static boolean isOld(ConnectionContext context) {
+    private static boolean isHttp10(ConnectionContext context) {
         int available = Math.min(context.dataReader().available(), MAX_LOOK_BYTES);
         if (available == 0) {
             return false;
@@ -128,11 +128,11 @@ final class HttpSelector implements ServerConnectionSelector {
         }
     }
 
-    private static final class Answers implements Http1ConnectionListener {
+    private static final class Responses implements Http1ConnectionListener {
         @Override
         public void headers(ConnectionContext context, Headers headers) {
-            if (headers instanceof WritableHeaders<?> answer) {
-                ((HttpContext) context).exchange().answered(answer);
+            if (headers instanceof WritableHeaders<?> response) {
+                ((HttpContext) context).exchange().onResponseHeaders(response);
             }
         }
     }

@@ -20,7 +20,7 @@ final class WatchedBody extends FilterInputStream {
 
     @Override
     public int read() throws IOException {
-        connection.begin();
+        connection.beginRead();
         int got = -1;
         try {
             got = in.read();
@@ -28,13 +28,13 @@ final class WatchedBody extends FilterInputStream {
         } catch (NumberFormatException e) {
             throw bad(e);
         } finally {
-            connection.end(got < 0 ? 0 : 1);
+            connection.endRead(got < 0 ? 0 : 1);
         }
     }
 
     @Override
     public int read(byte[] target, int offset, int length) throws IOException {
-        connection.begin();
+        connection.beginRead();
         int got = -1;
         try {
             got = in.read(target, offset, length);
@@ -42,7 +42,7 @@ final class WatchedBody extends FilterInputStream {
         } catch (NumberFormatException e) {
             throw bad(e);
         } finally {
-            connection.end(got);
+            connection.endRead(got);
         }
     }
 

@@ -54,8 +54,8 @@ final class WatchedConnection {
         sinceNanos = clock.nanos();
     }
 
-    /** While the client waits for the node's work, its silence has no time limit. */
-    void working(boolean isNow) {
+    /** Suspends the inactivity timeout while the node works on the request. */
+    void setWorking(boolean isNow) {
         progress();
         isWorking = isNow;
     }
@@ -67,7 +67,7 @@ final class WatchedConnection {
     }
 
     /**
-     * Looks without reading, and restarts the time limit for silence. Call on the connection's own thread.
+     * Polls the socket without reading, and restarts the inactivity timeout. Call on the connection's own thread.
      *
      * @param encrypted with TLS, the client announces the end with a message
      */
@@ -113,13 +113,13 @@ final class WatchedConnection {
         return new WatchedBody(in, this);
     }
 
-    void begin() {
+    void beginRead() {
         readingSinceNanos = clock.nanos();
         reading = true;
     }
 
     @SuppressWarnings("NonAtomicVolatileUpdate") // one thread writes
-    void end(int bytes) {
+    void endRead(int bytes) {
         reading = false;
         waitedNanos += clock.nanos() - readingSinceNanos;
         bodyBytes += Math.max(0, bytes);

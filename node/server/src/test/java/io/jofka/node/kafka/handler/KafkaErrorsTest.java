@@ -71,8 +71,11 @@ final class KafkaErrorsTest {
     @Test
     void aRebalanceThatTakesLongIsNothingThatConsumersGiveUpAt() {
         Errors late = GroupErrors.of(Fault.OUTCOME_UNKNOWN);
-        assertThat(GroupErrors.again(late, Errors.REBALANCE_IN_PROGRESS), is(Errors.REBALANCE_IN_PROGRESS));
-        assertThat(GroupErrors.again(Errors.UNKNOWN_MEMBER_ID, Errors.NOT_COORDINATOR), is(Errors.UNKNOWN_MEMBER_ID));
+        assertThat(
+                GroupErrors.replaceIfUnavailable(late, Errors.REBALANCE_IN_PROGRESS), is(Errors.REBALANCE_IN_PROGRESS));
+        assertThat(
+                GroupErrors.replaceIfUnavailable(Errors.UNKNOWN_MEMBER_ID, Errors.NOT_COORDINATOR),
+                is(Errors.UNKNOWN_MEMBER_ID));
     }
 
     @Test

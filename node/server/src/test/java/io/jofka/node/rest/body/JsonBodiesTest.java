@@ -32,9 +32,11 @@ final class JsonBodiesTest {
     }
 
     private List<String> faults(Class<? extends Record> type, String json) {
-        ProblemException refusal = assertThrows(ProblemException.class, () -> read(type, json));
-        assertThat(refusal.problem().fault(), is(Fault.INVALID_BODY));
-        return refusal.problem().errors().stream().map(Problem.Pointer::pointer).toList();
+        ProblemException rejection = assertThrows(ProblemException.class, () -> read(type, json));
+        assertThat(rejection.problem().fault(), is(Fault.INVALID_BODY));
+        return rejection.problem().errors().stream()
+                .map(Problem.Pointer::pointer)
+                .toList();
     }
 
     @Test

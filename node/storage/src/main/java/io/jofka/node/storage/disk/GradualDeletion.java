@@ -33,19 +33,19 @@ final class GradualDeletion {
      *
      * @param stepBytes freed at once; smaller files are simply deleted
      * @param pauseNanos between two steps
-     * @param mostSteps steps become larger if more than this would be needed for all deleted files
-     * @param scarceBytes with less free space than this, all of it is freed at once
-     * @param mostFiles deleted files that are kept open; beyond this limit, space is freed at once
+     * @param maxSteps steps become larger if more than this would be needed for all deleted files
+     * @param minFreeBytes with less free space than this, all of it is freed at once
+     * @param maxFiles deleted files that are kept open; beyond this limit, space is freed at once
      */
-    record Pace(long stepBytes, long pauseNanos, int mostSteps, long scarceBytes, int mostFiles) {
+    record Limits(long stepBytes, long pauseNanos, int maxSteps, long minFreeBytes, int maxFiles) {
         /** 400 MB/s, or all within about 10 minutes. Keeps a sixteenth of the process's file descriptors at most. */
-        static Pace steady() {
-            int mostFiles = Math.clamp(StorageConfig.descriptors() / 16, 64, 100_000);
-            return new Pace(4L << 20, 10_000_000, 60_000, 4L << 30, mostFiles);
+        static Limits defaults() {
+            int mostFiles = Math.clamp(StorageConfig.maxFileDescriptors() / 16, 64, 100_000);
+            return new Limits(4L << 20, 10_000_000, 60_000, 4L << 30, mostFiles);
         }
 
         long stepBytes(long waitingBytes) {
-            return Math.max(stepBytes, waitingBytes / mostSteps);
+            return Math.max(stepBytes, waitingBytes / maxSteps);
         }
     }
 
@@ -54,10 +54,10 @@ final class GradualDeletion {
      *
      * @param root parent of the file's directory; exists even after that directory is deleted
      */
-    private record Remains(Object identity, long sizeBytes, FileChannel channel, Path directory, Path root) {
-        static Remains of(Object identity, long sizeBytes, FileChannel channel, Path file) {
+    private record UnlinkedFile(Object identity, long sizeBytes, FileChannel channel, Path directory, Path root) {
+        static UnlinkedFile of(Object identity, long sizeBytes, FileChannel channel, Path file) {
             Path directory = Objects.requireNonNull(file.toAbsolutePath().getParent());
-            return new Remains(
+            return new UnlinkedFile(
                     identity,
                     sizeBytes,
                     channel,
@@ -75,7 +75,7 @@ final class GradualDeletion {
          */
         void makeDeletionDurable() throws IOException {
             try {
-                NioDisk.flushDirectory(directory);
+                NioDisk.fsyncDirectory(directory);
             } catch (NoSuchFileException deleted) {
                 // nothing to flush
             }
@@ -88,19 +88,19 @@ final class GradualDeletion {
         void run() throws IOException;
     }
 
-    private final Pace pace;
+    private final Limits limits;
     private final Consumer<Runnable> background;
 
-    /** How often each file is open. */
+    /** The number of open handles of each file. */
     @GuardedBy("this")
-    private final Map<Object, Integer> users = new HashMap<>();
+    private final Map<Object, Integer> openCounts = new HashMap<>();
 
     /** Deleted files that are still open elsewhere. */
     @GuardedBy("this")
-    private final Map<Object, Remains> inUse = new HashMap<>();
+    private final Map<Object, UnlinkedFile> inUse = new HashMap<>();
 
     @GuardedBy("this")
-    private final ArrayDeque<Remains> due = new ArrayDeque<>();
+    private final ArrayDeque<UnlinkedFile> due = new ArrayDeque<>();
 
     @GuardedBy("this")
     private long dueBytes;
@@ -109,32 +109,32 @@ final class GradualDeletion {
     private boolean running;
 
     /** @param background runs a task that takes as long as it frees space */
-    GradualDeletion(Pace pace, Consumer<Runnable> background) {
-        this.pace = pace;
+    GradualDeletion(Limits limits, Consumer<Runnable> background) {
+        this.limits = limits;
         this.background = background;
     }
 
     /** Uses a thread that ends when there is nothing left to free. */
-    static GradualDeletion steady() {
+    static GradualDeletion withDefaults() {
         return new GradualDeletion(
-                Pace.steady(),
+                Limits.defaults(),
                 work -> Thread.ofPlatform().name("log-delete").daemon(true).start(work));
     }
 
-    /** Leaves all files to the file system. */
+    /** Disables gradual deletion: the file system frees the space at once. */
     static GradualDeletion none() {
-        return new GradualDeletion(new Pace(Long.MAX_VALUE, 0, 1, 0, 0), Runnable::run);
+        return new GradualDeletion(new Limits(Long.MAX_VALUE, 0, 1, 0, 0), Runnable::run);
     }
 
     /** Called for each opened file, with its {@link NioFile#identity identity}. */
     synchronized void opened(Object identity) {
-        users.merge(identity, 1, Integer::sum);
+        openCounts.merge(identity, 1, Integer::sum);
     }
 
     synchronized void closed(Object identity) {
-        if (users.merge(identity, -1, Integer::sum) == 0) {
-            users.remove(identity);
-            Remains unread = inUse.remove(identity);
+        if (openCounts.merge(identity, -1, Integer::sum) == 0) {
+            openCounts.remove(identity);
+            UnlinkedFile unread = inUse.remove(identity);
             if (unread != null) {
                 free(unread);
             }
@@ -143,8 +143,8 @@ final class GradualDeletion {
 
     /** Runs a removal or replacement of a file, and frees the file's space gradually. */
     void remove(Path file, Removal removal) throws IOException {
-        Remains remains = open(file);
-        if (remains == null) {
+        UnlinkedFile unlinked = open(file);
+        if (unlinked == null) {
             removal.run();
             return;
         }
@@ -154,29 +154,29 @@ final class GradualDeletion {
             removed = true;
         } finally {
             if (!removed) {
-                remains.channel().close();
+                unlinked.channel().close();
             }
         }
         synchronized (this) {
-            if (users.containsKey(remains.identity())) {
-                inUse.put(remains.identity(), remains);
+            if (openCounts.containsKey(unlinked.identity())) {
+                inUse.put(unlinked.identity(), unlinked);
             } else {
-                free(remains);
+                free(unlinked);
             }
         }
     }
 
     /** Returns null if the file can be deleted at once. */
-    private @Nullable Remains open(Path file) throws IOException {
+    private @Nullable UnlinkedFile open(Path file) throws IOException {
         try {
             long size = Files.size(file);
             Object identity = NioFile.identity(file);
-            if (size <= pace.stepBytes() || identity == null || waiting() >= pace.mostFiles() || !isOnlyName(file)) {
+            if (size <= limits.stepBytes() || identity == null || waiting() >= limits.maxFiles() || !isSoleLink(file)) {
                 return null;
             }
-            return file.toFile().getUsableSpace() < pace.scarceBytes()
+            return file.toFile().getUsableSpace() < limits.minFreeBytes()
                     ? null
-                    : Remains.of(identity, size, FileChannel.open(file, StandardOpenOption.WRITE), file);
+                    : UnlinkedFile.of(identity, size, FileChannel.open(file, StandardOpenOption.WRITE), file);
         } catch (NoSuchFileException absent) {
             return null;
         } catch (IOException | UnsupportedOperationException | IllegalArgumentException failure) {
@@ -186,7 +186,7 @@ final class GradualDeletion {
     }
 
     /** Whether the content of the file is gone when this name is: no symbolic link, and no further hard link. */
-    private static boolean isOnlyName(Path file) throws IOException {
+    private static boolean isSoleLink(Path file) throws IOException {
         return Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)
                 && Files.getAttribute(file, "unix:nlink") instanceof Integer links
                 && links == 1;
@@ -197,9 +197,9 @@ final class GradualDeletion {
     }
 
     @GuardedBy("this")
-    private void free(Remains remains) {
-        due.addLast(remains);
-        dueBytes += remains.sizeBytes();
+    private void free(UnlinkedFile unlinked) {
+        due.addLast(unlinked);
+        dueBytes += unlinked.sizeBytes();
         if (!running) {
             running = true;
             background.accept(this::freeAll);
@@ -208,7 +208,7 @@ final class GradualDeletion {
 
     private void freeAll() {
         while (true) {
-            Remains next;
+            UnlinkedFile next;
             long step;
             synchronized (this) {
                 next = due.pollFirst();
@@ -216,18 +216,18 @@ final class GradualDeletion {
                     running = false;
                     return;
                 }
-                step = pace.stepBytes(dueBytes);
+                step = limits.stepBytes(dueBytes);
                 dueBytes -= next.sizeBytes();
             }
             try (FileChannel channel = next.channel()) {
                 next.makeDeletionDurable();
                 long size = channel.size();
-                while (size > step && next.usableBytes() >= pace.scarceBytes()) {
+                while (size > step && next.usableBytes() >= limits.minFreeBytes()) {
                     // sockets may still refer to pages of the file (sendfile). Whole pages are dropped unchanged, but
                     // the rest of a page in which the file ends would become zeros.
-                    size = Math.ceilDiv(size - step, pace.stepBytes()) * pace.stepBytes();
+                    size = Math.ceilDiv(size - step, limits.stepBytes()) * limits.stepBytes();
                     channel.truncate(size);
-                    LockSupport.parkNanos(pace.pauseNanos());
+                    LockSupport.parkNanos(limits.pauseNanos());
                 }
             } catch (IOException failure) {
                 // closing the file has freed the rest

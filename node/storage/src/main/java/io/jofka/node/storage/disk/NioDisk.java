@@ -37,7 +37,7 @@ public final class NioDisk implements Disk {
      * Lock files held by this process, by file key or path. The operating system releases a process's lock on a file as
      * soon as the process closes any descriptor of it, so a second owner must not even open the file.
      */
-    private static final Set<Object> HELD = ConcurrentHashMap.newKeySet();
+    private static final Set<Object> HELD_LOCKS = ConcurrentHashMap.newKeySet();
 
     private final GradualDeletion deletion;
 
@@ -55,7 +55,7 @@ public final class NioDisk implements Disk {
      * delay flushes.
      */
     public static NioDisk forLogs() {
-        return new NioDisk(GradualDeletion.steady());
+        return new NioDisk(GradualDeletion.withDefaults());
     }
 
     @Override
@@ -171,12 +171,12 @@ public final class NioDisk implements Disk {
     }
 
     @Override
-    public void forceDirectory(Path directory) throws IOException {
-        flushDirectory(directory);
+    public void flushDirectory(Path directory) throws IOException {
+        fsyncDirectory(directory);
     }
 
     /** Uses a channel that is not closed by an interrupt. */
-    static void flushDirectory(Path directory) throws IOException {
+    static void fsyncDirectory(Path directory) throws IOException {
         AsynchronousFileChannel channel;
         try {
             channel = AsynchronousFileChannel.open(directory, StandardOpenOption.READ);
@@ -213,7 +213,7 @@ public final class NioDisk implements Disk {
             createEmpty(file);
         }
         Object key = key(file);
-        if (!HELD.add(key)) {
+        if (!HELD_LOCKS.add(key)) {
             throw new IOException(file + " is locked by this process");
         }
         FileChannel channel = null;
@@ -222,7 +222,7 @@ public final class NioDisk implements Disk {
             if (channel.tryLock() == null) {
                 throw new IOException(file + " is locked by another process");
             }
-            return held(channel, key);
+            return lockHandle(channel, key);
         } catch (OverlappingFileLockException foreign) {
             release(channel, key);
             throw new IOException(file + " is locked by this process", foreign);
@@ -247,7 +247,7 @@ public final class NioDisk implements Disk {
         return key == null ? file.toRealPath() : key;
     }
 
-    private static Closeable held(FileChannel channel, Object key) {
+    private static Closeable lockHandle(FileChannel channel, Object key) {
         AtomicBoolean released = new AtomicBoolean();
         return () -> {
             if (released.compareAndSet(false, true)) {
@@ -262,7 +262,7 @@ public final class NioDisk implements Disk {
                 channel.close();
             }
         } finally {
-            HELD.remove(key);
+            HELD_LOCKS.remove(key);
         }
     }
 }

@@ -42,7 +42,7 @@ final class NioFile implements DiskFile {
 
     private final GradualDeletion deletion;
     private volatile FileChannel channel;
-    private volatile @Nullable AsynchronousFileChannel forces;
+    private volatile @Nullable AsynchronousFileChannel flushChannel;
 
     @GuardedBy("this")
     private boolean closed;
@@ -82,7 +82,7 @@ final class NioFile implements DiskFile {
 
     @Override
     public long sizeBytes() throws IOException {
-        return uninterrupted(FileChannel::size);
+        return runUninterruptibly(FileChannel::size);
     }
 
     @Override
@@ -92,8 +92,8 @@ final class NioFile implements DiskFile {
             starts[i] = sources[i].position();
         }
         try {
-            forces();
-            uninterrupted(open -> {
+            flushChannel();
+            runUninterruptibly(open -> {
                 for (int i = 0; i < sources.length; i++) {
                     sources[i].position(starts[i]);
                 }
@@ -130,7 +130,7 @@ final class NioFile implements DiskFile {
     @Override
     public int read(ByteBuffer target, long position) throws IOException {
         int start = target.position();
-        return (int) uninterrupted(open -> {
+        return (int) runUninterruptibly(open -> {
             target.position(start);
             long at = position;
             while (target.hasRemaining()) {
@@ -172,13 +172,13 @@ final class NioFile implements DiskFile {
 
     @Override
     public void force() throws IOException {
-        forces().force(false);
+        flushChannel().force(false);
     }
 
     @Override
     public void truncate(long sizeBytes) throws IOException {
-        forces();
-        uninterrupted(open -> {
+        flushChannel();
+        runUninterruptibly(open -> {
             open.truncate(sizeBytes);
             return 0;
         });
@@ -190,7 +190,7 @@ final class NioFile implements DiskFile {
             return;
         }
         closed = true;
-        AsynchronousFileChannel second = forces;
+        AsynchronousFileChannel second = flushChannel;
         try {
             if (second != null) {
                 second.close();
@@ -211,7 +211,7 @@ final class NioFile implements DiskFile {
         long run(FileChannel open) throws IOException;
     }
 
-    private long uninterrupted(Operation operation) throws IOException {
+    private long runUninterruptibly(Operation operation) throws IOException {
         boolean interrupted = Thread.interrupted();
         try {
             while (true) {
@@ -230,14 +230,14 @@ final class NioFile implements DiskFile {
         }
     }
 
-    private AsynchronousFileChannel forces() throws IOException {
-        AsynchronousFileChannel open = forces;
-        return open != null ? open : openForces();
+    private AsynchronousFileChannel flushChannel() throws IOException {
+        AsynchronousFileChannel open = flushChannel;
+        return open != null ? open : openFlushChannel();
     }
 
-    private synchronized AsynchronousFileChannel openForces() throws IOException {
+    private synchronized AsynchronousFileChannel openFlushChannel() throws IOException {
         requireOpen();
-        AsynchronousFileChannel open = forces;
+        AsynchronousFileChannel open = flushChannel;
         if (open == null) {
             try {
                 open = AsynchronousFileChannel.open(path, StandardOpenOption.WRITE);
@@ -245,7 +245,7 @@ final class NioFile implements DiskFile {
             } catch (IOException failure) {
                 throw SystemErrors.translated(failure);
             }
-            forces = open;
+            flushChannel = open;
         }
         return open;
     }

@@ -87,9 +87,9 @@ public final class SlowDisk implements Disk {
     }
 
     @Override
-    public void forceDirectory(Path directory) throws IOException {
+    public void flushDirectory(Path directory) throws IOException {
         delay();
-        inner.forceDirectory(directory);
+        inner.flushDirectory(directory);
     }
 
     @Override

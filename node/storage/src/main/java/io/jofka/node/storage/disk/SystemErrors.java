@@ -34,7 +34,7 @@ final class SystemErrors {
     private static final int EDQUOT = 122;
 
     private static final int EDQUOT_BSD = 69;
-    private static final int LONGEST_SENTENCE = 1_000;
+    private static final int MAX_MESSAGE_BYTES = 1_000;
 
     /** Parts of the English messages, for systems whose messages cannot be looked up. */
     private static final List<String> FULL = List.of("no space left", "quota exceeded");
@@ -47,15 +47,15 @@ final class SystemErrors {
     private final Set<String> noDescriptors = new HashSet<>();
 
     /**
-     * @param sentences returns the system's messages for an error number, as this process may see them; empty if
+     * @param messages returns the system's messages for an error number, as this process may see them; empty if
      *     unknown
      */
-    SystemErrors(IntFunction<Set<String>> sentences) {
-        full.addAll(sentences.apply(ENOSPC));
-        full.addAll(sentences.apply(EDQUOT));
-        full.addAll(sentences.apply(EDQUOT_BSD));
-        noDescriptors.addAll(sentences.apply(EMFILE));
-        noDescriptors.addAll(sentences.apply(ENFILE));
+    SystemErrors(IntFunction<Set<String>> messages) {
+        full.addAll(messages.apply(ENOSPC));
+        full.addAll(messages.apply(EDQUOT));
+        full.addAll(messages.apply(EDQUOT_BSD));
+        noDescriptors.addAll(messages.apply(EMFILE));
+        noDescriptors.addAll(messages.apply(ENFILE));
     }
 
     /** Returns a specific exception for failures that callers can recover from, otherwise the failure itself. */
@@ -69,15 +69,17 @@ final class SystemErrors {
         if (reason == null || failure instanceof DiskFullException) {
             return failure;
         }
-        if (says(reason, full, FULL)) {
+        if (matchesMessage(reason, full, FULL)) {
             return new DiskFullException(reason, failure);
         }
-        return says(reason, noDescriptors, NO_DESCRIPTORS) ? new TooManyOpenFilesException(reason, failure) : failure;
+        return matchesMessage(reason, noDescriptors, NO_DESCRIPTORS)
+                ? new TooManyOpenFilesException(reason, failure)
+                : failure;
     }
 
-    private static boolean says(String reason, Set<String> sentences, List<String> english) {
+    private static boolean matchesMessage(String reason, Set<String> messages, List<String> english) {
         String lower = reason.toLowerCase(Locale.ROOT);
-        return sentences.contains(reason) || english.stream().anyMatch(lower::contains);
+        return messages.contains(reason) || english.stream().anyMatch(lower::contains);
     }
 
     private static byte[] bytes(MemorySegment text) {
@@ -97,12 +99,12 @@ final class SystemErrors {
                     linker.defaultLookup().findOrThrow("strerror"),
                     FunctionDescriptor.of(ValueLayout.ADDRESS, ValueLayout.JAVA_INT));
             MemorySegment text = (MemorySegment) function.invokeExact(error);
-            byte[] bytes = bytes(text.reinterpret(LONGEST_SENTENCE));
-            Set<String> sentences = new HashSet<>();
+            byte[] bytes = bytes(text.reinterpret(MAX_MESSAGE_BYTES));
+            Set<String> messages = new HashSet<>();
             for (Charset charset : List.of(StandardCharsets.UTF_8, StandardCharsets.ISO_8859_1, System.out.charset())) {
-                sentences.add(new String(bytes, charset));
+                messages.add(new String(bytes, charset));
             }
-            return sentences;
+            return messages;
         } catch (Throwable unavailable) {
             // native access is denied, or the function does not exist: only the English messages remain
             System.getLogger(SystemErrors.class.getName())

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class AbortedIndex {
     private static final int ENTRY_BYTES = 36;
-    private static final int WORTH_REWRITING = 1_000;
+    private static final int MIN_DROPS_FOR_REWRITE = 1_000;
 
     private final LogPaths paths;
 
@@ -34,17 +34,17 @@ final class AbortedIndex {
     @GuardedBy("this")
     private boolean onDisk;
 
-    private volatile boolean unforced;
+    private volatile boolean unflushed;
 
     /**
      * Whether the file was found after a crash, so that pages may look written but not be on disk; see {@link
      * UnflushedRewriter}.
      */
     @GuardedBy("this")
-    private boolean doubtful;
+    private boolean needsRewrite;
 
     /** Whether a power failure may remove the file's directory entry. */
-    private volatile boolean nameUnforced;
+    private volatile boolean dirEntryUnflushed;
 
     /** The number of entries that are known to be durable; -1 if the checkpoint did not say. */
     private volatile int durableEntries;
@@ -57,25 +57,25 @@ final class AbortedIndex {
     }
 
     /** Called when the checkpoint of a clean shutdown says that the file may have entries. */
-    synchronized void mayBeOnDisk() {
+    synchronized void markOnDisk() {
         onDisk = true;
     }
 
     /** Called by recovery: a killed process may have left entries only in the page cache. */
     synchronized void foundAfterCrash() {
         onDisk = true;
-        unforced = true;
-        doubtful = true;
-        nameUnforced = true;
+        unflushed = true;
+        needsRewrite = true;
+        dirEntryUnflushed = true;
     }
 
     /** Called with the number of entries in the checkpoint, before the file is read. */
-    synchronized void expect(int count) {
+    synchronized void setExpectedEntries(int count) {
         durableEntries = count;
         onDisk |= count > 0;
     }
 
-    /** For the checkpoint. While entries are missing, the next start must find that out again. */
+    /** The count for the checkpoint; the maximum value while entries are missing, so that a restart detects it too. */
     int durableEntries() {
         return incomplete ? Integer.MAX_VALUE : durableEntries;
     }
@@ -98,7 +98,7 @@ final class AbortedIndex {
         found.stream().filter(transaction -> transaction.lastOffset() > known).forEach(all::add);
         boolean added = all.size() > load().size();
         rewrite(all);
-        paths.context().disk().forceDirectory(paths.directory());
+        paths.context().disk().flushDirectory(paths.directory());
         incomplete = false;
         return added;
     }
@@ -127,7 +127,7 @@ final class AbortedIndex {
         }
         ByteBuffer entry = encode(transaction).flip();
         if (all.isEmpty()) {
-            nameUnforced = true;
+            dirEntryUnflushed = true;
         }
         try (DiskFile file = paths.context().disk().open(path(), true)) {
             file.write(new ByteBuffer[] {entry}, (long) all.size() * ENTRY_BYTES);
@@ -136,7 +136,7 @@ final class AbortedIndex {
         }
         all.add(transaction);
         onDisk = true;
-        unforced = true;
+        unflushed = true;
     }
 
     @GuardedBy("this")
@@ -148,7 +148,7 @@ final class AbortedIndex {
         } catch (IOException failure) {
             throw paths.writeFailed("write the aborted-transaction index", failure);
         }
-        nameUnforced = true;
+        dirEntryUnflushed = true;
     }
 
     /** Returns the transactions that overlap {@code [fromOffset, endOffset)}. */
@@ -171,26 +171,26 @@ final class AbortedIndex {
     }
 
     /** Does not wait for a flush that is in progress. */
-    boolean isUnforced() {
-        return unforced || nameUnforced;
+    boolean isUnflushed() {
+        return unflushed || dirEntryUnflushed;
     }
 
-    synchronized void force() throws IOException {
-        if (unforced) {
+    synchronized void flush() throws IOException {
+        if (unflushed) {
             try (DiskFile file = paths.context().disk().open(path(), true)) {
-                if (doubtful || file.sizeBytes() < (long) load().size() * ENTRY_BYTES) {
+                if (needsRewrite || file.sizeBytes() < (long) load().size() * ENTRY_BYTES) {
                     file.write(new ByteBuffer[] {encode(load())}, 0);
-                    nameUnforced = true;
+                    dirEntryUnflushed = true;
                 }
                 file.force();
             }
             durableEntries = load().size();
-            unforced = false;
-            doubtful = false;
+            unflushed = false;
+            needsRewrite = false;
         }
-        if (nameUnforced) {
-            paths.context().disk().forceDirectory(paths.directory());
-            nameUnforced = false;
+        if (dirEntryUnflushed) {
+            paths.context().disk().flushDirectory(paths.directory());
+            dirEntryUnflushed = false;
         }
     }
 
@@ -207,7 +207,7 @@ final class AbortedIndex {
             file.force();
         }
         durableEntries = Math.min(durableEntries, kept);
-        unforced = doubtful;
+        unflushed = needsRewrite;
     }
 
     /** Removes the transactions that end below the offset, if that makes the file much smaller. */
@@ -217,7 +217,7 @@ final class AbortedIndex {
         }
         List<AbortedTransaction> all = load();
         int dropped = firstEndingAtOrAfter(all, startOffset);
-        if (dropped < WORTH_REWRITING || dropped < all.size() / 2) {
+        if (dropped < MIN_DROPS_FOR_REWRITE || dropped < all.size() / 2) {
             return;
         }
         rewrite(new ArrayList<>(all.subList(dropped, all.size())));
@@ -236,8 +236,8 @@ final class AbortedIndex {
         List<AbortedTransaction> kept = new ArrayList<>(all);
         if (kept.removeIf(transaction -> markers.contains(transaction.lastOffset()))) {
             rewrite(kept);
-            paths.context().disk().forceDirectory(paths.directory());
-            nameUnforced = false;
+            paths.context().disk().flushDirectory(paths.directory());
+            dirEntryUnflushed = false;
         }
     }
 
@@ -252,8 +252,8 @@ final class AbortedIndex {
         paths.context().disk().rename(temporary, path());
         entries = kept;
         durableEntries = kept.size();
-        unforced = false;
-        doubtful = false;
+        unflushed = false;
+        needsRewrite = false;
     }
 
     @GuardedBy("this")
@@ -294,7 +294,7 @@ final class AbortedIndex {
     }
 
     /** Removes entries for records that were lost in a crash; durable on return. */
-    synchronized void cutTo(long endOffset) throws IOException {
+    synchronized void truncateAfterCrash(long endOffset) throws IOException {
         List<AbortedTransaction> all = load();
         long size;
         try (DiskFile file = paths.context().disk().open(path(), false)) {

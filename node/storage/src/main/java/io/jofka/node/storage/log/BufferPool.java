@@ -18,7 +18,7 @@ final class BufferPool {
         this.slots = new AtomicReferenceArray<>(slots);
     }
 
-    ByteBuffer take() {
+    ByteBuffer acquire() {
         for (int i = 0; i < slots.length(); i++) {
             ByteBuffer buffer = slots.getPlain(i) == null ? null : slots.getAndSet(i, null);
             if (buffer != null) {
@@ -28,7 +28,7 @@ final class BufferPool {
         return ByteBuffer.allocateDirect(bufferBytes);
     }
 
-    void give(ByteBuffer buffer) {
+    void release(ByteBuffer buffer) {
         for (int i = 0; i < slots.length(); i++) {
             if (slots.getPlain(i) == null && slots.compareAndSet(i, null, buffer)) {
                 return;

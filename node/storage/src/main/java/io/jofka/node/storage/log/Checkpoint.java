@@ -34,7 +34,7 @@ record Checkpoint(long number, Map<TopicPartition, LogState> logs) {
         ByteBuffer content = ByteBuffer.allocate(Math.toIntExact(size));
         content.putLong(number).putInt(states.size());
         states.forEach(state -> state.write(content));
-        // last, where earlier versions do not read
+        // written last, because earlier versions ignore trailing bytes
         states.forEach(state -> state.integrity().write(content));
         ChecksummedFile.replace(disk, root.resolve(FILE), KIND, VERSION, content.flip());
     }
@@ -74,7 +74,7 @@ record Checkpoint(long number, Map<TopicPartition, LogState> logs) {
         Optional<Long> number = ChecksummedFile.read(disk, root.resolve(CLEAN), CLEAN_KIND, VERSION)
                 .map(ByteBuffer::getLong);
         disk.deleteIfExists(root.resolve(CLEAN));
-        disk.forceDirectory(root);
+        disk.flushDirectory(root);
         return number;
     }
 }

@@ -14,17 +14,17 @@ final class CheckpointWriter {
     private long number;
 
     /** The logs in the checkpoint on disk. */
-    private Set<TopicPartition> remembered;
+    private Set<TopicPartition> checkpointed;
 
-    CheckpointWriter(LogContext context, long lastNumber, Set<TopicPartition> remembered) {
+    CheckpointWriter(LogContext context, long lastNumber, Set<TopicPartition> checkpointed) {
         this.context = context;
         this.number = lastNumber;
-        this.remembered = remembered;
+        this.checkpointed = checkpointed;
     }
 
     /** Whether recovery after a crash would apply an entry of the checkpoint to this log. */
-    boolean remembers(TopicPartition partition) {
-        return remembered.contains(partition);
+    boolean isCheckpointed(TopicPartition partition) {
+        return checkpointed.contains(partition);
     }
 
     /**
@@ -41,7 +41,7 @@ final class CheckpointWriter {
             LogInternals internals = log.internals();
             int truncations = internals.truncations();
             boolean marked = internals.truncationMarker() != Long.MAX_VALUE;
-            internals.checkpointing();
+            internals.beginCheckpoint();
             states.add(LogState.of(internals, last && internals.isClosed() && !internals.isDeleted()));
             if (marked) {
                 afterwards.add(() -> removeTruncationMarker(internals, truncations));
@@ -49,7 +49,7 @@ final class CheckpointWriter {
         }
         number++;
         Checkpoint.write(context.disk(), context.root(), number, states);
-        remembered = states.stream().map(LogState::partition).collect(Collectors.toSet());
+        checkpointed = states.stream().map(LogState::partition).collect(Collectors.toSet());
         context.metrics().checkpoints.increment();
         afterwards.forEach(Runnable::run);
     }
@@ -63,13 +63,13 @@ final class CheckpointWriter {
             if (internals.truncations() == truncations && !internals.isDeleted()) {
                 try {
                     context.disk().deleteIfExists(internals.paths.file(LogPaths.TRUNCATED));
-                    // if it came back, recovery would not notice that records above it are missing
-                    context.disk().forceDirectory(internals.paths.directory());
+                    // if a crash restored the marker, recovery would not notice missing records above it
+                    context.disk().flushDirectory(internals.paths.directory());
                 } catch (DiskFullException shortage) {
                     internals.markChanged();
                     return;
                 } catch (IOException failure) {
-                    throw context.health().broken("remove a marker", failure);
+                    throw context.health().takeOffline("remove a marker", failure);
                 }
                 internals.truncationMarkerRemoved();
             }

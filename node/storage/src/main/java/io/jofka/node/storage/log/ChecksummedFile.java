@@ -70,7 +70,7 @@ final class ChecksummedFile {
     /** Second step of a replacement, which needs no disk space. */
     static void replaceByPrepared(Disk disk, Path path) throws IOException {
         disk.rename(temporary(path), path);
-        disk.forceDirectory(Objects.requireNonNull(path.getParent()));
+        disk.flushDirectory(Objects.requireNonNull(path.getParent()));
     }
 
     static Path temporary(Path path) {

@@ -31,7 +31,7 @@ final class CleanedSegment implements AutoCloseable {
 
     void add(ByteBuffer batch) throws IOException {
         BatchHeader header = BatchHeader.read(batch, batch.position());
-        index.batch(
+        index.addBatch(
                 header.baseOffset() - baseOffset,
                 header.nextOffset() - header.baseOffset(),
                 size,
@@ -42,7 +42,7 @@ final class CleanedSegment implements AutoCloseable {
     }
 
     /** Copies damaged bytes as they are, and zeros for those that the file has lost. */
-    void keep(SegmentReader reader, int from, int to) throws IOException {
+    void copyDamagedBytes(SegmentReader reader, int from, int to) throws IOException {
         for (long at = from; at < to; at += BUFFER_BYTES) {
             write(
                     reader.bytes((int) at, (int) Math.min(to - at, BUFFER_BYTES))
@@ -55,10 +55,10 @@ final class CleanedSegment implements AutoCloseable {
         size = Math.addExact(size, batch.remaining());
         maxTimestampMs = Math.max(maxTimestampMs, timestampMs);
         if (batch.remaining() > buffer.remaining()) {
-            flush();
+            writeBuffer();
         }
         if (batch.remaining() > buffer.remaining()) {
-            reserve.rewrite(batch.remaining());
+            reserve.requireSpaceToRewrite(batch.remaining());
             written += batch.remaining();
             file.write(new ByteBuffer[] {batch}, written - batch.remaining());
         } else {
@@ -66,10 +66,10 @@ final class CleanedSegment implements AutoCloseable {
         }
     }
 
-    private void flush() throws IOException {
+    private void writeBuffer() throws IOException {
         buffer.flip();
         int count = buffer.remaining();
-        reserve.rewrite(count);
+        reserve.requireSpaceToRewrite(count);
         file.write(new ByteBuffer[] {buffer}, written);
         written += count;
         buffer.clear();
@@ -77,7 +77,7 @@ final class CleanedSegment implements AutoCloseable {
 
     /** Flushes the content; the directory entry is not durable yet. */
     void finish() throws IOException {
-        flush();
+        writeBuffer();
         file.force();
     }
 

@@ -29,7 +29,7 @@ final class DirectoryHealth {
     /**
      * Takes the directory offline after a failed write, flush or directory change, and returns the exception to throw.
      */
-    StorageFailure broken(String action, IOException cause) {
+    StorageFailure takeOffline(String action, IOException cause) {
         StorageFailure broken =
                 new StorageFailure(StorageFailure.Scope.DIRECTORY, "Log directory is offline: cannot " + action, cause);
         if (failure.compareAndSet(null, broken)) {

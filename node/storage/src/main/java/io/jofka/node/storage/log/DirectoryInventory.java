@@ -25,13 +25,13 @@ record DirectoryInventory(
         Map<TopicPartition, LogState> missing) {
 
     /** All logs in the checkpoint. */
-    Set<TopicPartition> remembered() {
+    Set<TopicPartition> checkpointedPartitions() {
         Set<TopicPartition> all = new HashSet<>(states.keySet());
         all.addAll(missing.keySet());
         return all;
     }
 
-    static DirectoryInventory take(Disk disk, Path root) throws IOException {
+    static DirectoryInventory load(Disk disk, Path root) throws IOException {
         Optional<Checkpoint> checkpoint = Checkpoint.read(disk, root);
         Optional<Long> mark = Checkpoint.takeCleanMark(disk, root);
         long number = checkpoint.map(Checkpoint::number).orElse(0L);
@@ -52,7 +52,7 @@ record DirectoryInventory(
         missing.keySet().removeAll(found);
         states.keySet().retainAll(found);
         // for folders created just before the crash
-        disk.forceDirectory(root);
+        disk.flushDirectory(root);
         return new DirectoryInventory(false, number, states, found, missing);
     }
 

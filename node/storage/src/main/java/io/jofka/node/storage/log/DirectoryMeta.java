@@ -35,7 +35,7 @@ record DirectoryMeta(int format, UUID directoryId, String clusterId, boolean cop
      * Reads the files and restores one from the other, or creates them in an empty directory. Rejects a directory that
      * this node must not write to, with a clear message.
      */
-    static DirectoryMeta claim(Disk disk, Path root, String clusterId, NodeContext node) throws IOException {
+    static DirectoryMeta loadOrCreate(Disk disk, Path root, String clusterId, NodeContext node) throws IOException {
         Optional<DirectoryMeta> original = read(disk, root.resolve(FILE));
         Optional<DirectoryMeta> copy = read(disk, root.resolve(COPY));
         DirectoryMeta found = original.or(() -> copy).orElse(null);
@@ -45,10 +45,10 @@ record DirectoryMeta(int format, UUID directoryId, String clusterId, boolean cop
             found.write(disk, root.resolve(FILE));
         }
         if (found.format > FORMAT) {
-            throw refused(root + " has format " + found.format + "; this version supports formats up to " + FORMAT);
+            throw rejected(root + " has format " + found.format + "; this version supports formats up to " + FORMAT);
         }
         if (!found.clusterId.equals(clusterId)) {
-            throw refused(root + " belongs to cluster " + found.clusterId + ", not to " + clusterId);
+            throw rejected(root + " belongs to cluster " + found.clusterId + ", not to " + clusterId);
         }
         DirectoryMeta meta = new DirectoryMeta(found.format, found.directoryId, clusterId, true, found.journalId);
         try {
@@ -78,19 +78,19 @@ record DirectoryMeta(int format, UUID directoryId, String clusterId, boolean cop
     private static void requireUnused(Disk disk, Path root) throws IOException {
         List<String> names = disk.list(root);
         if (names.contains(FILE) || names.contains(COPY)) {
-            throw refused(root.resolve(FILE) + " is damaged or is not a Jofka file, and there is no valid " + COPY);
+            throw rejected(root.resolve(FILE) + " is damaged or is not a Jofka file, and there is no valid " + COPY);
         }
         if (names.stream().anyMatch(name -> DirectoryInventory.partitionOf(name).isPresent())) {
-            throw refused(root + " contains logs but no file '" + FILE + "', so their cluster is unknown");
+            throw rejected(root + " contains logs but no file '" + FILE + "', so their cluster is unknown");
         }
     }
 
     private void restore(Disk disk, Path file, boolean wasDamaged, NodeContext node) throws IOException {
         write(disk, file);
         if (wasDamaged) {
-            String sentence = "A file of the log directory was damaged or missing and has been restored from its copy";
-            LOG.log(System.Logger.Level.WARNING, sentence + ": " + file);
-            node.events().publish("log.repaired", sentence, Map.of("file", String.valueOf(file.getFileName())));
+            String message = "A file of the log directory was damaged or missing and has been restored from its copy";
+            LOG.log(System.Logger.Level.WARNING, message + ": " + file);
+            node.events().publish("log.repaired", message, Map.of("file", String.valueOf(file.getFileName())));
         }
     }
 
@@ -100,7 +100,7 @@ record DirectoryMeta(int format, UUID directoryId, String clusterId, boolean cop
         UuidBytes.put(content.putInt(format), directoryId)
                 .putInt(cluster.length)
                 .put(cluster);
-        // last, where earlier versions do not read
+        // written last, because earlier versions ignore trailing bytes
         content.put((byte) (copied ? 1 : 0));
         if (journalId != 0) {
             content.putLong(journalId);
@@ -125,7 +125,7 @@ record DirectoryMeta(int format, UUID directoryId, String clusterId, boolean cop
         }
     }
 
-    private static StorageFailure refused(String why) {
+    private static StorageFailure rejected(String why) {
         return new StorageFailure(StorageFailure.Scope.DIRECTORY, why);
     }
 }

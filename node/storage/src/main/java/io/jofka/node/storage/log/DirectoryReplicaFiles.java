@@ -19,7 +19,7 @@ public record DirectoryReplicaFiles(LogDirectory directory) implements ReplicaFi
     }
 
     @Override
-    public Optional<Batch> committed(TopicPartition partition) {
+    public Optional<Batch> findCommittedBatch(TopicPartition partition) {
         return open(partition).flatMap(log -> {
             long end = log.integrity().highWatermark();
             return read(log, (log.logStartOffset() + end) / 2, end);
@@ -49,41 +49,41 @@ public record DirectoryReplicaFiles(LogDirectory directory) implements ReplicaFi
     }
 
     @Override
-    public boolean has(TopicPartition partition, Batch batch) {
-        return open(partition).filter(log -> has(log, batch)).isPresent();
+    public boolean hasIntactBatch(TopicPartition partition, Batch batch) {
+        return open(partition).filter(log -> hasIntactBatch(log, batch)).isPresent();
     }
 
-    private static boolean has(SegmentLog log, Batch batch) {
+    private static boolean hasIntactBatch(SegmentLog log, Batch batch) {
         return read(log, Math.max(batch.baseOffset(), log.logStartOffset()), log.logEndOffset())
                 .equals(Optional.of(batch));
     }
 
     @Override
-    public boolean flip(TopicPartition partition, Batch batch, Runnable announce) {
+    public boolean flipBit(TopicPartition partition, Batch batch, Runnable announce) {
         SegmentLog log = open(partition).orElse(null);
         if (log == null) {
             return false;
         }
         // after a crash, recovery would end the log at damage beyond the checkpoint
-        var _ = log.force();
+        var _ = log.flush();
         directory.checkpoint();
         // segments are not replaced or deleted under this lock
         synchronized (log.internals().forceLock()) {
-            if (!has(log, batch)) {
+            if (!hasIntactBatch(log, batch)) {
                 return false;
             }
             announce.run();
             flipLastBit(log.internals(), batch.baseOffset());
         }
-        var _ = has(log, batch);
+        var _ = hasIntactBatch(log, batch);
         return true;
     }
 
     private static void flipLastBit(LogInternals log, long baseOffset) {
         Segment[] all = log.segments();
         try (SegmentReader reader = new SegmentReader(log, all[LogInternals.floor(all, baseOffset)]);
-                BatchWalk walk =
-                        BatchWalk.scan(reader, reader.before(baseOffset)).ignoringDamage()) {
+                BatchCursor walk =
+                        BatchCursor.scan(reader, reader.before(baseOffset)).ignoringDamage()) {
             while (walk.next() && walk.baseOffset() <= baseOffset) {
                 if (walk.baseOffset() == baseOffset) {
                     ByteBuffer bytes = walk.load();

@@ -19,9 +19,9 @@ final class DiskReserve {
     /** Files take whole blocks, so small appends to many logs need more than their size. */
     private static final int BLOCK_BYTES = 4096;
 
-    private static final long ROOM_BYTES = 8L << 20;
+    private static final long MIN_FREE_BYTES = 8L << 20;
 
-    private record Room(boolean exists, long measuredNanos) {}
+    private record SpaceCheck(boolean hasSpace, long measuredNanos) {}
 
     private final Disk disk;
     private final Path root;
@@ -32,7 +32,7 @@ final class DiskReserve {
     private volatile long measuredNanos;
     private volatile long reservedBytes;
     private volatile Predicate<TopicPartition> exempt = _ -> false;
-    private volatile @Nullable Room room;
+    private volatile @Nullable SpaceCheck lastCheck;
 
     DiskReserve(Disk disk, Path root, Clock clock) {
         this.disk = disk;
@@ -52,37 +52,37 @@ final class DiskReserve {
      * Throws FULL unless an append of this size leaves the reserve free. Transaction markers and the exempt partitions
      * may use a quarter of it: transactions must still end, and consumers commit their offsets.
      */
-    void append(TopicPartition partition, long bytes, boolean markers) {
+    void requireSpaceToAppend(TopicPartition partition, long bytes, boolean markers) {
         long reserved = reservedBytes;
         if (reserved > 0
                 && (credit.addAndGet(-bytes - BLOCK_BYTES) < 0 || clock.nanos() - measuredNanos > MAX_AGE_NANOS)) {
             long allowed = markers || exempt.test(partition) ? reserved / 4 : 0;
-            // others write to the disk too
+            // use only half of the free space before measuring again, since the disk has other writers
             credit.set((require(bytes, reserved - allowed) - allowed) / 2);
             measuredNanos = clock.nanos();
         }
     }
 
-    /** The same for the copy of a segment. It frees space afterwards, so it may use half of the reserve. */
-    void rewrite(long bytes) {
+    /** Throws FULL unless a segment rewrite fits. It frees space afterwards, so it may use half of the reserve. */
+    void requireSpaceToRewrite(long bytes) {
         if (reservedBytes > 0) {
             var _ = require(bytes, reservedBytes / 2);
         }
     }
 
     /** Whether there was space for more than a few batches above the reserve, within the last second. */
-    boolean hasRoom() {
-        Room known = room;
+    boolean hasFreeSpace() {
+        SpaceCheck known = lastCheck;
         if (known == null || clock.nanos() - known.measuredNanos() > MAX_AGE_NANOS) {
-            known = new Room(measureRoom(), clock.nanos());
-            room = known;
+            known = new SpaceCheck(checkFreeSpace(), clock.nanos());
+            lastCheck = known;
         }
-        return known.exists();
+        return known.hasSpace();
     }
 
-    private boolean measureRoom() {
+    private boolean checkFreeSpace() {
         try {
-            return disk.usableBytes(root) - reservedBytes > ROOM_BYTES;
+            return disk.usableBytes(root) - reservedBytes > MIN_FREE_BYTES;
         } catch (IOException unreadable) {
             return false;
         }

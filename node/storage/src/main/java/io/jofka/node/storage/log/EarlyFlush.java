@@ -9,27 +9,27 @@ import java.util.concurrent.TimeUnit;
  * completes no other flush for up to a second. Thread-safe.
  */
 final class EarlyFlush {
-    private static final int PIECE_BYTES = 4 << 20;
+    private static final int THRESHOLD_BYTES = 4 << 20;
     private static final long RECENT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final Clock clock;
-    private volatile long demandedNanos;
+    private volatile long lastRequestNanos;
 
     EarlyFlush(Clock clock) {
         this.clock = clock;
-        this.demandedNanos = clock.nanos() - RECENT_NANOS;
+        this.lastRequestNanos = clock.nanos() - RECENT_NANOS;
     }
 
-    /** Somebody waits for a flush. */
-    void demanded() {
-        demandedNanos = clock.nanos();
+    /** Records that a caller is waiting for a flush on this disk. */
+    void onFlushRequested() {
+        lastRequestNanos = clock.nanos();
     }
 
     /** Called after each append, by the log's owner. */
     boolean isDue(Segment active) {
         int size = active.sizeBytes();
-        if (size - Math.max(active.forcedBytes, active.earlyFlushAt) < PIECE_BYTES
-                || clock.nanos() - demandedNanos >= RECENT_NANOS) {
+        if (size - Math.max(active.flushedBytes, active.earlyFlushAt) < THRESHOLD_BYTES
+                || clock.nanos() - lastRequestNanos >= RECENT_NANOS) {
             return false;
         }
         active.earlyFlushAt = size;
@@ -42,8 +42,8 @@ final class EarlyFlush {
             Segment active = log.active();
             if (!log.isClosed()
                     && log.context.health().failure().isEmpty()
-                    && active.sizeBytes() - active.forcedBytes >= PIECE_BYTES / 2) {
-                var _ = LogFlusher.force(log);
+                    && active.sizeBytes() - active.flushedBytes >= THRESHOLD_BYTES / 2) {
+                var _ = LogFlusher.flush(log);
             }
         }
     }

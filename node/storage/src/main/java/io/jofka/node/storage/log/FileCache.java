@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * order: segment, then cache.
  */
 final class FileCache {
-    private static final int SPARED_AT_ONCE = 16;
+    private static final int CLOSE_BATCH_SIZE = 16;
 
     private final Disk disk;
     private final DirectoryHealth health;
@@ -39,7 +39,7 @@ final class FileCache {
 
     /** @param background runs work that is not urgent; must never drop it */
     FileCache(Disk disk, DirectoryHealth health, LogMetrics metrics, int limit, Consumer<Runnable> background) {
-        this.disk = new RetryingDisk(disk, this::spare);
+        this.disk = new RetryingDisk(disk, this::closeIdleFiles);
         this.background = background;
         this.health = health;
         this.metrics = metrics;
@@ -55,12 +55,12 @@ final class FileCache {
     }
 
     /** Closes some idle files, clean ones first; false when there are none. */
-    private boolean spare() {
+    private boolean closeIdleFiles() {
         List<OpenFile> victims = new ArrayList<>();
         synchronized (this) {
             for (boolean written : new boolean[] {false, true}) {
                 for (OpenFile file : ring) {
-                    if (victims.size() < SPARED_AT_ONCE && file.isIdle() && file.isWritten() == written) {
+                    if (victims.size() < CLOSE_BATCH_SIZE && file.isIdle() && file.isWritten() == written) {
                         victims.add(file);
                     }
                 }
@@ -137,15 +137,15 @@ final class FileCache {
     }
 
     /** Removes the file of a deleted, replaced or closed segment from the cache. */
-    void forget(Segment segment, boolean unwanted) {
+    void invalidate(Segment segment, boolean skipFlush) {
         OpenFile file;
         synchronized (segment) {
             file = segment.openFile;
             segment.openFile = null;
         }
         if (file != null && file.evict()) {
-            if (unwanted) {
-                file.markUnwanted();
+            if (skipFlush) {
+                file.markDeleted();
             }
             synchronized (this) {
                 open--;
@@ -204,7 +204,7 @@ final class FileCache {
                 segment.openFile = null;
             }
         }
-        if (!victim.isWritten() || closing.get() >= Math.max(SPARED_AT_ONCE, limit / 8)) {
+        if (!victim.isWritten() || closing.get() >= Math.max(CLOSE_BATCH_SIZE, limit / 8)) {
             evict(victim);
             return;
         }

@@ -69,12 +69,12 @@ final class FileSlice implements LogSlice {
 
     @Override
     public ByteBuffer toBuffer() {
-        return bytes == null ? BatchWalk.load(segment, open(), position, sizeBytes) : bytes.duplicate();
+        return bytes == null ? BatchCursor.load(segment, open(), position, sizeBytes) : bytes.duplicate();
     }
 
     @Override
     public ByteBuffer toBuffer(ByteBuffer reusable) {
-        return BatchWalk.load(segment, open(), position, reusable.clear().limit(sizeBytes));
+        return BatchCursor.load(segment, open(), position, reusable.clear().limit(sizeBytes));
     }
 
     private OpenFile open() {

@@ -19,16 +19,16 @@ import org.jspecify.annotations.Nullable;
 final class FlushPool implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(FlushPool.class.getName());
     private static final int BACKGROUND_TURN = 16;
-    private static final long PAUSE_MS = 100;
+    private static final long RETRY_DELAY_MS = 100;
     private static final long STOP_WAIT_MS = 60_000;
 
     /** The queue entry of one log. Guarded by the pool. */
-    static final class Ticket {
+    static final class QueueEntry {
         private final SegmentLog log;
         private @Nullable CompletableFuture<Long> waiting;
         private boolean running;
 
-        Ticket(SegmentLog log) {
+        QueueEntry(SegmentLog log) {
             this.log = log;
         }
     }
@@ -36,7 +36,7 @@ final class FlushPool implements AutoCloseable {
     private final List<Thread> threads = new ArrayList<>();
 
     @GuardedBy("this")
-    private final ArrayDeque<Ticket> queue = new ArrayDeque<>();
+    private final ArrayDeque<QueueEntry> queue = new ArrayDeque<>();
 
     @GuardedBy("this")
     private final ArrayDeque<Runnable> background = new ArrayDeque<>();
@@ -50,9 +50,9 @@ final class FlushPool implements AutoCloseable {
     private volatile boolean retriesEnded;
 
     @GuardedBy("this")
-    private Consumer<Runnable> withoutThreads = FlushPool::runQuietly;
+    private Consumer<Runnable> backgroundExecutor = FlushPool::runQuietly;
 
-    private volatile Consumer<Runnable> flushesWithoutThreads = Runnable::run;
+    private volatile Consumer<Runnable> flushExecutor = Runnable::run;
 
     /** @param threadCount 0 to flush in the caller's thread */
     FlushPool(int threadCount, String name) {
@@ -68,23 +68,23 @@ final class FlushPool implements AutoCloseable {
      * are durable, or fails with a {@link StorageFailure}. Callers share the future: do not complete it. Dependent
      * stages run on a flush thread and must be short.
      */
-    CompletableFuture<Long> forceSoon(SegmentLog log) {
+    CompletableFuture<Long> flushAsync(SegmentLog log) {
         if (threads.isEmpty()) {
             CompletableFuture<Long> done = new CompletableFuture<>();
-            flushesWithoutThreads.accept(() -> run(log, done));
+            flushExecutor.accept(() -> run(log, done));
             return done;
         }
         synchronized (this) {
             if (stopping) {
                 return CompletableFuture.failedFuture(new IllegalStateException("the log directory is closing"));
             }
-            Ticket ticket = log.ticket;
-            CompletableFuture<Long> next = ticket.waiting;
+            QueueEntry entry = log.flushEntry;
+            CompletableFuture<Long> next = entry.waiting;
             if (next == null) {
                 next = new CompletableFuture<>();
-                ticket.waiting = next;
-                if (!ticket.running) {
-                    queue.addLast(ticket);
+                entry.waiting = next;
+                if (!entry.running) {
+                    queue.addLast(entry);
                     notify();
                 }
             }
@@ -93,18 +93,18 @@ final class FlushPool implements AutoCloseable {
     }
 
     /** Sets the executor of background work for a pool without threads. */
-    synchronized void leaveBackgroundTo(Consumer<Runnable> taker) {
-        withoutThreads = taker;
+    synchronized void setBackgroundExecutor(Consumer<Runnable> executor) {
+        backgroundExecutor = executor;
     }
 
     /** Sets the executor of flushes for a pool without threads. */
-    void leaveFlushesTo(Consumer<Runnable> taker) {
-        flushesWithoutThreads = taker;
+    void setFlushExecutor(Consumer<Runnable> executor) {
+        flushExecutor = executor;
     }
 
     /** Runs the work in the background, or immediately in the caller's thread if the pool is stopping. */
-    void later(Runnable work) {
-        Consumer<Runnable> taker = FlushPool::runQuietly;
+    void runInBackground(Runnable work) {
+        Consumer<Runnable> executor = FlushPool::runQuietly;
         synchronized (this) {
             if (!threads.isEmpty() && !stopping) {
                 background.addLast(work);
@@ -112,15 +112,15 @@ final class FlushPool implements AutoCloseable {
                 return;
             }
             if (!stopping) {
-                taker = withoutThreads;
+                executor = backgroundExecutor;
             }
         }
-        taker.accept(work);
+        executor.accept(work);
     }
 
     private void serve() {
         while (true) {
-            Ticket ticket = null;
+            QueueEntry entry = null;
             Runnable work = null;
             CompletableFuture<Long> waiting = null;
             synchronized (this) {
@@ -135,10 +135,10 @@ final class FlushPool implements AutoCloseable {
                 if (gap && !background.isEmpty()) {
                     work = background.removeFirst();
                 } else if (!queue.isEmpty()) {
-                    ticket = queue.removeFirst();
-                    waiting = ticket.waiting;
-                    ticket.waiting = null;
-                    ticket.running = true;
+                    entry = queue.removeFirst();
+                    waiting = entry.waiting;
+                    entry.waiting = null;
+                    entry.running = true;
                 } else {
                     return;
                 }
@@ -146,15 +146,15 @@ final class FlushPool implements AutoCloseable {
             if (work != null) {
                 runQuietly(work);
             }
-            if (ticket != null && waiting != null) {
-                runOrPutOff(ticket, waiting);
+            if (entry != null && waiting != null) {
+                flushOrRetryLater(entry, waiting);
             }
         }
     }
 
     private static void run(SegmentLog log, CompletableFuture<Long> waiting) {
         try {
-            waiting.complete(log.force());
+            waiting.complete(log.flush());
         } catch (RuntimeException failure) {
             waiting.completeExceptionally(failure);
         }
@@ -164,28 +164,28 @@ final class FlushPool implements AutoCloseable {
      * A flush that failed for lack of a file descriptor or disk space has changed nothing: it is retried, and its
      * callers keep waiting.
      */
-    private void runOrPutOff(Ticket ticket, CompletableFuture<Long> waiting) {
+    private void flushOrRetryLater(QueueEntry entry, CompletableFuture<Long> waiting) {
         try {
-            waiting.complete(ticket.log.force());
+            waiting.complete(entry.log.flush());
         } catch (StorageFailure failure) {
             if (failure.scope() == StorageFailure.Scope.FULL && !retriesEnded) {
-                CompletableFuture.delayedExecutor(PAUSE_MS, TimeUnit.MILLISECONDS, Runnable::run)
-                        .execute(() -> again(ticket, waiting));
+                CompletableFuture.delayedExecutor(RETRY_DELAY_MS, TimeUnit.MILLISECONDS, Runnable::run)
+                        .execute(() -> requeue(entry, waiting));
                 return;
             }
             waiting.completeExceptionally(failure);
         } catch (RuntimeException failure) {
             waiting.completeExceptionally(failure);
         }
-        again(ticket, null);
+        requeue(entry, null);
     }
 
     /** @param unserved the future of a flush to retry */
-    private synchronized void again(Ticket ticket, @Nullable CompletableFuture<Long> unserved) {
-        ticket.running = false;
-        CompletableFuture<Long> newer = ticket.waiting;
+    private synchronized void requeue(QueueEntry entry, @Nullable CompletableFuture<Long> unserved) {
+        entry.running = false;
+        CompletableFuture<Long> newer = entry.waiting;
         if (unserved != null) {
-            ticket.waiting = unserved;
+            entry.waiting = unserved;
             if (newer != null) {
                 var _ = unserved.whenComplete((offset, failure) -> {
                     if (failure == null) {
@@ -196,8 +196,8 @@ final class FlushPool implements AutoCloseable {
                 });
             }
         }
-        if (ticket.waiting != null) {
-            queue.addLast(ticket);
+        if (entry.waiting != null) {
+            queue.addLast(entry);
             notify();
         }
     }

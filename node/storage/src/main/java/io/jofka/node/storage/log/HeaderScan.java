@@ -35,8 +35,8 @@ final class HeaderScan {
 
     private boolean visit(Segment segment) {
         try (SegmentReader reader = new SegmentReader(log, segment)) {
-            try (BatchWalk walk =
-                    BatchWalk.scan(reader, reader.before(nextOffset)).ignoringDamageBelow(nextOffset)) {
+            try (BatchCursor walk =
+                    BatchCursor.scan(reader, reader.before(nextOffset)).ignoringDamageBelow(nextOffset)) {
                 while (walk.next()) {
                     if (walk.lastOffset() >= nextOffset) {
                         long next = walk.lastOffset() + 1;

@@ -13,7 +13,7 @@ final class IndexLoader {
         SparseIndex index = readOrBuild(reader);
         if (reader.segment().sizeBytes() != reader.extent().sizeBytes()) {
             // the segment has grown and was closed since the reader was created
-            index.checksums().incomplete();
+            index.checksums().markIncomplete();
         }
         return index;
     }
@@ -25,7 +25,7 @@ final class IndexLoader {
         boolean hasEntries = extent.sizeBytes() > intervalBytes;
         if (!hasEntries && !reader.log().config().compact() && reader.log().compactedTo() == 0) {
             SparseIndex index = new SparseIndex();
-            index.checksums().incomplete();
+            index.checksums().markIncomplete();
             return index;
         }
         try {
@@ -45,11 +45,11 @@ final class IndexLoader {
         Segment segment = reader.segment();
         SparseIndex index = new SparseIndex();
         long maxTimestamp = -1;
-        try (BatchWalk walk = BatchWalk.withoutIndex(reader).ignoringDamage()) {
+        try (BatchCursor walk = BatchCursor.withoutIndex(reader).ignoringDamage()) {
             while (walk.next()) {
                 long base = walk.baseOffset();
                 stopAtDamage(segment, index);
-                index.batch(
+                index.addBatch(
                         base - segment.baseOffset(),
                         walk.nextOffset() - base,
                         walk.position(),
@@ -63,10 +63,10 @@ final class IndexLoader {
         return index;
     }
 
-    /** Damaged batches are no gap, and would never match a checksum. */
+    /** Stops collecting offset checksums after damage, since skipped batches would be mistaken for a gap. */
     private static void stopAtDamage(Segment segment, SparseIndex index) {
         if (!segment.damage.ranges().isEmpty()) {
-            index.checksums().incomplete();
+            index.checksums().markIncomplete();
         }
     }
 }

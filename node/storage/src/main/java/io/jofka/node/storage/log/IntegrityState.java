@@ -51,7 +51,7 @@ final class IntegrityState {
     private volatile long scrubbedMs;
     private volatile boolean endConfirmed;
 
-    /** Spares the logs that never had damage the search for it. */
+    /** Whether damage was ever found. If not, the segments need not be searched for it. */
     private volatile boolean everDamaged;
 
     IntegrityState(LogInternals log) {
@@ -65,12 +65,12 @@ final class IntegrityState {
         scrubOffset = stored.scrubOffset();
         scrubEnd = validTo;
         scrubbedMs = stored.scrubbedMs();
-        log.aborted.expect(stored.abortedEntries());
+        log.aborted.setExpectedEntries(stored.abortedEntries());
     }
 
     Stored stored() {
         return new Stored(
-                Math.min(highWatermark(), log.journal.durable().offset()),
+                Math.min(highWatermark(), log.journal.durablePoint().offset()),
                 log.aborted.durableEntries(),
                 scrubOffset,
                 scrubbedMs,
@@ -81,7 +81,7 @@ final class IntegrityState {
         return highWatermark.get();
     }
 
-    void committed(long offset) {
+    void advanceHighWatermark(long offset) {
         if (offset > highWatermark.get()) {
             highWatermark.accumulateAndGet(Math.min(offset, log.endOffset()), Math::max);
             log.markChanged();
@@ -144,13 +144,13 @@ final class IntegrityState {
         log.markChanged();
     }
 
-    void scrubbed() {
+    void finishScrub() {
         scrubbedMs = log.context.clock().wallMs();
         scrubFrom(-1);
     }
 
     /** Records and reports damage, unless the file has changed because the segment is no longer in use. */
-    void found(Segment segment, SegmentDamage.Bytes bytes) {
+    void recordDamage(Segment segment, SegmentDamage.Bytes bytes) {
         if (segment.isRetired()) {
             throw new RetiredSegment();
         }
@@ -164,14 +164,14 @@ final class IntegrityState {
         }
     }
 
-    void unlinked(Segment segment) {
-        segment.damage.unlinked();
+    void markUnlinked(Segment segment) {
+        segment.damage.markUnlinked();
         everDamaged = true;
     }
 
-    /** @param sentence continues with the offsets */
-    void report(String type, String sentence, DamagedRange range) {
-        String text = sentence + " " + range.offsets();
+    /** @param messagePrefix the start of the message; the offsets are appended to it */
+    void report(String type, String messagePrefix, DamagedRange range) {
+        String text = messagePrefix + " " + range.offsets();
         LOG.log(System.Logger.Level.WARNING, text + ": " + log.paths.file(range.file()) + ", " + range.cause());
         log.context
                 .events()

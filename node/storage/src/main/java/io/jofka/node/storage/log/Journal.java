@@ -22,7 +22,7 @@ import java.util.concurrent.TimeUnit;
 final class Journal {
     private static final System.Logger LOG = System.getLogger(Journal.class.getName());
 
-    private record Request(SegmentLog log, JournalLink.Piece piece, CompletableFuture<Long> done) {}
+    private record Request(SegmentLog log, JournalLink.UnflushedRange range, CompletableFuture<Long> done) {}
 
     private final LogContext context;
     private final FlushPool pool;
@@ -30,7 +30,7 @@ final class Journal {
     private final JournalSizes sizes;
     private final JournalRing ring;
 
-    /** The requests whose bytes are in the frame. Only the writer uses the two. */
+    /** The requests whose bytes are in the frame. Only the writer thread uses this list and the frame. */
     private final List<Request> framed = new ArrayList<>();
 
     private final JournalFrame frame;
@@ -39,7 +39,7 @@ final class Journal {
     private Map<SegmentLog, CompletableFuture<Long>> waiting = new LinkedHashMap<>();
 
     @GuardedBy("this")
-    private boolean lapToCheck;
+    private boolean rotationCheckDue;
 
     @GuardedBy("this")
     private boolean writing;
@@ -60,23 +60,23 @@ final class Journal {
         return writer;
     }
 
-    /** See {@link LogDirectory#forceSoon}. */
+    /** See {@link LogDirectory#flushAsync}. */
     CompletableFuture<Long> commit(SegmentLog log) {
         CompletableFuture<Long> done;
         synchronized (this) {
             done = accepting ? waiting.computeIfAbsent(log, _ -> new CompletableFuture<>()) : null;
         }
         if (done == null) {
-            return pool.forceSoon(log);
+            return pool.flushAsync(log);
         }
         wake();
         return done;
     }
 
-    /** Has the logs flushed whose entries are older than {@code flushMs}, and frees their file. */
-    void endOldLap() {
+    /** Rotates the journal if it has entries older than {@code flushMs}, which flushes their logs. */
+    void rotateIfExpired() {
         synchronized (this) {
-            lapToCheck = accepting;
+            rotationCheckDue = accepting;
         }
         wake();
     }
@@ -91,49 +91,50 @@ final class Journal {
             synchronized (this) {
                 accepting = false;
             }
-            String sentence =
+            String message =
                     "A file of the journal was deleted or replaced; until the next start, each log is flushed by itself";
-            LOG.log(System.Logger.Level.ERROR, sentence + ": " + file);
+            LOG.log(System.Logger.Level.ERROR, message + ": " + file);
             context.events()
-                    .publish("log.journal-damaged", sentence, Map.of("detail", file.getFileName() + " is missing"));
+                    .publish("log.journal-damaged", message, Map.of("detail", file.getFileName() + " is missing"));
         });
         for (SegmentLog log : logs) {
             if (log.internals().journal.detachIfIdIsDeleted()
-                    || (lost.isPresent() && log.internals().isUnforced())) {
-                var _ = pool.forceSoon(log);
+                    || (lost.isPresent() && log.internals().isUnflushed())) {
+                var _ = pool.flushAsync(log);
             }
         }
     }
 
     private void wake() {
         synchronized (this) {
-            if (writing || (waiting.isEmpty() && !lapToCheck)) {
+            if (writing || (waiting.isEmpty() && !rotationCheckDue)) {
                 return;
             }
             writing = true;
         }
-        writer.later(this::serve);
+        writer.runInBackground(this::serve);
     }
 
     private void serve() {
         while (true) {
             Map<SegmentLog, CompletableFuture<Long>> taken;
-            boolean checksLap;
+            boolean checksRotation;
             synchronized (this) {
-                if (waiting.isEmpty() && !lapToCheck) {
+                if (waiting.isEmpty() && !rotationCheckDue) {
                     writing = false;
                     return;
                 }
                 taken = waiting;
-                checksLap = lapToCheck;
+                checksRotation = rotationCheckDue;
                 waiting = new LinkedHashMap<>();
-                lapToCheck = false;
+                rotationCheckDue = false;
             }
             try {
                 taken.forEach(this::add);
                 writeFrame();
-                if (checksLap && accepting) {
-                    ring.endLapBefore(context.clock().nanos() - context.config().flushMs() * 1_000_000);
+                if (checksRotation && accepting) {
+                    ring.rotateIfStartedBefore(
+                            context.clock().nanos() - context.config().flushMs() * 1_000_000);
                 }
             } catch (RuntimeException failure) {
                 clear();
@@ -148,30 +149,30 @@ final class Journal {
     }
 
     private void add(SegmentLog log, CompletableFuture<Long> done) {
-        JournalLink.Piece piece = log.internals().journal.unflushed();
-        if (piece == null || !accepting || piece.entry().sizeBytes() > sizes.pieceBytes()) {
-            flushItself(log, done);
+        JournalLink.UnflushedRange range = log.internals().journal.unflushedRange();
+        if (range == null || !accepting || range.entry().sizeBytes() > sizes.maxEntryBytes()) {
+            flushDirectly(log, done);
             return;
         }
-        if (!frame.hasRoomFor(piece.entry())) {
+        if (!frame.hasSpaceFor(range.entry())) {
             writeFrame();
         }
-        if (piece.entry().sizeBytes() == 0 || copy(piece)) {
-            framed.add(new Request(log, piece, done));
+        if (range.entry().sizeBytes() == 0 || copy(range)) {
+            framed.add(new Request(log, range, done));
         } else {
-            flushItself(log, done);
+            flushDirectly(log, done);
         }
     }
 
-    /** Whatever prevents the copy is left to the flush of the log, which reports it if it matters. */
-    private boolean copy(JournalLink.Piece piece) {
+    /** Copies the bytes into the frame. Returns false on any failure; the caller then flushes the log directly. */
+    private boolean copy(JournalLink.UnflushedRange range) {
         try {
-            OpenFile file = context.files().acquire(piece.segment());
+            OpenFile file = context.files().acquire(range.segment());
             if (file == null) {
                 return false;
             }
             try {
-                return frame.add(piece.entry(), file.file());
+                return frame.add(range.entry(), file.file());
             } finally {
                 file.release();
             }
@@ -187,10 +188,10 @@ final class Journal {
         context.health().requireOnline();
         boolean written = frame.isEmpty() || store();
         for (Request request : framed) {
-            if (written && request.log().internals().journal.stored(request.piece())) {
-                request.done().complete(request.piece().extent().endOffset());
+            if (written && request.log().internals().journal.markJournaled(request.range())) {
+                request.done().complete(request.range().extent().endOffset());
             } else {
-                flushItself(request.log(), request.done());
+                flushDirectly(request.log(), request.done());
             }
         }
         clear();
@@ -203,16 +204,16 @@ final class Journal {
                 return false;
             }
         } catch (IOException failure) {
-            throw context.health().broken("write the journal", failure);
+            throw context.health().takeOffline("write the journal", failure);
         }
-        context.metrics().forces.record(context.clock().nanos() - began, TimeUnit.NANOSECONDS);
+        context.metrics().flushTimer.record(context.clock().nanos() - began, TimeUnit.NANOSECONDS);
         context.metrics().journalFlushes.increment();
         context.metrics().journalBytes.add(frame.lengthBytes());
         return true;
     }
 
-    private void flushItself(SegmentLog log, CompletableFuture<Long> done) {
-        var _ = pool.forceSoon(log).whenComplete((offset, failure) -> {
+    private void flushDirectly(SegmentLog log, CompletableFuture<Long> done) {
+        var _ = pool.flushAsync(log).whenComplete((offset, failure) -> {
             if (failure == null) {
                 done.complete(offset);
             } else {
@@ -221,7 +222,7 @@ final class Journal {
         });
     }
 
-    /** Ends the thread. The logs that wait, and later ones, are flushed themselves. */
+    /** Ends the thread. Pending and later requests flush their logs directly. */
     void stop() {
         synchronized (this) {
             accepting = false;

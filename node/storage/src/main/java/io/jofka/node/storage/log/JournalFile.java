@@ -13,14 +13,14 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * One of the two files of the {@link Journal}. It is written from its start again and again; each such lap begins with
+ * One of the two files of the {@link Journal}. It is written from its start again and again; each generation begins with
  * an empty frame. Overwriting is much cheaper to flush than appending, which also changes the file's size and extents.
  * Used by one thread at a time.
  */
 final class JournalFile implements Closeable {
     static final List<String> NAMES = List.of("journal.0", "journal.1");
 
-    /** Frames of earlier laps may have records that were compacted or deleted since, so they stay only about this long. */
+    /** Frames of earlier generations may have records that were compacted or deleted since, so they stay only about this long. */
     static final Duration ERASE_AFTER = Duration.ofMinutes(5);
 
     private final Clock clock;
@@ -32,10 +32,10 @@ final class JournalFile implements Closeable {
     private final DiskReserve reserve;
     private final JournalFrame emptyFrame;
 
-    /** The logs with entries in this lap. */
+    /** The logs with entries in this generation. */
     private final Set<SegmentLog> logs = new LinkedHashSet<>();
 
-    private long lap;
+    private long generation;
     private long position;
     private long sizeBytes;
     private long oldestFrameNanos;
@@ -56,9 +56,9 @@ final class JournalFile implements Closeable {
     }
 
     /** Durably invalidates all frames. Their logs must have been flushed. */
-    void begin(long nextLap) throws IOException {
-        lap = nextLap;
-        file.write(new ByteBuffer[] {emptyFrame.seal(journalId, lap, 0)}, 0);
+    void startGeneration(long nextGeneration) throws IOException {
+        generation = nextGeneration;
+        file.write(new ByteBuffer[] {emptyFrame.seal(journalId, generation, 0)}, 0);
         file.force();
         position = sizes.blockBytes();
         sizeBytes = Math.max(sizeBytes, position);
@@ -71,7 +71,7 @@ final class JournalFile implements Closeable {
         }
     }
 
-    /** Whether {@link #begin} would also remove the bytes of all frames. */
+    /** Whether {@link #startGeneration} would also remove the bytes of all frames. */
     boolean isErasureDue() {
         return hasFrames && clock.nanos() - oldestFrameNanos >= ERASE_AFTER.toNanos();
     }
@@ -93,9 +93,9 @@ final class JournalFile implements Closeable {
         return logs;
     }
 
-    boolean hasRoomFor(JournalFrame frame) {
+    boolean hasSpaceFor(JournalFrame frame) {
         long end = position + frame.lengthBytes();
-        return end <= sizeBytes || (end <= sizes.fileBytes() && reserve.hasRoom());
+        return end <= sizeBytes || (end <= sizes.fileBytes() && reserve.hasFreeSpace());
     }
 
     /** Writes and flushes the frame. */
@@ -104,7 +104,7 @@ final class JournalFile implements Closeable {
         hasFrames = true;
         boolean grows = position + frame.lengthBytes() > sizeBytes;
         int atLeast = grows ? (int) Math.min(sizes.growthBytes(), sizes.fileBytes() - position) : 0;
-        ByteBuffer bytes = frame.seal(journalId, lap, atLeast);
+        ByteBuffer bytes = frame.seal(journalId, generation, atLeast);
         long end = position + bytes.remaining();
         file.write(new ByteBuffer[] {bytes}, position);
         file.force();

@@ -27,7 +27,7 @@ final class JournalFrame {
     private static final int ENTRY_BYTES = 52;
 
     private static final int JOURNAL_ID = 4;
-    private static final int LAP = 12;
+    private static final int GENERATION = 12;
     private static final int USED = 20;
     private static final int LENGTH = 24;
 
@@ -44,7 +44,7 @@ final class JournalFrame {
      *
      * @param lengthBytes its length with the padding
      */
-    record Stored(long lap, int lengthBytes, ByteBuffer entries) {
+    record Stored(long generation, int lengthBytes, ByteBuffer entries) {
         /** Returns the next entry; {@link #bytesOf} has to follow. */
         Entry next() {
             TopicPartition partition = new TopicPartition(UuidBytes.get(entries), entries.getInt());
@@ -81,7 +81,7 @@ final class JournalFrame {
         return buffer.position() == HEADER_BYTES;
     }
 
-    boolean hasRoomFor(Entry entry) {
+    boolean hasSpaceFor(Entry entry) {
         return ENTRY_BYTES + entry.sizeBytes() <= buffer.remaining();
     }
 
@@ -112,12 +112,12 @@ final class JournalFrame {
      *
      * @param atLeastBytes up to this length, zeros follow the frame
      */
-    ByteBuffer seal(long journalId, long lap, int atLeastBytes) {
+    ByteBuffer seal(long journalId, long generation, int atLeastBytes) {
         int used = buffer.position();
         int end = Math.clamp(atLeastBytes, lengthBytes(), buffer.capacity());
         MemorySegment.ofBuffer(buffer.slice(used, end - used)).fill((byte) 0);
         buffer.putLong(JOURNAL_ID, journalId)
-                .putLong(LAP, lap)
+                .putLong(GENERATION, generation)
                 .putInt(USED, used)
                 .putInt(LENGTH, lengthBytes());
         return buffer.putInt(0, crc(buffer, 0, used)).slice(0, end);
@@ -132,7 +132,7 @@ final class JournalFrame {
         return used < HEADER_BYTES || used > bytes.limit() - at || bytes.getInt(at) != crc(bytes, at, used)
                 ? null
                 : new Stored(
-                        bytes.getLong(at + LAP),
+                        bytes.getLong(at + GENERATION),
                         bytes.getInt(at + LENGTH),
                         bytes.slice(at + HEADER_BYTES, used - HEADER_BYTES));
     }

@@ -21,15 +21,15 @@ import org.jspecify.annotations.Nullable;
  */
 final class JournalLink {
     /** The bytes between the durable end of the active segment and its extent. */
-    record Piece(Segment segment, SegmentExtent extent, JournalFrame.Entry entry) {}
+    record UnflushedRange(Segment segment, SegmentExtent extent, JournalFrame.Entry entry) {}
 
     private final LogInternals log;
 
     /** Whether somebody has waited for a flush of this log. */
-    private volatile boolean wanted;
+    private volatile boolean flushRequested;
 
     /** How far the journal has made the log durable. */
-    private volatile LogInternals.@Nullable Forced journaled;
+    private volatile LogInternals.@Nullable FlushPoint journaled;
 
     /** 0 without an id. */
     @GuardedBy("this")
@@ -40,39 +40,39 @@ final class JournalLink {
     private @Nullable Segment attached;
 
     /** Whether the journal may have entries with the id. */
-    private volatile boolean used;
+    private volatile boolean mayHaveEntries;
 
     JournalLink(LogInternals log) {
         this.log = log;
     }
 
     /** How far the log is durable, in its segments or in the journal. */
-    LogInternals.Forced durable() {
-        // in this order: a cancellation raises the second before it clears the first
-        LogInternals.Forced inJournal = journaled;
-        LogInternals.Forced inSegments = log.forced();
+    LogInternals.FlushPoint durablePoint() {
+        // read in this order: an invalidation advances the flush point before it clears the journaled one
+        LogInternals.FlushPoint inJournal = journaled;
+        LogInternals.FlushPoint inSegments = log.flushPoint();
         return inJournal != null && inJournal.offset() > inSegments.offset() ? inJournal : inSegments;
     }
 
-    /** The journal takes nothing more. Returns whether it has records that are not durable in the segments. */
+    /** Detaches the log. Returns whether the journal has records that are not durable in the segments. */
     synchronized boolean close() {
         attached = null;
-        return durable().offset() > log.forced().offset();
+        return durablePoint().offset() > log.flushPoint().offset();
     }
 
     /** What the journal has to store; null if the log has to be flushed itself. */
-    synchronized @Nullable Piece unflushed() {
-        wanted = true;
+    synchronized @Nullable UnflushedRange unflushedRange() {
+        flushRequested = true;
         Segment active = log.active();
         SegmentExtent extent = active.extent();
-        if (active != attached || log.isClosed() || log.aborted.isUnforced()) {
+        if (active != attached || log.isClosed() || log.aborted.isUnflushed()) {
             return null;
         }
-        used = true;
-        LogInternals.Forced before = journaled;
+        mayHaveEntries = true;
+        LogInternals.FlushPoint before = journaled;
         int stored = before != null && before.segmentBase() == active.baseOffset() ? before.position() : 0;
-        int from = Math.min(Math.max(stored, active.forcedBytes), extent.sizeBytes());
-        return new Piece(
+        int from = Math.min(Math.max(stored, active.flushedBytes), extent.sizeBytes());
+        return new UnflushedRange(
                 active,
                 extent,
                 new JournalFrame.Entry(
@@ -85,11 +85,11 @@ final class JournalLink {
     }
 
     /** The piece is durable in the journal. Returns false if it has been canceled in the meantime. */
-    synchronized boolean stored(Piece piece) {
-        if (piece.segment() != attached || piece.entry().logId() != id || log.isClosed()) {
+    synchronized boolean markJournaled(UnflushedRange range) {
+        if (range.segment() != attached || range.entry().logId() != id || log.isClosed()) {
             return false;
         }
-        journaled = LogInternals.Forced.all(piece.segment().baseOffset(), piece.extent());
+        journaled = LogInternals.FlushPoint.all(range.segment().baseOffset(), range.extent());
         log.markChanged();
         return true;
     }
@@ -99,8 +99,8 @@ final class JournalLink {
         synchronized (log.forceLock()) {
             log.requireWritable();
             Segment active = log.active();
-            boolean attaches = wanted && active.sizeBytes() > 0 && !isAttached(active) && createIdFile();
-            long offset = LogFlusher.force(log);
+            boolean attaches = flushRequested && active.sizeBytes() > 0 && !isAttached(active) && createIdFile();
+            long offset = LogFlusher.flush(log);
             if (attaches) {
                 attach(active);
             }
@@ -110,7 +110,7 @@ final class JournalLink {
 
     /** Returns true, and lets the journal take nothing more until the next flush, if somebody has deleted the id file. */
     boolean detachIfIdIsDeleted() {
-        if (!used || !isIdDeleted(id())) {
+        if (!mayHaveEntries || !isIdDeleted(id())) {
             return false;
         }
         synchronized (this) {
@@ -144,7 +144,7 @@ final class JournalLink {
         return id;
     }
 
-    /** Once for each segment, since the folder may have been deleted. Returns false without space or a file descriptor. */
+    /** Called for each segment, since the folder may have been deleted. Returns false without space or a file descriptor. */
     private boolean createIdFile() {
         try {
             if (id() == 0) {
@@ -155,7 +155,7 @@ final class JournalLink {
                 }
             }
             log.context.disk().open(log.paths.file(fileName(id())), true).close();
-            log.entryChanged();
+            log.markDirectoryDirty();
             return true;
         } catch (DiskFullException shortage) {
             return false;
@@ -168,14 +168,14 @@ final class JournalLink {
      * Flushes what the journal has of this log, and then invalidates its entries, durably. Must be called under the force
      * lock before bytes of a segment are removed or replaced.
      */
-    void cancel() {
+    void invalidateEntries() {
         Invariant.check(log.holdsForceLock(), "the force lock of %s is not held", log.paths.partition());
         synchronized (this) {
             attached = null;
         }
-        if (used) {
-            var _ = LogFlusher.force(log);
-            used = false;
+        if (mayHaveEntries) {
+            var _ = LogFlusher.flush(log);
+            mayHaveEntries = false;
         }
         synchronized (this) {
             id = 0;
@@ -186,7 +186,7 @@ final class JournalLink {
         } catch (IOException failure) {
             throw log.paths.writeFailed("delete the journal id", failure);
         }
-        LogFlusher.forceNames(log);
+        LogFlusher.flushDirectoryEntries(log);
     }
 
     private void deleteIdFiles() throws IOException {
@@ -194,7 +194,7 @@ final class JournalLink {
         for (String name : disk.list(log.paths.directory())) {
             if (name.endsWith(LogPaths.JOURNAL_ID)) {
                 disk.deleteIfExists(log.paths.file(name));
-                log.entryChanged();
+                log.markDirectoryDirty();
             }
         }
     }

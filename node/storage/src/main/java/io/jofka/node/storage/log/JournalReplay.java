@@ -21,7 +21,7 @@ import java.util.TreeMap;
  * After a crash, writes the entries of the journal to their segments again and flushes those, before any log is opened.
  * It can be repeated after another crash.
  *
- * <p>An invalid frame at the end of a lap was never acknowledged. One before a valid frame is damage, like a missing
+ * <p>An invalid frame at the end of a generation was never acknowledged. One before a valid frame is damage, like a missing
  * file. If the power has failed too, records may then be lost. A log that has later entries gets a marker with their end
  * offset, so that its recovery finds damage and not a torn tail.
  */
@@ -73,7 +73,7 @@ final class JournalReplay {
                 flushOldest();
             }
         } catch (IOException failure) {
-            throw explained(failure);
+            throw withAdvice(failure);
         } finally {
             for (Optional<DiskFile> file : open.values()) {
                 if (file.isPresent()) {
@@ -89,7 +89,7 @@ final class JournalReplay {
         }
     }
 
-    private IOException explained(IOException failure) {
+    private IOException withAdvice(IOException failure) {
         String reason = TextFiles.reason(failure);
         String advice = failure instanceof DiskFullException
                 ? "Free disk space, at most jofka.log.journal-size, and start again"
@@ -97,44 +97,44 @@ final class JournalReplay {
         return new IOException("the journal cannot be replayed at " + current + ": " + reason + ". " + advice, failure);
     }
 
-    /** Otherwise the start after the next crash would report them again. */
+    /** Creates missing journal files, so that the next recovery does not report them again. */
     private void createMissingFiles() throws IOException {
         try {
             for (String name : JournalFile.NAMES) {
                 disk.open(context.root().resolve(name), true).close();
             }
-            disk.forceDirectory(context.root());
+            disk.flushDirectory(context.root());
         } catch (DiskFullException full) {
             LOG.log(System.Logger.Level.WARNING, "no space left to create the journal of " + context.root());
         }
     }
 
     private List<String> oldestFirst() throws IOException {
-        Map<String, Long> laps = new TreeMap<>();
+        Map<String, Long> generations = new TreeMap<>();
         for (String name : JournalFile.NAMES) {
             current = context.root().resolve(name);
             try (DiskFile file = disk.open(current, false)) {
                 ByteBuffer start = ByteBuffer.allocate(JournalFrame.HEADER_BYTES);
                 file.read(start, 0);
                 JournalFrame.Stored first = JournalFrame.read(start.flip(), 0, journalId);
-                laps.put(name, first == null ? 0 : first.lap());
+                generations.put(name, first == null ? 0 : first.generation());
             } catch (NoSuchFileException absent) {
                 damage.add(name + " is missing");
             }
         }
-        return laps.entrySet().stream()
+        return generations.entrySet().stream()
                 .sorted(Map.Entry.comparingByValue())
                 .map(Map.Entry::getKey)
                 .toList();
     }
 
-    /** Reads the whole file: after the frames of the last lap, it has remains of earlier ones. */
+    /** Reads the whole file: after the frames of the last generation, it has remains of earlier ones. */
     private void replay(String name, DiskFile file) throws IOException {
         long size = file.sizeBytes();
         ByteBuffer window = ByteBuffer.allocate((int) Math.min(size, 2L * JournalFrame.MAX_BYTES))
                 .flip();
         long windowStart = 0;
-        long lap = 0;
+        long generation = 0;
         // the first frame has no entries
         long expected = JournalFrame.BLOCK_BYTES;
         for (long position = 0; position < size; ) {
@@ -145,7 +145,7 @@ final class JournalReplay {
                 window.flip();
             }
             JournalFrame.Stored frame = JournalFrame.read(window, (int) (position - windowStart), journalId);
-            if (frame == null || frame.lap() < lap) {
+            if (frame == null || frame.generation() < generation) {
                 position += JournalFrame.SECTOR_BYTES;
                 continue;
             }
@@ -156,12 +156,12 @@ final class JournalReplay {
                 JournalFrame.Entry entry = frame.next();
                 apply(entry, frame.bytesOf(entry));
             }
-            lap = frame.lap();
+            generation = frame.generation();
             position += frame.lengthBytes();
             expected = position;
         }
         // a file grows past its first frame only after that is flushed
-        if (lap == 0 && size > JournalFrame.BLOCK_BYTES) {
+        if (generation == 0 && size > JournalFrame.BLOCK_BYTES) {
             damage.add(name + " has no valid frame");
         }
     }
@@ -201,7 +201,7 @@ final class JournalReplay {
                 file = Optional.of(disk.open(current, false));
             } catch (NoSuchFileException deleted) {
                 // a power failure must not bring it back without these bytes
-                disk.forceDirectory(paths.directory());
+                disk.flushDirectory(paths.directory());
                 file = Optional.empty();
             }
             open.put(id, file);
@@ -229,7 +229,7 @@ final class JournalReplay {
         }
     }
 
-    /** A node has to start with a full disk, too, or nothing could free space. */
+    /** Records the end offset that the log must reach. A full disk is only logged, so that the node can still start. */
     private static void markEnd(LogPaths paths, long endOffset) throws IOException {
         try {
             long before = OffsetMarkers.read(paths, LogPaths.ACCEPTED).orElse(0);
@@ -247,11 +247,11 @@ final class JournalReplay {
 
     private void report() {
         if (!damage.isEmpty()) {
-            String sentence =
+            String message =
                     "The journal is damaged; if the power has failed, this node may lack the newest records of any log";
             String detail = damage.getFirst() + (damage.size() > 1 ? ", and " + (damage.size() - 1) + " more" : "");
-            LOG.log(System.Logger.Level.ERROR, sentence + ": " + context.root() + ", " + detail);
-            context.events().publish("log.journal-damaged", sentence, Map.of("detail", detail));
+            LOG.log(System.Logger.Level.ERROR, message + ": " + context.root() + ", " + detail);
+            context.events().publish("log.journal-damaged", message, Map.of("detail", detail));
         }
     }
 }

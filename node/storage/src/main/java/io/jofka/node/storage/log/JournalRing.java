@@ -12,7 +12,7 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * The two files of the {@link Journal}, which take turns. While one is written, the logs with entries in the other are
- * flushed, which frees it for its next lap. The files are created on first use and deleted at a clean stop. Used only
+ * flushed, which frees it for reuse. The files are created on first use and deleted at a clean stop. Used only
  * by the journal's thread; the spare file belongs to a flush thread while it is being freed.
  */
 final class JournalRing {
@@ -22,7 +22,7 @@ final class JournalRing {
     private final LogContext context;
     private final FlushPool pool;
     private final JournalSizes sizes;
-    private final AtomicLong laps = new AtomicLong();
+    private final AtomicLong generations = new AtomicLong();
 
     /** The current file, then the spare one; empty before the first use. */
     private final List<JournalFile> files = new ArrayList<>(2);
@@ -46,11 +46,11 @@ final class JournalRing {
         if (files.isEmpty() && !create()) {
             return false;
         }
-        if (!files.getFirst().hasRoomFor(frame)) {
-            turn();
+        if (!files.getFirst().hasSpaceFor(frame)) {
+            rotate();
         }
         JournalFile current = files.getFirst();
-        if (!current.hasRoomFor(frame)) {
+        if (!current.hasSpaceFor(frame)) {
             return false;
         }
         if (current.logs().isEmpty()) {
@@ -73,9 +73,9 @@ final class JournalRing {
         try {
             for (String name : JournalFile.NAMES) {
                 files.add(new JournalFile(context, name, id, sizes));
-                files.getLast().begin(laps.incrementAndGet());
+                files.getLast().startGeneration(generations.incrementAndGet());
             }
-            context.disk().forceDirectory(context.root());
+            context.disk().flushDirectory(context.root());
             // also if only one of the two copies is written, the next clean stop has to reset both
             meta = meta.withJournal(id);
             meta.store(context.disk(), context.root());
@@ -95,15 +95,15 @@ final class JournalRing {
         return inUse.stream().filter(JournalFile::isLost).map(JournalFile::path).findFirst();
     }
 
-    /** Ends a lap that began before this time, which limits what a start has to replay and keeps the files small. */
-    void endLapBefore(long nanos) {
+    /** Rotates the files if the first frame is older than this time, which keeps replays short and files small. */
+    void rotateIfStartedBefore(long nanos) {
         if (!files.isEmpty() && (firstFrameNanos - nanos <= 0 || freeing.isCompletedExceptionally())) {
-            turn();
+            rotate();
         }
     }
 
     /** Swaps the files if the spare one is free. */
-    private void turn() {
+    private void rotate() {
         if (freeing.isCompletedExceptionally()) {
             free(files.getLast());
         } else if (freeing.isDone()
@@ -119,19 +119,19 @@ final class JournalRing {
             try {
                 // a log that could not be flushed when it was closed has taken the directory offline
                 context.health().requireOnline();
-                spare.begin(laps.incrementAndGet());
+                spare.startGeneration(generations.incrementAndGet());
             } catch (DiskFullException full) {
                 throw DirectoryHealth.full("No space left to write the journal", full);
             } catch (IOException failure) {
-                throw context.health().broken("write the journal", failure);
+                throw context.health().takeOffline("write the journal", failure);
             }
         });
     }
 
     private CompletableFuture<Long> flush(SegmentLog log) {
-        return pool.forceSoon(log)
+        return pool.flushAsync(log)
                 .exceptionallyCompose(failure -> log.internals().isClosed()
-                        ? CompletableFuture.completedFuture(log.forcedOffset())
+                        ? CompletableFuture.completedFuture(log.flushedOffset())
                         : CompletableFuture.failedFuture(failure));
     }
 

@@ -5,7 +5,7 @@ import io.jofka.node.storage.StorageConfig;
 /** The sizes that follow from the size of the whole journal. */
 record JournalSizes(long totalBytes) {
     boolean isEnabled() {
-        return totalBytes >= StorageConfig.SMALLEST_JOURNAL_BYTES;
+        return totalBytes >= StorageConfig.MIN_JOURNAL_BYTES;
     }
 
     /** A tiny journal, as in simulations, has small blocks. */
@@ -22,7 +22,7 @@ record JournalSizes(long totalBytes) {
     }
 
     /** A log with more new bytes is flushed itself: writing them twice would cost more than its own flush. */
-    int pieceBytes() {
+    int maxEntryBytes() {
         return Math.min(1 << 20, frameBytes() / 2);
     }
 

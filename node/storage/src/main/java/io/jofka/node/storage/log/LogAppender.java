@@ -17,7 +17,7 @@ import java.util.Objects;
  */
 final class LogAppender {
     /** Batches {@code from} to {@code to} (exclusive) of the append, written to the segment at {@code position}. */
-    private record Piece(Segment segment, int position, int from, int to, int sizeBytes) {}
+    private record SegmentWrite(Segment segment, int position, int from, int to, int sizeBytes) {}
 
     private final LogInternals log;
     private final ByteBuffer[] buffers;
@@ -42,8 +42,8 @@ final class LogAppender {
                 return;
             }
             boolean markers = headers.getFirst().isControl() && headers.stream().allMatch(BatchHeader::isControl);
-            log.context.reserve().append(log.paths.partition(), check(), markers);
-            List<Piece> pieces = plan(prepare(log.active()));
+            log.context.reserve().requireSpaceToAppend(log.paths.partition(), check(), markers);
+            List<SegmentWrite> pieces = plan(prepare(log.active()));
             write(pieces);
             publish(pieces);
             log.integrity.appended(headers.getFirst().baseOffset());
@@ -80,8 +80,8 @@ final class LogAppender {
     }
 
     /** @param appendable whether the active segment can take more batches */
-    private List<Piece> plan(boolean appendable) {
-        List<Piece> pieces = new ArrayList<>(1);
+    private List<SegmentWrite> plan(boolean appendable) {
+        List<SegmentWrite> pieces = new ArrayList<>(1);
         Segment segment = log.active();
         long firstTimestamp = firstTimestamp(segment);
         int position = segment.sizeBytes();
@@ -90,7 +90,7 @@ final class LogAppender {
         for (int i = 0; i < headers.size(); i++) {
             BatchHeader header = headers.get(i);
             if ((i == 0 && !appendable) || mustRoll(segment, (long) position + size, firstTimestamp, header)) {
-                pieces.add(new Piece(segment, position, from, i, size));
+                pieces.add(new SegmentWrite(segment, position, from, i, size));
                 segment = Segment.empty(
                         log.paths, baseOfNext(i), log.context.clock().wallMs());
                 firstTimestamp = -1;
@@ -104,7 +104,7 @@ final class LogAppender {
             }
             size += header.sizeBytes();
         }
-        pieces.add(new Piece(segment, position, from, headers.size(), size));
+        pieces.add(new SegmentWrite(segment, position, from, headers.size(), size));
         return pieces;
     }
 
@@ -145,7 +145,7 @@ final class LogAppender {
             forgetIfDeleted(active);
             return true;
         }
-        if (active.verified && active.loadedIndex() != null) {
+        if (active.sizeVerified && active.loadedIndex() != null) {
             return true;
         }
         try (SegmentReader reader = new SegmentReader(log, active)) {
@@ -164,7 +164,7 @@ final class LogAppender {
     private void forgetIfDeleted(Segment empty) {
         try {
             if (empty.exists && !log.context.disk().exists(empty.path())) {
-                log.context.files().forget(empty, false);
+                log.context.files().invalidate(empty, false);
                 empty.exists = false;
             }
         } catch (IOException failure) {
@@ -183,7 +183,7 @@ final class LogAppender {
         }
         if (segment.firstTimestampMs < 0) {
             try (SegmentReader reader = new SegmentReader(log, segment);
-                    BatchWalk walk = BatchWalk.of(reader, BatchWalk.Start.first(segment), 0)
+                    BatchCursor walk = BatchCursor.of(reader, BatchCursor.Start.first(segment), 0)
                             .ignoringDamage()) {
                 if (walk.next()) {
                     segment.firstTimestampMs = walk.maxTimestampMs();
@@ -194,7 +194,7 @@ final class LogAppender {
     }
 
     /** Returns the segment's file. A segment with records is never retired while the monitor is held. */
-    private static OpenFile owned(Segment segment) {
+    private static OpenFile acquireFile(Segment segment) {
         OpenFile file = segment.paths().context().files().acquire(segment);
         if (file == null) {
             throw new IllegalStateException(segment + " is retired");
@@ -202,7 +202,7 @@ final class LogAppender {
         return file;
     }
 
-    private void write(List<Piece> pieces) {
+    private void write(List<SegmentWrite> pieces) {
         Segment first = pieces.getFirst().segment;
         if (pieces.size() == 1 || !first.exists) {
             writeAll(pieces);
@@ -210,7 +210,7 @@ final class LogAppender {
         }
         // keep the file open: undoing the append must not need a file descriptor when there is none left for the next
         // segment
-        OpenFile file = owned(first);
+        OpenFile file = acquireFile(first);
         try {
             writeAll(pieces);
         } finally {
@@ -218,45 +218,45 @@ final class LogAppender {
         }
     }
 
-    private void writeAll(List<Piece> pieces) {
+    private void writeAll(List<SegmentWrite> pieces) {
         for (int i = 0; i < pieces.size(); i++) {
-            Piece piece = pieces.get(i);
+            SegmentWrite piece = pieces.get(i);
             if (piece.sizeBytes == 0 && piece.segment.exists) {
                 continue;
             }
             try {
                 write(piece);
             } catch (IOException failure) {
-                throw undone(log.paths.writeFailed("append to the log", failure), pieces.subList(0, i + 1));
+                throw undoUnlessOffline(log.paths.writeFailed("append to the log", failure), pieces.subList(0, i + 1));
             } catch (StorageFailure failure) {
-                throw undone(failure, pieces.subList(0, i + 1));
+                throw undoUnlessOffline(failure, pieces.subList(0, i + 1));
             }
         }
     }
 
-    private StorageFailure undone(StorageFailure failure, List<Piece> pieces) {
+    private StorageFailure undoUnlessOffline(StorageFailure failure, List<SegmentWrite> pieces) {
         if (failure.scope() != StorageFailure.Scope.DIRECTORY) {
             undo(pieces);
         }
         return failure;
     }
 
-    private void write(Piece piece) throws IOException {
+    private void write(SegmentWrite piece) throws IOException {
         Segment segment = piece.segment;
         OpenFile file;
         if (segment.exists) {
-            file = owned(segment);
+            file = acquireFile(segment);
         } else {
             file = log.context.files().create(segment);
             created.add(segment);
         }
         try {
-            if (!segment.verified) {
+            if (!segment.sizeVerified) {
                 long size = file.file().sizeBytes();
                 if (size != piece.position) {
                     throw DirectoryHealth.damaged(segment + " has " + size + " bytes, not " + piece.position);
                 }
-                segment.verified = true;
+                segment.sizeVerified = true;
             }
             file.markWritten();
             file.file().write(slices(piece), piece.position);
@@ -266,7 +266,7 @@ final class LogAppender {
     }
 
     /** Returns the parts of the buffers with the piece's batches; a batch never spans buffers. */
-    private ByteBuffer[] slices(Piece piece) {
+    private ByteBuffer[] slices(SegmentWrite piece) {
         if (piece.from == 0 && piece.to == headers.size()) {
             return buffers;
         }
@@ -293,12 +293,12 @@ final class LogAppender {
      * reports the append as rejected: its records must not reappear after a crash. A file that could not be opened, for
      * lack of a descriptor for example, needs no undoing, which would take a descriptor too.
      */
-    private void undo(List<Piece> pieces) {
+    private void undo(List<SegmentWrite> pieces) {
         try {
-            for (Piece piece : pieces.reversed()) {
+            for (SegmentWrite piece : pieces.reversed()) {
                 Segment segment = piece.segment;
                 if (segment.exists) {
-                    OpenFile file = owned(segment);
+                    OpenFile file = acquireFile(segment);
                     try {
                         file.file().truncate(piece.position);
                         file.file().force();
@@ -306,20 +306,20 @@ final class LogAppender {
                         file.release();
                     }
                 } else if (created.contains(segment)) {
-                    log.context.files().forget(segment, true);
+                    log.context.files().invalidate(segment, true);
                     log.context.disk().deleteIfExists(segment.path());
-                    log.context.disk().forceDirectory(log.paths.directory());
+                    log.context.disk().flushDirectory(log.paths.directory());
                 }
             }
         } catch (IOException failure) {
-            throw log.context.health().broken("undo an append to " + log.paths.partition(), failure);
+            throw log.context.health().takeOffline("undo an append to " + log.paths.partition(), failure);
         }
     }
 
     @GuardedBy("log")
-    private void publish(List<Piece> pieces) {
+    private void publish(List<SegmentWrite> pieces) {
         EpochTable epochs = log.epochs();
-        for (Piece piece : pieces) {
+        for (SegmentWrite piece : pieces) {
             Segment segment = piece.segment;
             if (segment != log.active()) {
                 roll(segment);
@@ -337,7 +337,7 @@ final class LogAppender {
             int position = piece.position;
             for (int i = piece.from; i < piece.to; i++) {
                 BatchHeader header = headers.get(i);
-                index.batch(
+                index.addBatch(
                         header.baseOffset() - segment.baseOffset(),
                         header.nextOffset() - header.baseOffset(),
                         position,

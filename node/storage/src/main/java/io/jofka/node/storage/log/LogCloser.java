@@ -15,23 +15,23 @@ record LogCloser(LogInternals log) {
             boolean online = log.context.health().failure().isEmpty();
             try {
                 if (online) {
-                    var _ = LogFlusher.force(log);
-                    log.aborted.force();
+                    var _ = LogFlusher.flush(log);
+                    log.aborted.flush();
                     sealActive();
                 }
             } catch (IOException failure) {
-                throw log.context.health().broken("close " + log.paths.partition(), failure);
+                throw log.context.health().takeOffline("close " + log.paths.partition(), failure);
             } finally {
                 if (online && log.journal.close()) {
                     var _ = log.context
                             .health()
-                            .broken(
+                            .takeOffline(
                                     "close " + log.paths.partition(),
                                     new IOException("records are only in the journal"));
                 }
                 log.close();
                 for (Segment segment : log.segments()) {
-                    log.context.files().forget(segment, false);
+                    log.context.files().invalidate(segment, false);
                 }
             }
         }
@@ -58,7 +58,7 @@ record LogCloser(LogInternals log) {
                 log.close();
                 log.retire(List.of(log.segments()));
                 for (Segment segment : log.segments()) {
-                    log.context.files().forget(segment, true);
+                    log.context.files().invalidate(segment, true);
                 }
                 log.delete(Segment.empty(
                         log.paths, log.endOffset(), log.context.clock().wallMs()));
@@ -75,7 +75,7 @@ record LogCloser(LogInternals log) {
             context.disk().deleteTree(removed);
             if (context.disk().exists(paths.directory())) {
                 context.disk().rename(paths.directory(), removed);
-                context.disk().forceDirectory(context.root());
+                context.disk().flushDirectory(context.root());
                 context.disk().deleteTree(removed);
             }
         } catch (IOException failure) {

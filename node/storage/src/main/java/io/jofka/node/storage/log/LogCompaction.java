@@ -46,7 +46,7 @@ final class LogCompaction {
     /** Processes a batch of a segment; returns false to end the walk. */
     @FunctionalInterface
     private interface Step {
-        boolean visit(BatchWalk walk) throws IOException;
+        boolean visit(BatchCursor walk) throws IOException;
     }
 
     long run(long nowMs, long highWatermark) {
@@ -61,8 +61,8 @@ final class LogCompaction {
             }
             Segment[] all = log.segments();
             long dirtyFrom = Math.max(log.compactedTo(), all[0].baseOffset());
-            int end = cleanable(all, nowMs, highWatermark);
-            return end > 0 && due(all, end, dirtyFrom, nowMs) ? clean(Arrays.copyOf(all, end), dirtyFrom, nowMs) : 0;
+            int end = countCleanable(all, nowMs, highWatermark);
+            return end > 0 && isDue(all, end, dirtyFrom, nowMs) ? clean(Arrays.copyOf(all, end), dirtyFrom, nowMs) : 0;
         } catch (RetiredSegment | CancellationException ended) {
             // the log was truncated or deleted, or compaction was stopped: the next call finds what remains to be done
             return 0;
@@ -79,14 +79,14 @@ final class LogCompaction {
 
     /** A record must not be removed because of a later one with the same key that was truncated in the meantime. */
     @GuardedBy("log")
-    private void requireUncut() {
+    private void requireNotTruncated() {
         if (log.truncations() != truncations) {
             throw new RetiredSegment();
         }
     }
 
     /** The number of oldest segments that can be compacted: closed, below the high watermark and old enough. */
-    private int cleanable(Segment[] all, long nowMs, long highWatermark) {
+    private int countCleanable(Segment[] all, long nowMs, long highWatermark) {
         int end = 0;
         while (end < all.length - 1) {
             SegmentExtent extent = all[end].extent();
@@ -100,7 +100,7 @@ final class LogCompaction {
         return end;
     }
 
-    private boolean due(Segment[] all, int end, long dirtyFrom, long nowMs) throws IOException {
+    private boolean isDue(Segment[] all, int end, long dirtyFrom, long nowMs) throws IOException {
         long clean = 0;
         long dirty = 0;
         long oldest = Long.MAX_VALUE;
@@ -123,7 +123,7 @@ final class LogCompaction {
     private long firstTimestamp(Segment segment) throws IOException {
         long[] first = {Long.MAX_VALUE};
         if (config.maxCompactionLagMs() < Long.MAX_VALUE && segment.extent().maxTimestampMs() >= 0) {
-            each(segment, false, walk -> {
+            forEachBatch(segment, false, walk -> {
                 boolean hasTime = walk.maxTimestampMs() >= 0;
                 first[0] = hasTime ? walk.maxTimestampMs() : first[0];
                 return !hasTime;
@@ -133,13 +133,13 @@ final class LogCompaction {
         return segment.sizeBytes() == 0 ? Long.MAX_VALUE : Math.min(first[0], segment.createdMs());
     }
 
-    private void each(Segment segment, boolean whole, Step step) throws IOException {
+    private void forEachBatch(Segment segment, boolean whole, Step step) throws IOException {
         if (segment.sizeBytes() == 0) {
             return;
         }
-        BatchWalk.Start first = BatchWalk.Start.first(segment);
+        BatchCursor.Start first = BatchCursor.Start.first(segment);
         try (SegmentReader reader = new SegmentReader(log, segment);
-                BatchWalk walk = whole ? BatchWalk.scan(reader, first) : BatchWalk.of(reader, first, 0)) {
+                BatchCursor walk = whole ? BatchCursor.scan(reader, first) : BatchCursor.of(reader, first, 0)) {
             boolean more = true;
             while (more && walk.next()) {
                 if (stopping.getAsBoolean() || log.integrity.isDamaged()) {
@@ -167,18 +167,18 @@ final class LogCompaction {
     private long cleanWith(OffsetMap latest, Segment[] segments, long dirtyFrom, long nowMs, Map<Long, Long> newest)
             throws IOException {
         mapEnd = segments[segments.length - 1].endOffset();
-        fill(latest, segments, dirtyFrom, new BatchCleaner(log, latest, mapEnd, nowMs, newest));
+        buildOffsetMap(latest, segments, dirtyFrom, new BatchCleaner(log, latest, mapEnd, nowMs, newest));
         if (mapEnd <= dirtyFrom) {
             return 0;
         }
         BatchCleaner cleaner = new BatchCleaner(log, latest, mapEnd, nowMs, newest);
         long freed = 0;
-        for (List<Segment> run : runs(segments)) {
+        for (List<Segment> run : groupSegments(segments)) {
             freed += cleanRun(run, cleaner);
         }
         synchronized (log) {
-            requireUncut();
-            log.compacted(mapEnd);
+            requireNotTruncated();
+            log.markCompactedTo(mapEnd);
         }
         log.context.metrics().compactions.increment();
         log.context.metrics().compactedBytesFreed.add(freed);
@@ -190,11 +190,11 @@ final class LogCompaction {
      * those that wrote longest ago are evicted, as they are from the leader's memory: they may continue with any
      * sequence number.
      */
-    private static Map<Long, Long> newestBatches(int most) {
+    private static Map<Long, Long> newestBatches(int maxProducers) {
         return new LinkedHashMap<>(16, 0.75f, true) {
             @Override
             protected boolean removeEldestEntry(Map.Entry<Long, Long> eldest) {
-                return size() > most;
+                return size() > maxProducers;
             }
         };
     }
@@ -208,7 +208,7 @@ final class LogCompaction {
         // a batch without a timestamp is as old as the batches around it
         long[] time = {-1};
         for (Segment segment : all) {
-            each(segment, true, walk -> {
+            forEachBatch(segment, true, walk -> {
                 time[0] = walk.maxTimestampMs() >= 0 ? walk.maxTimestampMs() : time[0];
                 if (walk.producerId() >= 0 && (time[0] < 0 || time[0] > nowMs - config.producerExpiryMs())) {
                     newest.put(walk.producerId(), walk.baseOffset());
@@ -226,21 +226,22 @@ final class LogCompaction {
      * Records the last offset of each key from {@code dirtyFrom} on. The pass ends where the map is full, even inside a
      * batch, so that each pass makes progress however many records a batch has.
      */
-    private void fill(OffsetMap latest, Segment[] segments, long dirtyFrom, BatchCleaner cleaner) throws IOException {
-        boolean[] room = {true};
+    private void buildOffsetMap(OffsetMap latest, Segment[] segments, long dirtyFrom, BatchCleaner cleaner)
+            throws IOException {
+        boolean[] hasCapacity = {true};
         for (Segment segment : segments) {
-            if (segment.endOffset() > dirtyFrom && room[0]) {
-                each(segment, true, walk -> {
+            if (segment.endOffset() > dirtyFrom && hasCapacity[0]) {
+                forEachBatch(segment, true, walk -> {
                     if (walk.lastOffset() >= dirtyFrom && !walk.isControl() && !cleaner.isAborted(walk.header())) {
-                        room[0] = note(latest, walk.load(), dirtyFrom);
+                        hasCapacity[0] = putKeys(latest, walk.load(), dirtyFrom);
                     }
-                    return room[0];
+                    return hasCapacity[0];
                 });
             }
         }
     }
 
-    private boolean note(OffsetMap latest, ByteBuffer batch, long dirtyFrom) {
+    private boolean putKeys(OffsetMap latest, ByteBuffer batch, long dirtyFrom) {
         try {
             for (LogRecord record : BatchReader.of(batch, 0, log.context.inflation())) {
                 ByteBuffer key = record.key();
@@ -256,7 +257,7 @@ final class LogCompaction {
     }
 
     /** Groups adjacent segments that fit into one, up to the end of the map. */
-    private List<List<Segment>> runs(Segment[] segments) {
+    private List<List<Segment>> groupSegments(Segment[] segments) {
         List<List<Segment>> runs = new ArrayList<>();
         List<Segment> run = new ArrayList<>();
         long size = 0;
@@ -305,7 +306,7 @@ final class LogCompaction {
     /** Returns true when a batch was removed or rewritten, or if only the new file has checksums of all its gaps. */
     private boolean copy(Segment segment, CleanedSegment cleaned, BatchCleaner cleaner) throws IOException {
         boolean[] changed = new boolean[1];
-        each(segment, true, walk -> {
+        forEachBatch(segment, true, walk -> {
             ByteBuffer batch = walk.load();
             ByteBuffer kept = cleaner.clean(batch, walk.header());
             changed[0] |= isOther(kept, batch);

@@ -88,7 +88,7 @@ final class LogContext {
     }
 
     /** Buffers for reads and lookups. */
-    BufferPool reads() {
+    BufferPool readBuffers() {
         return reads;
     }
 
@@ -101,7 +101,7 @@ final class LogContext {
     }
 
     /** Large buffers for recovery and rebuilding indexes. */
-    BufferPool scans() {
+    BufferPool scanBuffers() {
         return scans;
     }
 
@@ -123,7 +123,7 @@ final class LogContext {
         return random.nextLong() | 1;
     }
 
-    void checkpointBy(Runnable writer) {
+    void setCheckpointWriter(Runnable writer) {
         checkpoint = writer;
     }
 

@@ -68,7 +68,8 @@ public final class LogDirectory implements AutoCloseable {
         this.clean = inventory.clean();
 
         this.logs = new LogTable(inventory);
-        this.checkpoints = new CheckpointWriter(context, inventory.checkpointNumber(), inventory.remembered());
+        this.checkpoints =
+                new CheckpointWriter(context, inventory.checkpointNumber(), inventory.checkpointedPartitions());
         long every = context.config().checkpointMs();
         this.timer = every == 0
                 ? null
@@ -88,9 +89,9 @@ public final class LogDirectory implements AutoCloseable {
         try {
             createDurably(disk, root);
             lock = disk.lock(root.resolve("lock"));
-            DirectoryMeta meta = DirectoryMeta.claim(disk, root, clusterId, node);
-            DirectoryInventory inventory = DirectoryInventory.take(disk, root);
-            LogContext context = new LogContext(node, root, disk, config, pool::later);
+            DirectoryMeta meta = DirectoryMeta.loadOrCreate(disk, root, clusterId, node);
+            DirectoryInventory inventory = DirectoryInventory.load(disk, root);
+            LogContext context = new LogContext(node, root, disk, config, pool::runInBackground);
             if (meta.journalId() != 0) {
                 new JournalReplay(context, meta.journalId()).run();
             }
@@ -125,7 +126,7 @@ public final class LogDirectory implements AutoCloseable {
         }
         disk.createDirectories(root);
         for (Path parent : parents) {
-            disk.forceDirectory(parent);
+            disk.flushDirectory(parent);
         }
     }
 
@@ -140,7 +141,7 @@ public final class LogDirectory implements AutoCloseable {
     }
 
     private void start(MeterRegistry registry) {
-        context.checkpointBy(this::checkpoint);
+        context.setCheckpointWriter(this::checkpoint);
         LogMetrics.registerGauges(registry, context, logs);
         if (timer != null) {
             timer.start();
@@ -213,7 +214,7 @@ public final class LogDirectory implements AutoCloseable {
         return logs.isMissing(partition);
     }
 
-    /** Whatever the state of the log's replica: for others that repair theirs. Empty if the log has not been opened. */
+    /** Also works for a closed log, so that other replicas can repair from it. Empty if it was never opened. */
     public Optional<LogIntegrity> integrity(TopicPartition partition) {
         return logs.latest(partition).map(Log::integrity);
     }
@@ -229,8 +230,8 @@ public final class LogDirectory implements AutoCloseable {
     }
 
     /** Whether the disk has space for records. */
-    public boolean hasRoom() {
-        return context.reserve().hasRoom();
+    public boolean hasFreeSpace() {
+        return context.reserve().hasFreeSpace();
     }
 
     /**
@@ -244,7 +245,7 @@ public final class LogDirectory implements AutoCloseable {
                 .orElseThrow(() -> DirectoryHealth.damaged("There is no log " + partition + " in " + context.root()));
         LogPaths paths = new LogPaths(context, partition);
         LogState state = entry.state();
-        SegmentLog log = ensureFolder(paths)
+        SegmentLog log = ensureDirectory(paths)
                         && entry.trusted()
                         && state != null
                         && state.clean()
@@ -253,18 +254,18 @@ public final class LogDirectory implements AutoCloseable {
                 : new LogRecovery(paths, config, state).recover();
         log.internals().restoreTruncationMarker(entry.truncationMarker());
         report(log);
-        logs.adopt(partition, log);
+        logs.register(partition, log);
         return log;
     }
 
     /** Returns false if the folder was missing. */
-    private boolean ensureFolder(LogPaths paths) {
+    private boolean ensureDirectory(LogPaths paths) {
         try {
             if (context.disk().exists(paths.directory())) {
                 return true;
             }
             context.disk().createDirectories(paths.directory());
-            context.disk().forceDirectory(context.root());
+            context.disk().flushDirectory(context.root());
             return false;
         } catch (IOException failure) {
             throw paths.writeFailed("create the folder", failure);
@@ -300,17 +301,17 @@ public final class LogDirectory implements AutoCloseable {
             throw paths.writeFailed("create the log", failure);
         }
         SegmentLog log = SegmentLog.create(paths, config);
-        logs.adopt(partition, log);
+        logs.register(partition, log);
         return log;
     }
 
     /** When a replica returns to this node, the checkpoint's entry for its old log must not apply to the new one. */
     private void forgetPredecessor(TopicPartition partition) {
         synchronized (checkpointLock) {
-            if (checkpoints.remembers(partition)) {
+            if (checkpoints.isCheckpointed(partition)) {
                 logs.markChanged();
                 checkpoint();
-                if (checkpoints.remembers(partition)) {
+                if (checkpoints.isCheckpointed(partition)) {
                     throw new StorageFailure(
                             StorageFailure.Scope.FULL,
                             "No space left to write the checkpoint before creating " + partition);
@@ -322,14 +323,14 @@ public final class LogDirectory implements AutoCloseable {
     private void report(SegmentLog log) {
         Log.RecoveryReport report = log.recovery();
         if (report.damagedAt() >= 0 || report.cutBytes() > 0) {
-            String sentence = report.damagedAt() >= 0
+            String message = report.damagedAt() >= 0
                     ? "A log is damaged and rejects appends until it is repaired"
                     : "The torn tail of a log was truncated after a crash";
-            LOG.log(System.Logger.Level.WARNING, sentence + ": " + log.partition() + ", " + report);
+            LOG.log(System.Logger.Level.WARNING, message + ": " + log.partition() + ", " + report);
             context.events()
                     .publish(
                             report.damagedAt() >= 0 ? "log.damaged" : "log.tail-cut",
-                            sentence,
+                            message,
                             Map.of(
                                     "partition", log.partition().toString(),
                                     "cutBytes", report.cutBytes(),
@@ -343,9 +344,9 @@ public final class LogDirectory implements AutoCloseable {
      * are durable, or fails with a {@link StorageFailure}. Calls made while the log is being flushed share the next
      * flush. Callers share the future: do not complete it. Dependent stages run on a flush thread and must be short.
      */
-    public CompletableFuture<Long> forceSoon(Log log) {
-        context.earlyFlush().demanded();
-        return journal.commit(own(log));
+    public CompletableFuture<Long> flushAsync(Log log) {
+        context.earlyFlush().onFlushRequested();
+        return journal.commit(asSegmentLog(log));
     }
 
     Journal journal() {
@@ -356,7 +357,7 @@ public final class LogDirectory implements AutoCloseable {
         return pool;
     }
 
-    private static SegmentLog own(Log log) {
+    private static SegmentLog asSegmentLog(Log log) {
         if (log instanceof SegmentLog segmentLog) {
             return segmentLog;
         }
@@ -364,10 +365,10 @@ public final class LogDirectory implements AutoCloseable {
     }
 
     private void tick(long everyMs) {
-        while (!ends(everyMs)) {
+        while (!awaitClose(everyMs)) {
             try {
                 journal.checkFiles(logs.opened());
-                journal.endOldLap();
+                journal.rotateIfExpired();
                 flushOld();
                 checkpoint();
             } catch (RuntimeException failure) {
@@ -376,7 +377,7 @@ public final class LogDirectory implements AutoCloseable {
         }
     }
 
-    private boolean ends(long waitMs) {
+    private boolean awaitClose(long waitMs) {
         try {
             return ending.await(waitMs, TimeUnit.MILLISECONDS);
         } catch (InterruptedException ignored) {
@@ -389,8 +390,8 @@ public final class LogDirectory implements AutoCloseable {
     private void flushOld() {
         long oldest = context.clock().nanos() - context.config().flushMs() * 1_000_000;
         for (SegmentLog log : logs.opened()) {
-            if (log.internals().isUnforcedSince(oldest)) {
-                var _ = pool.forceSoon(log);
+            if (log.internals().isUnflushedSince(oldest)) {
+                var _ = pool.flushAsync(log);
             }
         }
     }
@@ -410,7 +411,7 @@ public final class LogDirectory implements AutoCloseable {
                     logs.markChanged();
                     LOG.log(System.Logger.Level.WARNING, "no space left to write the checkpoint of " + context.root());
                 } catch (IOException failure) {
-                    throw context.health().broken("write the checkpoint", failure);
+                    throw context.health().takeOffline("write the checkpoint", failure);
                 }
             }
         }
@@ -422,7 +423,7 @@ public final class LogDirectory implements AutoCloseable {
      */
     @Override
     public void close() {
-        if (!logs.shut()) {
+        if (!logs.markClosing()) {
             return;
         }
         ending.countDown();
@@ -430,14 +431,14 @@ public final class LogDirectory implements AutoCloseable {
         journal.stop();
         pool.stopRetrying();
         List<SegmentLog> opened = logs.opened();
-        List<CompletableFuture<Long>> forces = new ArrayList<>();
+        List<CompletableFuture<Long>> flushes = new ArrayList<>();
         for (SegmentLog log : opened) {
-            if (log.internals().isUnforced()) {
-                forces.add(pool.forceSoon(log));
+            if (log.internals().isUnflushed()) {
+                flushes.add(pool.flushAsync(log));
             }
         }
         // closing the logs below reports any failure
-        forces.forEach(force -> force.handle((offset, failure) -> offset).join());
+        flushes.forEach(flush -> flush.handle((offset, failure) -> offset).join());
         pool.close();
         journal.closeFiles();
         try {
@@ -457,7 +458,7 @@ public final class LogDirectory implements AutoCloseable {
                 context.health().requireOnline();
                 journal.deleteFiles();
                 checkpoints.write(logs.contents().unopened(), opened, true);
-                if (logs.knowsAll()) {
+                if (logs.hasAllStates()) {
                     checkpoints.markClean();
                 }
             } catch (DiskFullException full) {
@@ -465,7 +466,7 @@ public final class LogDirectory implements AutoCloseable {
                         System.Logger.Level.WARNING,
                         "no space left to mark " + context.root() + " as clean; the next start recovers its logs");
             } catch (IOException failure) {
-                throw context.health().broken("write the last checkpoint", failure);
+                throw context.health().takeOffline("write the last checkpoint", failure);
             }
         }
     }

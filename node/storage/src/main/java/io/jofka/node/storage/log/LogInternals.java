@@ -32,15 +32,15 @@ final class LogInternals {
      *
      * @param maxTimestampMs the largest timestamp in the segment below the position; recovery continues from there
      */
-    record Forced(long offset, long segmentBase, int position, long maxTimestampMs) {
+    record FlushPoint(long offset, long segmentBase, int position, long maxTimestampMs) {
         /** The whole log is durable; these are the base offset and extent of its last segment. */
-        static Forced all(long segmentBase, SegmentExtent extent) {
-            return new Forced(extent.endOffset(), segmentBase, extent.sizeBytes(), extent.maxTimestampMs());
+        static FlushPoint all(long segmentBase, SegmentExtent extent) {
+            return new FlushPoint(extent.endOffset(), segmentBase, extent.sizeBytes(), extent.maxTimestampMs());
         }
 
         /** The log is durable up to the offset; no position in the segment is known. */
-        static Forced before(long offset, long segmentBase) {
-            return new Forced(offset, segmentBase, 0, -1);
+        static FlushPoint before(long offset, long segmentBase) {
+            return new FlushPoint(offset, segmentBase, 0, -1);
         }
     }
 
@@ -48,9 +48,9 @@ final class LogInternals {
      * Invalid bytes in the log.
      *
      * @param offset the first damaged offset
-     * @param forcedOffset the forced offset when the damage was found, kept for the next start
+     * @param flushedOffset the forced offset when the damage was found, kept for the next start
      */
-    record Damage(long offset, long forcedOffset) {}
+    record Damage(long offset, long flushedOffset) {}
 
     /**
      * Directory entries that are not durable yet.
@@ -80,13 +80,13 @@ final class LogInternals {
 
     private volatile long startOffset;
     private volatile EpochTable epochs;
-    private volatile Forced forced;
+    private volatile FlushPoint flushPoint;
 
     /** Appends are rejected while the log is damaged. */
     private volatile @Nullable Damage damage;
 
     /** Clock time in nanoseconds when the oldest unflushed byte was appended; 0 when everything is flushed. */
-    private volatile long unforcedSinceNanos;
+    private volatile long unflushedSinceNanos;
 
     private volatile long compactedTo;
     private volatile long truncationMarker = Long.MAX_VALUE;
@@ -102,14 +102,19 @@ final class LogInternals {
     private NewEntries newEntries = NO_ENTRIES;
 
     LogInternals(
-            LogPaths paths, LogConfig config, Segment[] segments, long startOffset, EpochTable epochs, Forced forced) {
+            LogPaths paths,
+            LogConfig config,
+            Segment[] segments,
+            long startOffset,
+            EpochTable epochs,
+            FlushPoint flushPoint) {
         this.paths = paths;
         this.context = paths.context();
         this.config = config;
         this.segments = segments;
         this.startOffset = startOffset;
         this.epochs = epochs;
-        this.forced = forced;
+        this.flushPoint = flushPoint;
         this.aborted = new AbortedIndex(paths);
         this.snapshots = new ProducerSnapshots(paths);
         this.integrity = new IntegrityState(this);
@@ -161,8 +166,8 @@ final class LogInternals {
         return epochs;
     }
 
-    Forced forced() {
-        return forced;
+    FlushPoint flushPoint() {
+        return flushPoint;
     }
 
     @Nullable
@@ -175,10 +180,7 @@ final class LogInternals {
         return compactedTo;
     }
 
-    /**
-     * Offset of the durable truncation marker, which is kept until the next checkpoint; {@code Long.MAX_VALUE} without
-     * one.
-     */
+    /** Offset of the durable truncation marker until the next checkpoint; {@code Long.MAX_VALUE} without one. */
     long truncationMarker() {
         return truncationMarker;
     }
@@ -197,13 +199,13 @@ final class LogInternals {
     }
 
     /** Whether the oldest unflushed byte was appended before this clock time in nanoseconds. */
-    boolean isUnforcedSince(long nanos) {
-        long since = unforcedSinceNanos;
+    boolean isUnflushedSince(long nanos) {
+        long since = unflushedSinceNanos;
         return since != 0 && since - nanos < 0 && !closed;
     }
 
-    boolean isUnforced() {
-        return unforcedSinceNanos != 0 && !closed;
+    boolean isUnflushed() {
+        return unflushedSinceNanos != 0 && !closed;
     }
 
     /** Must be called before any change of the log. */
@@ -249,7 +251,7 @@ final class LogInternals {
     }
 
     /** A file was created or deleted; the next flush makes that durable. */
-    synchronized void entryChanged() {
+    synchronized void markDirectoryDirty() {
         newEntries = new NewEntries(true, newEntries.directory());
     }
 
@@ -262,8 +264,8 @@ final class LogInternals {
      * be durable.
      */
     synchronized void recovered() {
-        entryChanged();
-        if (endOffset() > forced.offset()) {
+        markDirectoryDirty();
+        if (endOffset() > flushPoint.offset()) {
             appended();
         }
     }
@@ -282,7 +284,7 @@ final class LogInternals {
     }
 
     /** Must be called before the state is read for a checkpoint, so that no later change is missed. */
-    void checkpointing() {
+    void beginCheckpoint() {
         changed = false;
     }
 
@@ -305,7 +307,7 @@ final class LogInternals {
     @GuardedBy("this")
     void fileCreated(Segment segment) {
         segment.exists = true;
-        entryChanged();
+        markDirectoryDirty();
     }
 
     /** Publishes records in the active segment. Their epochs come first: readers look up the epoch of what they see. */
@@ -317,8 +319,8 @@ final class LogInternals {
 
     @GuardedBy("this")
     void appended() {
-        if (unforcedSinceNanos == 0) {
-            unforcedSinceNanos = Math.max(1, context.clock().nanos());
+        if (unflushedSinceNanos == 0) {
+            unflushedSinceNanos = Math.max(1, context.clock().nanos());
         }
         markChanged();
     }
@@ -340,22 +342,22 @@ final class LogInternals {
 
     /** Everything appended so far is about to be flushed. */
     @GuardedBy("this")
-    NewEntries flushing() {
-        unforcedSinceNanos = 0;
+    NewEntries beginFlush() {
+        unflushedSinceNanos = 0;
         return takeNewEntries();
     }
 
     /** After a flush that could not start for lack of a file descriptor, so that the retry misses nothing. */
-    synchronized void notFlushed(NewEntries taken) {
+    synchronized void abortFlush(NewEntries taken) {
         newEntries = new NewEntries(newEntries.files() || taken.files(), newEntries.directory() || taken.directory());
-        if (unforcedSinceNanos == 0) {
-            unforcedSinceNanos = Math.max(1, context.clock().nanos());
+        if (unflushedSinceNanos == 0) {
+            unflushedSinceNanos = Math.max(1, context.clock().nanos());
         }
     }
 
     @GuardedBy("forceLock()")
-    void flushed(Forced now) {
-        forced = now;
+    void completeFlush(FlushPoint now) {
+        flushPoint = now;
         markChanged();
     }
 
@@ -389,13 +391,13 @@ final class LogInternals {
         segments = kept;
         // a power failure may restore deleted files, torn where they were not flushed; only the next flush, which makes
         // the deletion durable, raises the forced offset
-        entryChanged();
+        markDirectoryDirty();
         markChanged();
     }
 
     /** A durable marker with this offset was written; the truncation follows. */
     @GuardedBy("this")
-    void truncating(long marker) {
+    void beginTruncation(long marker) {
         requireForceLock();
         truncationMarker = marker;
         truncations++;
@@ -437,19 +439,19 @@ final class LogInternals {
     @GuardedBy("this")
     void restarted() {
         requireForceLock();
-        forced = Forced.before(startOffset, startOffset);
+        flushPoint = FlushPoint.before(startOffset, startOffset);
     }
 
     @GuardedBy("this")
     private void truncated() {
         Segment last = active();
-        if (forced.offset() > last.endOffset()) {
-            forced = Forced.all(last.baseOffset(), last.extent());
+        if (flushPoint.offset() > last.endOffset()) {
+            flushPoint = FlushPoint.all(last.baseOffset(), last.extent());
         }
         compactedTo = Math.min(compactedTo, last.baseOffset());
         integrity.truncated(last.endOffset());
         damage = null;
-        entryChanged();
+        markDirectoryDirty();
         markChanged();
     }
 
@@ -463,25 +465,25 @@ final class LogInternals {
         fewer[from] = compacted;
         System.arraycopy(all, from + count, fewer, from + 1, all.length - from - count);
         segments = fewer;
-        if (forced.offset() >= compacted.baseOffset() && forced.offset() < compacted.endOffset()) {
-            forced = Forced.before(forced.offset(), compacted.baseOffset());
+        if (flushPoint.offset() >= compacted.baseOffset() && flushPoint.offset() < compacted.endOffset()) {
+            flushPoint = FlushPoint.before(flushPoint.offset(), compacted.baseOffset());
         }
         markChanged();
     }
 
     @GuardedBy("this")
-    void compacted(long offset) {
+    void markCompactedTo(long offset) {
         compactedTo = Math.max(compactedTo, Math.min(offset, endOffset()));
         markChanged();
     }
 
     /** Records from this offset on have to be compacted again. */
-    synchronized void uncompacted(long offset) {
+    synchronized void markDirtyFrom(long offset) {
         compactedTo = Math.min(compactedTo, offset);
         markChanged();
     }
 
-    // the end
+    // closing and deletion
 
     @GuardedBy("forceLock()")
     void close() {

@@ -25,7 +25,7 @@ final class LogMetrics {
     final LongAdder scrubbedBytes;
     final LongAdder journalFlushes;
     final LongAdder journalBytes;
-    final Timer forces;
+    final Timer flushTimer;
 
     LogMetrics(MeterRegistry registry) {
         appends = counter(registry, "jofka.log.appends", "Appends, each a single write to a segment");
@@ -44,7 +44,7 @@ final class LogMetrics {
         journalFlushes =
                 counter(registry, "jofka.log.journal.flushes", "Flushes of the journal, each for all logs that waited");
         journalBytes = counter(registry, "jofka.log.journal.bytes", "Bytes written to the journal");
-        forces = Timer.builder("jofka.log.force")
+        flushTimer = Timer.builder("jofka.log.force")
                 .description("Time to flush a log or the journal to disk")
                 .serviceLevelObjectives(
                         Duration.ofMillis(1), Duration.ofMillis(5), Duration.ofMillis(20), Duration.ofMillis(100))

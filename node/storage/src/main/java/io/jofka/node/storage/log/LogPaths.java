@@ -76,14 +76,14 @@ record LogPaths(LogContext context, TopicPartition partition) {
                 DirectoryHealth.full("Too many open files to " + action + " of " + partition, none);
             case DiskFullException full ->
                 DirectoryHealth.full("No space left to " + action + " of " + partition, full);
-            default -> context.health().broken(action + " of " + partition, cause);
+            default -> context.health().takeOffline(action + " of " + partition, cause);
         };
     }
 
     /** Removes the files of a retired segment. Only below the log start offset is any order of deletion crash-safe. */
     void removeFiles(Segment segment) {
         Invariant.check(segment.isRetired(), "the files of %s are in use", segment);
-        context.files().forget(segment, true);
+        context.files().invalidate(segment, true);
         try {
             context.disk().deleteIfExists(index(segment.baseOffset()));
             context.disk().deleteIfExists(segment.path());
@@ -93,11 +93,11 @@ record LogPaths(LogContext context, TopicPartition partition) {
         context.metrics().segmentsDeleted.increment();
     }
 
-    void forceDirectory() {
+    void flushDirectory() {
         try {
-            context.disk().forceDirectory(directory());
+            context.disk().flushDirectory(directory());
         } catch (IOException failure) {
-            throw context.health().broken("flush the directory of " + partition, failure);
+            throw context.health().takeOffline("flush the directory of " + partition, failure);
         }
     }
 }

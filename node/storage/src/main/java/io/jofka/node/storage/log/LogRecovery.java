@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <ul>
  *   <li>a closed segment that is missing or shorter than recorded stays in the log, with a {@code DamagedRange}, and so
- *       does damage between valid batches if {@link TailScan#passDamage} can pass it;
+ *       does damage between valid batches if {@link TailScan#skipDamage} can pass it;
  *   <li>other invalid bytes below the known durable offset, or a log that ends below it, are damage: nothing is removed, but
  *     for readers the log ends there, and it accepts no records until it is truncated (docs/internals/log-files.md);
  *   <li>invalid bytes above it without valid batches after them are a torn tail, which is truncated;
@@ -38,7 +38,7 @@ final class LogRecovery {
     private final List<Segment> incomplete = new ArrayList<>();
 
     private RecordedSegments recorded;
-    private long known;
+    private long durableOffset;
     private boolean truncated;
 
     /** The lowest end of the truncations since the checkpoint. */
@@ -50,8 +50,8 @@ final class LogRecovery {
      */
     private long checkpointed;
 
-    private LogInternals.Forced forced = LogInternals.Forced.before(0, 0);
-    private boolean forcedFound;
+    private LogInternals.FlushPoint flushPoint = LogInternals.FlushPoint.before(0, 0);
+    private boolean flushPointFound;
     private long damagedAt = -1;
     private long cutBytes;
     private String detail = "";
@@ -84,11 +84,11 @@ final class LogRecovery {
                 names.contains(LogPaths.START) ? OffsetMarkers.read(paths, LogPaths.START) : OptionalLong.empty();
         truncated = names.contains(LogPaths.TRUNCATED);
         trustedTo = cut.orElse(truncated ? 0 : Long.MAX_VALUE);
-        known = state == null ? 0 : Math.min(state.forced().offset(), trustedTo);
-        checkpointed = known;
+        durableOffset = state == null ? 0 : Math.min(state.flushPoint().offset(), trustedTo);
+        checkpointed = durableOffset;
         recorded = new RecordedSegments(paths, names, state, checkpointed);
         if (state != null) {
-            epochs = state.epochs().before(known);
+            epochs = state.epochs().before(durableOffset);
         }
         List<Long> bases = names.stream()
                 .map(name -> LogPaths.offsetOf(name, LogPaths.LOG))
@@ -96,12 +96,12 @@ final class LogRecovery {
                 .sorted()
                 .toList();
         long start = startMarker.orElse(state != null ? state.startOffset() : bases.isEmpty() ? 0 : bases.getFirst());
-        bases = withoutThoseBelow(start, bases);
+        bases = deleteSegmentsBelow(start, bases);
         if (!bases.isEmpty() && bases.getFirst() >= checkpointed) {
             // the checkpoint describes deleted records; those after them may have an older epoch
             epochs = EpochTable.EMPTY;
         }
-        known = recorded.durableTo(bases);
+        durableOffset = recorded.durableTo(bases);
         if (!bases.isEmpty()) {
             long recordedStart =
                     truncated || state == null ? startMarker.orElse(0) : Math.max(start, state.startOffset());
@@ -111,18 +111,18 @@ final class LogRecovery {
         long end = end(start);
         if (end < start || segments.isEmpty()) {
             end = start;
-            if (damagedAt >= 0 || known > start) {
+            if (damagedAt >= 0 || durableOffset > start) {
                 markDamagedFrom(start);
             } else {
                 restart(bases, start);
             }
-        } else if (end < known && damagedAt < 0 && !allForcedBytesAreThere()) {
-            damage(end, "flushed records up to offset " + known + " are missing");
+        } else if (end < durableOffset && damagedAt < 0 && !hasAllFlushedBytes()) {
+            markDamaged(end, "flushed records up to offset " + durableOffset + " are missing");
         }
         start = Math.max(start, segments.getFirst().baseOffset());
-        if (!forcedFound) {
-            forced = LogInternals.Forced.before(
-                    Math.min(known, end), segments.getLast().baseOffset());
+        if (!flushPointFound) {
+            flushPoint = LogInternals.FlushPoint.before(
+                    Math.min(durableOffset, end), segments.getLast().baseOffset());
         }
         if (names.contains(LogPaths.ACCEPTED)) {
             requireEnd(OffsetMarkers.read(paths, LogPaths.ACCEPTED).orElse(0));
@@ -134,8 +134,9 @@ final class LogRecovery {
     private void requireEnd(long accepted) {
         long end = segments.getLast().endOffset();
         if (end < accepted) {
-            known = Math.max(known, accepted);
-            damage(damagedAt < 0 ? end : damagedAt, "flushed records up to offset " + known + " are missing");
+            durableOffset = Math.max(durableOffset, accepted);
+            markDamaged(
+                    damagedAt < 0 ? end : damagedAt, "flushed records up to offset " + durableOffset + " are missing");
         }
     }
 
@@ -152,14 +153,14 @@ final class LogRecovery {
                 && lost.getLast().epochs().isEmpty()
                 && TailScan.firstEpoch(paths, first).orElse(-1) != epochs.latest()) {
             // copies could not be checked against the leader epochs of these offsets
-            damage(start, "the segments before offset " + first + " are missing");
+            markDamaged(start, "the segments before offset " + first + " are missing");
         } else {
             lost.forEach(entry -> add(entry, 0));
         }
         return OptionalLong.of(start);
     }
 
-    private List<Long> withoutThoseBelow(long start, List<Long> bases) throws IOException {
+    private List<Long> deleteSegmentsBelow(long start, List<Long> bases) throws IOException {
         int first = 0;
         while (first + 1 < bases.size() && bases.get(first + 1) <= start) {
             disk.deleteIfExists(paths.index(bases.get(first)));
@@ -173,10 +174,10 @@ final class LogRecovery {
      * Whether all durable bytes are present although the log ends below the forced offset: offsets may have been
      * missing at its end when it was truncated.
      */
-    private boolean allForcedBytesAreThere() {
-        LogInternals.Forced point = state == null ? forced : state.forced();
+    private boolean hasAllFlushedBytes() {
+        LogInternals.FlushPoint point = state == null ? flushPoint : state.flushPoint();
         Segment last = segments.getLast();
-        return known == point.offset()
+        return durableOffset == point.offset()
                 && last.baseOffset() == point.segmentBase()
                 && last.sizeBytes() >= point.position();
     }
@@ -191,7 +192,7 @@ final class LogRecovery {
             disk.deleteIfExists(paths.index(base));
             disk.deleteIfExists(paths.log(base));
         }
-        disk.forceDirectory(paths.directory());
+        disk.flushDirectory(paths.directory());
         damagedAt = -1;
         beginAt(start);
     }
@@ -200,7 +201,7 @@ final class LogRecovery {
      * Durable records are damaged or missing. Keeps the remaining files and marks the log as damaged from its start.
      */
     private void markDamagedFrom(long start) {
-        damage(start, damagedAt >= 0 ? detail : "flushed records up to offset " + known + " are missing");
+        markDamaged(start, damagedAt >= 0 ? detail : "flushed records up to offset " + durableOffset + " are missing");
         beginAt(start);
     }
 
@@ -208,28 +209,28 @@ final class LogRecovery {
         segments.clear();
         segments.add(Segment.empty(paths, start, context.clock().wallMs()));
         epochs = epochs.from(start).before(start + 1);
-        forced = LogInternals.Forced.before(start, start);
-        forcedFound = true;
+        flushPoint = LogInternals.FlushPoint.before(start, start);
+        flushPointFound = true;
     }
 
     private void readSegments(List<Long> bases, long start) throws IOException {
         long expected = bases.isEmpty() ? start : bases.getFirst();
         for (int i = 0; i < bases.size() && damagedAt < 0; i++) {
             long base = bases.get(i);
-            if (base != expected && !segments.isEmpty() && !joins(bases, i, base, expected)) {
+            if (base != expected && !segments.isEmpty() && !resolveOffsetGap(bases, i, base, expected)) {
                 return;
             }
             // the last file is a closed segment if it ends below the flushed offset, because later ones are missing
-            long next = last(bases, i) ? known - 1 : bases.get(i + 1);
+            long next = isLast(bases, i) ? durableOffset - 1 : bases.get(i + 1);
             try (DiskFile file = disk.open(paths.log(base), false)) {
                 long size = file.sizeBytes();
                 if (size > Integer.MAX_VALUE) {
-                    damage(base, "segment " + base + " has " + size + " bytes");
+                    markDamaged(base, "segment " + base + " has " + size + " bytes");
                     return;
                 }
                 // a truncation removes the seal, which may be all that tells of a compaction since the checkpoint
-                boolean mayBeCompacted = mayHaveGaps(0) || (truncated && (last(bases, i) || trustedTo <= next));
-                if (!trusted(base, next, (int) size, mayBeCompacted) && !scan(bases, i, file, (int) size)) {
+                boolean mayBeCompacted = mayHaveGaps(0) || (truncated && (isLast(bases, i) || trustedTo <= next));
+                if (!addIfDurable(base, next, (int) size, mayBeCompacted) && !scan(bases, i, file, (int) size)) {
                     return;
                 }
             }
@@ -243,7 +244,7 @@ final class LogRecovery {
      * durable offset, a gap therefore means that the tail of a file was lost. Below it only the seal was lost, unless
      * the previous segment is shorter than recorded.
      */
-    private boolean joins(List<Long> bases, int i, long base, long expected) throws IOException {
+    private boolean resolveOffsetGap(List<Long> bases, int i, long base, long expected) throws IOException {
         Segment before = segments.getLast();
         boolean gap = base > expected
                 && recorded.between(expected, base).isEmpty()
@@ -251,16 +252,16 @@ final class LogRecovery {
                 && !recorded.isShortened(before);
         long end = gap ? Math.max(expected, recorded.endOf(before, base)) : expected;
         List<RecordedSegments.Entry> lost = recorded.between(end, base);
-        if (base <= known && (end == base || !lost.isEmpty())) {
+        if (base <= durableOffset && (end == base || !lost.isEmpty())) {
             SegmentExtent extent = before.extent();
             before.extend(new SegmentExtent(extent.sizeBytes(), end, extent.maxTimestampMs()));
             lost.forEach(entry -> add(entry, 0));
             return true;
         }
-        if (base < expected || expected < known) {
-            damage(expected, "segment " + base + " does not start at offset " + expected);
+        if (base < expected || expected < durableOffset) {
+            markDamaged(expected, "segment " + base + " does not start at offset " + expected);
         } else {
-            cutFrom(bases, i, "the end of a segment never reached the disk");
+            deleteSegmentsFrom(bases, i, "the end of a segment never reached the disk");
         }
         return false;
     }
@@ -270,7 +271,7 @@ final class LogRecovery {
     }
 
     /** Whether a closed segment need not be read, because the checkpoint or its seal shows that it is durable. */
-    private boolean trusted(long base, long next, int size, boolean mayBeCompacted) throws IOException {
+    private boolean addIfDurable(long base, long next, int size, boolean mayBeCompacted) throws IOException {
         Optional<RecordedSegments.Entry> entry = recorded.of(base, next, size, mayBeCompacted);
         entry.ifPresent(found -> add(found, size));
         return entry.isPresent();
@@ -285,9 +286,9 @@ final class LogRecovery {
         if (fileSize < segment.sizeBytes()) {
             incomplete.add(segment);
         }
-        if (!entry.epochs().isEmpty() && segment.endOffset() <= known) {
-            forced = LogInternals.Forced.all(segment.baseOffset(), segment.extent());
-            forcedFound = true;
+        if (!entry.epochs().isEmpty() && segment.endOffset() <= durableOffset) {
+            flushPoint = LogInternals.FlushPoint.all(segment.baseOffset(), segment.extent());
+            flushPointFound = true;
         }
     }
 
@@ -300,25 +301,25 @@ final class LogRecovery {
      * Whether the segment can only have grown since the checkpoint, so that positions in it are still valid. Compaction
      * rewrites closed segments, which have a seal; truncation can make such a segment the active one and removes its seal.
      */
-    private boolean isUnchangedBefore(List<Long> bases, int i, LogInternals.Forced point) throws IOException {
-        return last(bases, i) && !truncated && !recorded.isSealedAfter(point);
+    private boolean isUnchangedBefore(List<Long> bases, int i, LogInternals.FlushPoint point) throws IOException {
+        return isLast(bases, i) && !truncated && !recorded.isSealedAfter(point);
     }
 
     /** Reads a segment; returns false if the log ends in it. */
     private boolean scan(List<Long> bases, int i, DiskFile file, int size) throws IOException {
         long base = bases.get(i);
-        LogInternals.Forced point = state == null ? null : state.forced();
+        LogInternals.FlushPoint point = state == null ? null : state.flushPoint();
         boolean resumes = point != null
                 && recorded.isInCheckpoint(base)
                 && point.segmentBase() == base
                 && isUnchangedBefore(bases, i, point)
-                && point.offset() == known
-                && checkpointed == known
+                && point.offset() == durableOffset
+                && checkpointed == durableOffset
                 && point.position() <= size
                 && point.position() > 0;
         if (resumes && point != null) {
-            boolean done = scan(bases, i, file, size, point.position(), known, point.maxTimestampMs());
-            if (damagedAt != known) {
+            boolean done = scan(bases, i, file, size, point.position(), durableOffset, point.maxTimestampMs());
+            if (damagedAt != durableOffset) {
                 return done;
             }
             // compaction may have moved the position since the checkpoint: read the segment from its start
@@ -334,17 +335,17 @@ final class LogRecovery {
         long base = bases.get(i);
         long maxTimestamp = maxTimestampBefore;
         SparseIndex index = from == 0 ? new SparseIndex() : null;
-        int knownPosition = fromOffset >= known ? from : -1;
+        int knownPosition = fromOffset >= durableOffset ? from : -1;
         long knownTimestamp = maxTimestampBefore;
         EpochTable found = epochs;
         try (TailScan scan = new TailScan(
                 context,
                 file,
-                new TailScan.Bounds(base, size, last(bases, i) ? Long.MAX_VALUE : bases.get(i + 1)),
+                new TailScan.Bounds(base, size, isLast(bases, i) ? Long.MAX_VALUE : bases.get(i + 1)),
                 new TailScan.Start(
                         from, fromOffset, found.before(fromOffset + 1).latest()))) {
-            while (scan.next() || scan.passDamage(known, checkpointed)) {
-                if (knownPosition < 0 && scan.batchBaseOffset() >= known) {
+            while (scan.next() || scan.skipDamage(durableOffset, checkpointed)) {
+                if (knownPosition < 0 && scan.batchBaseOffset() >= durableOffset) {
                     knownPosition = scan.position();
                     knownTimestamp = maxTimestamp;
                 }
@@ -355,10 +356,10 @@ final class LogRecovery {
                 found = found.with(scan.batchEpoch(), scan.batchBaseOffset());
             }
             int end = scan.position();
-            int misplaced = end == size ? -1 : scan.misplaced();
+            int misplaced = end == size ? -1 : scan.findMisplacedBatch();
             if (misplaced >= 0) {
                 var _ = scan(bases, i, file, misplaced, from, fromOffset, maxTimestampBefore);
-                damage(
+                markDamaged(
                         end(base),
                         "the batch at position " + misplaced + " of segment " + base
                                 + " has a higher offset than the batches after it");
@@ -369,29 +370,29 @@ final class LogRecovery {
                     base,
                     new SegmentExtent(end, scan.nextOffset(), maxTimestamp),
                     context.clock().wallMs());
-            if (scan.hasPassedDamage()) {
+            if (scan.hasSkippedDamage()) {
                 incomplete.add(segment);
             } else if (index != null) {
                 segment.setIndex(index);
                 // the index of the active segment exists only in memory
-                rebuiltIndexes += last(bases, i) ? 0 : 1;
+                rebuiltIndexes += isLast(bases, i) ? 0 : 1;
             }
             add(segment);
             epochs = found;
             int durable = knownPosition >= 0 ? Math.min(knownPosition, end) : end;
-            segment.forcedBytes = durable;
-            if (!forcedFound || known >= base) {
-                forced = new LogInternals.Forced(
-                        Math.min(known, scan.nextOffset()),
+            segment.flushedBytes = durable;
+            if (!flushPointFound || durableOffset >= base) {
+                flushPoint = new LogInternals.FlushPoint(
+                        Math.min(durableOffset, scan.nextOffset()),
                         base,
                         durable,
                         knownPosition >= 0 ? knownTimestamp : maxTimestamp);
-                forcedFound = true;
+                flushPointFound = true;
             }
             if (end == size) {
                 return true;
             }
-            if (!last(bases, i) && scan.nextOffset() == bases.get(i + 1)) {
+            if (!isLast(bases, i) && scan.nextOffset() == bases.get(i + 1)) {
                 trim(file, end, size);
                 return true;
             }
@@ -405,21 +406,21 @@ final class LogRecovery {
             throws IOException {
         int bad = scan.position();
         long offset = scan.nextOffset();
-        String place = "position " + bad + " of segment " + bases.get(i);
-        if (offset < known) {
-            damage(offset, "no valid batch at " + place + ", below the flushed offset " + known);
+        String location = "position " + bad + " of segment " + bases.get(i);
+        if (offset < durableOffset) {
+            markDamaged(offset, "no valid batch at " + location + ", below the flushed offset " + durableOffset);
             return;
         }
         int good = scan.findNext();
         boolean followed = good >= 0
-                || (!last(bases, i)
+                || (!isLast(bases, i)
                         && scan.headersReach(bases.get(i + 1))
                         && TailScan.firstEpoch(paths, bases.get(i + 1)).isPresent());
         if (followed && !scan.hasUnwrittenSector(good >= 0 ? good : size)) {
-            damage(offset, "no valid batch at " + place + ", but valid batches after it");
+            markDamaged(offset, "no valid batch at " + location + ", but valid batches after it");
             return;
         }
-        cutFrom(bases, i + 1, "torn at " + place);
+        deleteSegmentsFrom(bases, i + 1, "torn at " + location);
         trim(file, bad, size);
     }
 
@@ -429,16 +430,16 @@ final class LogRecovery {
             file.truncate(end);
             file.force();
         } catch (IOException failure) {
-            throw context.health().broken("truncate the torn tail of " + paths.partition(), failure);
+            throw context.health().takeOffline("truncate the torn tail of " + paths.partition(), failure);
         }
         cutBytes += size - end;
     }
 
-    private static boolean last(List<Long> bases, int i) {
+    private static boolean isLast(List<Long> bases, int i) {
         return i + 1 == bases.size();
     }
 
-    private void cutFrom(List<Long> bases, int first, String why) throws IOException {
+    private void deleteSegmentsFrom(List<Long> bases, int first, String why) throws IOException {
         detail = why;
         for (int i = bases.size() - 1; i >= first; i--) {
             try (DiskFile file = disk.open(paths.log(bases.get(i)), false)) {
@@ -446,11 +447,11 @@ final class LogRecovery {
             }
             disk.deleteIfExists(paths.index(bases.get(i)));
             disk.deleteIfExists(paths.log(bases.get(i)));
-            disk.forceDirectory(paths.directory());
+            disk.flushDirectory(paths.directory());
         }
     }
 
-    private void damage(long offset, String why) {
+    private void markDamaged(long offset, String why) {
         damagedAt = offset;
         detail = why;
     }
@@ -459,20 +460,20 @@ final class LogRecovery {
         if (damagedAt < 0) {
             SegmentSeal.removeOutdated(paths, segments.getLast());
         }
-        LogInternals log =
-                new LogInternals(paths, config, segments.toArray(new Segment[0]), start, epochs.from(start), forced);
+        LogInternals log = new LogInternals(
+                paths, config, segments.toArray(new Segment[0]), start, epochs.from(start), flushPoint);
         long end = log.endOffset();
         log.restore(
-                damagedAt < 0 ? null : new LogInternals.Damage(damagedAt, known),
+                damagedAt < 0 ? null : new LogInternals.Damage(damagedAt, durableOffset),
                 state == null ? 0 : Math.min(state.cleanedTo(), log.active().baseOffset()));
         log.restoreTruncationMarker(trustedTo);
         if (state != null) {
             log.integrity.restore(state.integrity(), Math.min(trustedTo, end));
         }
         incomplete.forEach(segment -> LogScrub.inspect(log, segment));
-        segments.forEach(new UnflushedRewriter(context)::unforcedEnd);
+        segments.forEach(new UnflushedRewriter(context)::rewriteUnflushedTail);
         if (state != null && names.stream().anyMatch(name -> name.endsWith(LogPaths.JOURNAL_ID))) {
-            new UnflushedRewriter(context).journaledEnd(log, state);
+            new UnflushedRewriter(context).flushJournaledTail(log, state);
         }
         log.recovered();
         if (damagedAt < 0 && state != null && Math.min(trustedTo, state.endOffset()) > end) {
@@ -480,15 +481,15 @@ final class LogRecovery {
             OffsetMarkers.write(paths, LogPaths.TRUNCATED, end);
             log.restoreTruncationMarker(end);
         }
-        log.snapshots.found(
+        log.snapshots.initialize(
                 ProducerSnapshots.recover(paths, names, state, Math.min(trustedTo, end), end, damagedAt >= 0));
         if (!log.snapshots.keepCheckpointed(state, start)) {
-            log.aborted.expect(Integer.MAX_VALUE);
+            log.aborted.setExpectedEntries(Integer.MAX_VALUE);
         }
         if (names.contains(LogPaths.ABORTED)) {
             log.aborted.foundAfterCrash();
             if (damagedAt < 0) {
-                log.aborted.cutTo(end);
+                log.aborted.truncateAfterCrash(end);
             }
         }
         return new SegmentLog(log, new RecoveryReport(false, cutBytes, damagedAt, rebuiltIndexes, detail));

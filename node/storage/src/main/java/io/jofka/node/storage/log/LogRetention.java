@@ -32,7 +32,7 @@ final class LogRetention {
                 if (log.damage() != null) {
                     return 0;
                 }
-                int due = due(nowMs, highWatermark);
+                int due = countDeletable(nowMs, highWatermark);
                 return due == 0 ? 0 : delete(due);
             }
         }
@@ -41,7 +41,7 @@ final class LogRetention {
     /** Moves the log start offset up; if it is beyond the log end offset, the log restarts there empty. */
     void advanceTo(long offset) {
         synchronized (log.forceLock()) {
-            LogFlusher.forceNames(log);
+            LogFlusher.flushDirectoryEntries(log);
             synchronized (log) {
                 log.requireWritable();
                 if (offset > log.endOffset()) {
@@ -55,7 +55,7 @@ final class LogRetention {
         }
     }
 
-    /** On a full disk, it is enough that the metadata of a tiered log has the offset. */
+    /** Writes the start marker. A full disk is tolerated if the metadata of a tiered log already has the offset. */
     private void recordStart(long offset) {
         try {
             OffsetMarkers.write(log.paths, LogPaths.START, offset);
@@ -70,7 +70,7 @@ final class LogRetention {
         return config.remote().map(LogConfig.Remote::startOffset).orElse(-1L);
     }
 
-    private int due(long nowMs, long highWatermark) {
+    private int countDeletable(long nowMs, long highWatermark) {
         Segment[] all = log.segments();
         long excess = Segment.totalBytes(all) - config.retentionBytes();
         long bound = Math.min(
@@ -144,7 +144,7 @@ final class LogRetention {
         }
         long freed = remove(Arrays.asList(all).subList(0, due), kept);
         dropAborted();
-        removeDeletionNotes();
+        removeDeletionMarkers();
         return freed;
     }
 
@@ -156,20 +156,20 @@ final class LogRetention {
     private long deleteWithoutMarker(Segment[] all, int due) {
         Segment[] kept = Arrays.copyOfRange(all, 1, all.length);
         if (kept.length == 0) {
-            kept = new Segment[] {emptyFile(log)};
+            kept = new Segment[] {createEmptySegment(log)};
         }
-        boolean noted = noteDeletion(all[0]);
+        boolean noted = writeDeletionMarker(all[0]);
         long freed = remove(List.of(all[0]), kept);
         if (!noted) {
             // the disk had no room even for a directory entry until now
-            var _ = noteDeletion(all[0]);
+            var _ = writeDeletionMarker(all[0]);
         }
-        LogFlusher.forceNames(log);
+        LogFlusher.flushDirectoryEntries(log);
         return due > 1 ? freed + delete(due - 1) : freed;
     }
 
-    /** The start marker has made them needless. */
-    private void removeDeletionNotes() {
+    /** Removes the markers of deleted segments, which the start marker supersedes. */
+    private void removeDeletionMarkers() {
         try {
             for (String name : log.context.disk().list(log.paths.directory())) {
                 if (name.endsWith(LogPaths.DELETED)) {
@@ -182,13 +182,13 @@ final class LogRetention {
     }
 
     /** Leaves an empty file, so that recovery does not take the segment for lost; false if the disk is too full. */
-    private boolean noteDeletion(Segment segment) {
+    private boolean writeDeletionMarker(Segment segment) {
         try {
             log.context
                     .disk()
                     .open(log.paths.file(LogPaths.name(segment.baseOffset(), LogPaths.DELETED)), true)
                     .close();
-            log.paths.forceDirectory();
+            log.paths.flushDirectory();
             return true;
         } catch (IOException failure) {
             StorageFailure outcome = log.paths.writeFailed("note the deletion of a segment", failure);
@@ -206,14 +206,14 @@ final class LogRetention {
             synchronized (log) {
                 log.requireWritable();
                 if (log.active() == segment && segment.endOffset() > segment.baseOffset()) {
-                    log.roll(emptyFile(log));
+                    log.roll(createEmptySegment(log));
                 }
             }
         }
     }
 
     /** Creates a new active segment together with its file, which takes no space while it is empty. Needs both locks. */
-    static Segment emptyFile(LogInternals log) {
+    static Segment createEmptySegment(LogInternals log) {
         Segment fresh =
                 Segment.empty(log.paths, log.endOffset(), log.context.clock().wallMs());
         try {
@@ -221,7 +221,7 @@ final class LogRetention {
             synchronized (log) {
                 log.fileCreated(fresh);
             }
-            LogFlusher.forceNames(log);
+            LogFlusher.flushDirectoryEntries(log);
             return fresh;
         } catch (IOException failure) {
             throw log.paths.writeFailed("create a segment", failure);

@@ -9,7 +9,7 @@ final class LogScrub {
     /** Checks a whole segment. */
     static void inspect(LogInternals log, Segment segment) {
         try (SegmentReader reader = new SegmentReader(log, segment);
-                BatchWalk walk = BatchWalk.scan(reader, reader.before(segment.baseOffset()))
+                BatchCursor walk = BatchCursor.scan(reader, reader.before(segment.baseOffset()))
                         .ignoringDamage()) {
             while (walk.next()) {
                 // the walk records what it finds
@@ -26,9 +26,9 @@ final class LogScrub {
         long read = 0;
         if (segment.sizeBytes() > 0) {
             try (SegmentReader reader = new SegmentReader(log, segment)) {
-                checkName(reader);
-                BatchWalk.Start start = reader.before(from);
-                try (BatchWalk walk = BatchWalk.scan(reader, start).ignoringDamage()) {
+                detectUnlinkedFile(reader);
+                BatchCursor.Start start = reader.before(from);
+                try (BatchCursor walk = BatchCursor.scan(reader, start).ignoringDamage()) {
                     boolean more = true;
                     while (more && (read < maxBytes || walk.nextOffset() <= from)) {
                         more = walk.next();
@@ -43,7 +43,7 @@ final class LogScrub {
         }
         log.context.metrics().scrubbedBytes.add(read);
         if (next >= Math.min(log.endOffset(), log.integrity.scrubEnd())) {
-            log.integrity.scrubbed();
+            log.integrity.finishScrub();
         } else {
             log.integrity.scrubFrom(next);
         }
@@ -62,10 +62,10 @@ final class LogScrub {
         }
     }
 
-    static void checkName(LogInternals log, Segment segment) {
+    static void detectUnlinkedFile(LogInternals log, Segment segment) {
         if (segment.sizeBytes() > 0) {
             try (SegmentReader reader = new SegmentReader(log, segment)) {
-                checkName(reader);
+                detectUnlinkedFile(reader);
             } catch (RetiredSegment deleted) {
                 // the log no longer needs the file
             }
@@ -73,13 +73,13 @@ final class LogScrub {
     }
 
     /** A file that is deleted while it is open stays readable, until it is closed. */
-    private static void checkName(SegmentReader reader) {
+    private static void detectUnlinkedFile(SegmentReader reader) {
         Segment segment = reader.segment();
         try {
             if (!reader.file().isMissing()
                     && !reader.log().context.disk().exists(segment.path())
                     && !segment.isRetired()) {
-                reader.log().integrity.unlinked(segment);
+                reader.log().integrity.markUnlinked(segment);
             }
         } catch (IOException failure) {
             throw DirectoryHealth.unreadable(segment.toString(), failure);

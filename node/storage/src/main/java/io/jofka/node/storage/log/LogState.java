@@ -20,7 +20,7 @@ record LogState(
         boolean clean,
         long startOffset,
         long endOffset,
-        LogInternals.Forced forced,
+        LogInternals.FlushPoint flushPoint,
         long cleanedTo,
         long damagedAt,
         boolean aborted,
@@ -43,16 +43,16 @@ record LogState(
             }
             // until the damage is repaired, recovery must find it again and not mistake it for a torn tail
             LogInternals.Damage damage = log.damage();
-            LogInternals.Forced durable = log.journal.durable();
-            LogInternals.Forced forced = damage != null && damage.forcedOffset() > durable.offset()
-                    ? LogInternals.Forced.before(damage.forcedOffset(), durable.segmentBase())
+            LogInternals.FlushPoint durable = log.journal.durablePoint();
+            LogInternals.FlushPoint flushPoint = damage != null && damage.flushedOffset() > durable.offset()
+                    ? LogInternals.FlushPoint.before(damage.flushedOffset(), durable.segmentBase())
                     : durable;
             return new LogState(
                     log.paths.partition(),
                     clean,
                     log.startOffset(),
                     log.endOffset(),
-                    forced,
+                    flushPoint,
                     log.compactedTo(),
                     damage == null ? -1 : damage.offset(),
                     log.aborted.isOnDisk(),
@@ -64,7 +64,7 @@ record LogState(
     }
 
     /** Returns the same state, but with recovery required when the log is opened. */
-    LogState uncertain() {
+    LogState asUnclean() {
         return clean ? with(false, integrity) : this;
     }
 
@@ -74,7 +74,7 @@ record LogState(
                 isClean,
                 startOffset,
                 endOffset,
-                forced,
+                flushPoint,
                 cleanedTo,
                 damagedAt,
                 aborted,
@@ -97,10 +97,10 @@ record LogState(
         UuidBytes.put(out, partition.topicId()).putInt(partition.partition());
         out.put((byte) (clean ? 1 : 0)).put((byte) (aborted ? 1 : 0));
         out.putLong(startOffset).putLong(endOffset);
-        out.putLong(forced.offset())
-                .putLong(forced.segmentBase())
-                .putInt(forced.position())
-                .putLong(forced.maxTimestampMs());
+        out.putLong(flushPoint.offset())
+                .putLong(flushPoint.segmentBase())
+                .putInt(flushPoint.position())
+                .putLong(flushPoint.maxTimestampMs());
         out.putLong(cleanedTo).putLong(damagedAt);
         out.putInt(segments.size());
         for (SegmentState segment : segments) {
@@ -123,7 +123,8 @@ record LogState(
         boolean aborted = in.get() != 0;
         long start = in.getLong();
         long end = in.getLong();
-        LogInternals.Forced forced = new LogInternals.Forced(in.getLong(), in.getLong(), in.getInt(), in.getLong());
+        LogInternals.FlushPoint flushPoint =
+                new LogInternals.FlushPoint(in.getLong(), in.getLong(), in.getInt(), in.getLong());
         long cleanedTo = in.getLong();
         long damagedAt = in.getLong();
         int count = in.getInt();
@@ -148,7 +149,7 @@ record LogState(
                 clean,
                 start,
                 end,
-                forced,
+                flushPoint,
                 cleanedTo,
                 damagedAt,
                 aborted,

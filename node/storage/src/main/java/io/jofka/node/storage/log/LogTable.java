@@ -36,7 +36,7 @@ final class LogTable {
     private boolean changed = true;
 
     @GuardedBy("this")
-    private boolean shut;
+    private boolean closing;
 
     /**
      * What is known about a log before it is opened.
@@ -107,7 +107,7 @@ final class LogTable {
 
     /** @throws IllegalStateException if the log is open or the directory is closing */
     synchronized void requireNotOpen(TopicPartition partition) {
-        if (shut) {
+        if (closing) {
             throw new IllegalStateException("the log directory is closing");
         }
         SegmentLog old = opened.get(partition);
@@ -116,7 +116,7 @@ final class LogTable {
         }
     }
 
-    synchronized void adopt(TopicPartition partition, SegmentLog log) {
+    synchronized void register(TopicPartition partition, SegmentLog log) {
         requireNotOpen(partition);
         opened.put(partition, log);
         unopened.remove(partition);
@@ -146,7 +146,7 @@ final class LogTable {
     /** An atomic snapshot: a log that is being opened is in exactly one of the two lists. */
     synchronized Contents contents() {
         List<LogState> states = Stream.concat(unopened.values().stream(), missing.values().stream())
-                .map(state -> clean ? state : state.uncertain())
+                .map(state -> clean ? state : state.asUnclean())
                 .toList();
         return new Contents(states, opened());
     }
@@ -155,7 +155,7 @@ final class LogTable {
      * Whether the state of every log is known. After a crash it is known only once the log has been opened; if one is
      * missing, the next start must scan the folders.
      */
-    synchronized boolean knowsAll() {
+    synchronized boolean hasAllStates() {
         return missing.isEmpty() && unopened.keySet().containsAll(known);
     }
 
@@ -171,9 +171,9 @@ final class LogTable {
     }
 
     /** Prevents logs from being opened from now on. Returns false if that was already the case. */
-    synchronized boolean shut() {
-        boolean first = !shut;
-        shut = true;
+    synchronized boolean markClosing() {
+        boolean first = !closing;
+        closing = true;
         return first;
     }
 }

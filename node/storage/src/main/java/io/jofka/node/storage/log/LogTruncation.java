@@ -70,7 +70,7 @@ final class LogTruncation {
 
     @GuardedBy("log")
     private void restart(long offset) {
-        log.journal.cancel();
+        log.journal.invalidateEntries();
         OffsetMarkers.write(log.paths, LogPaths.START, offset);
         writeMarker(offset);
         try {
@@ -82,7 +82,7 @@ final class LogTruncation {
                 log.paths.removeFiles(old[i]);
             }
             removeUnknown(-1);
-            log.paths.forceDirectory();
+            log.paths.flushDirectory();
             log.restarted();
         } catch (IOException failure) {
             throw log.paths.writeFailed("truncate the log", failure);
@@ -105,11 +105,11 @@ final class LogTruncation {
                 restart(end);
                 return;
             }
-            log.journal.cancel();
+            log.journal.invalidateEntries();
             writeMarker(end);
 
             Segment shorter = new Segment(log.paths, last.baseOffset(), extent, last.createdMs());
-            shorter.setIndex(reader == null ? index : index.until(extent, reader));
+            shorter.setIndex(reader == null ? index : index.truncatedTo(extent, reader));
             shorter.exists = last.exists
                     && (reader == null
                             || extent.sizeBytes() > 0
@@ -121,17 +121,17 @@ final class LogTruncation {
 
             for (int i = all.length - 1; i > at; i--) {
                 log.paths.removeFiles(all[i]);
-                log.paths.forceDirectory();
+                log.paths.flushDirectory();
             }
             removeUnknown(last.baseOffset());
             disk.deleteIfExists(log.paths.index(last.baseOffset()));
-            log.paths.forceDirectory();
+            log.paths.flushDirectory();
             if (reader != null) {
                 reader.file().file().truncate(extent.sizeBytes());
                 reader.file().file().force();
             }
         } finally {
-            log.context.files().forget(last, false);
+            log.context.files().invalidate(last, false);
         }
     }
 
@@ -140,7 +140,7 @@ final class LogTruncation {
     private void writeMarker(long end) {
         long lowest = Math.min(end, log.truncationMarker());
         OffsetMarkers.write(log.paths, LogPaths.TRUNCATED, lowest);
-        log.truncating(lowest);
+        log.beginTruncation(lowest);
     }
 
     /**
@@ -154,10 +154,10 @@ final class LogTruncation {
         }
         // start one entry earlier, so that the walk finds a batch that remains
         int entry = index.floorOffset(offset - segment.baseOffset()) - 1;
-        BatchWalk.Start start = BatchWalk.Start.at(segment, index, entry);
+        BatchCursor.Start start = BatchCursor.Start.at(segment, index, entry);
         SegmentExtent kept =
                 new SegmentExtent(start.position(), start.offset(), entry < 0 ? -1 : index.maxTimestampBefore(entry));
-        try (BatchWalk walk = BatchWalk.of(reader, start, 0).ignoringDamage()) {
+        try (BatchCursor walk = BatchCursor.of(reader, start, 0).ignoringDamage()) {
             while (walk.next() && walk.lastOffset() < offset) {
                 kept = new SegmentExtent(
                         walk.end(), walk.nextOffset(), Math.max(kept.maxTimestampMs(), walk.maxTimestampMs()));
@@ -191,7 +191,7 @@ final class LogTruncation {
         for (long base : bases) {
             disk.deleteIfExists(log.paths.index(base));
             disk.deleteIfExists(log.paths.log(base));
-            log.paths.forceDirectory();
+            log.paths.flushDirectory();
         }
     }
 }

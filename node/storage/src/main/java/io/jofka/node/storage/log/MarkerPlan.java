@@ -29,7 +29,7 @@ final class MarkerPlan {
     record Marker(long producerId, Outcome outcome) {}
 
     /** A transaction that is open before the lost offsets, and what the log has of it after them. */
-    private static final class Open {
+    private static final class UndecidedTransaction {
         final long producerId;
         final long firstOffset;
         /** The producer's next marker, or its first batch of a later transaction. */
@@ -44,7 +44,7 @@ final class MarkerPlan {
 
         boolean continues;
 
-        Open(long producerId, long firstOffset) {
+        UndecidedTransaction(long producerId, long firstOffset) {
             this.producerId = producerId;
             this.firstOffset = firstOffset;
         }
@@ -71,16 +71,16 @@ final class MarkerPlan {
     }
 
     /** Passes the valid batches of the log below the offset. */
-    void passBelow(long offset) {
+    void replayBelow(long offset) {
         walk(log.startOffset(), walk -> {
             if (walk.baseOffset() < offset) {
-                pass(walk.header());
+                replay(walk.header());
             }
             return walk.nextOffset() < offset;
         });
     }
 
-    void pass(BatchHeader header) {
+    void replay(BatchHeader header) {
         if (header.isControl()) {
             firstOffsets.remove(header.producerId());
         } else if (header.isTransactional() && header.recordCount() > 0) {
@@ -110,23 +110,23 @@ final class MarkerPlan {
      * @param to exclusive; {@code Long.MAX_VALUE} for a missing end
      * @return text for the cause that names the transactions with an unknown outcome; empty without any
      */
-    String giveUp(long from, long to) {
+    String planForLostRange(long from, long to) {
         List<AbortedTransaction> later = log.aborted.overlapping(from, NEVER);
         long indexedTo = indexedTo();
         StringBuilder unknown = new StringBuilder();
-        for (Open open : undecided(later, from, to)) {
+        for (UndecidedTransaction open : undecided(later, from, to)) {
             boolean committed = isCommitted(open, later, indexedTo);
             boolean mayBeAborted = !committed && indexedTo < to && !open.isOwnMarker;
             if (open.commitFollows && !mayBeAborted) {
                 continue;
             }
-            if (committed && place(open, Outcome.COMMIT, from, to)) {
+            if (committed && tryAddMarker(open, Outcome.COMMIT, from, to)) {
                 continue;
             }
             boolean aborted = open.markerFollows && !open.commitFollows;
             if (mayBeAborted && !aborted) {
                 // the replay or the rebuild of the index starts there, and must see the marker
-                aborted = place(open, Outcome.ABORT, Math.max(from, indexedTo), to);
+                aborted = tryAddMarker(open, Outcome.ABORT, Math.max(from, indexedTo), to);
                 if (!aborted && open.endedBy != NEVER) {
                     throw DirectoryHealth.damaged("The loss cannot be accepted: the outcome of the transaction of "
                             + open + " is unknown, and the lost offsets are too few for its abort marker");
@@ -147,18 +147,18 @@ final class MarkerPlan {
         return log.aborted.missingFrom().isPresent() ? log.aborted.endOffset() : NEVER;
     }
 
-    /** Whether it has ended where the index would list an abort. */
-    private boolean isCommitted(Open open, List<AbortedTransaction> later, long indexedTo) {
+    /** Whether the transaction must have committed: it ended in a range for which the index lists all aborts. */
+    private boolean isCommitted(UndecidedTransaction open, List<AbortedTransaction> later, long indexedTo) {
         return (open.endedBy != NEVER && open.gapEnd <= indexedTo)
                 || later.stream().anyMatch(aborted -> aborted.lastStableOffset() > open.firstOffset)
                 || (open.firstOffset < snapshot.offset() && snapshot.offset() <= indexedTo && !isInSnapshot(open));
     }
 
-    private boolean isInSnapshot(Open open) {
+    private boolean isInSnapshot(UndecidedTransaction open) {
         return snapshot.firstOffsets().getOrDefault(open.producerId, NEVER) <= open.firstOffset;
     }
 
-    private boolean place(Open open, Outcome outcome, long from, long to) {
+    private boolean tryAddMarker(UndecidedTransaction open, Outcome outcome, long from, long to) {
         long offset = from;
         while (pending.containsKey(offset)) {
             offset++;
@@ -170,13 +170,13 @@ final class MarkerPlan {
     }
 
     /** The open transactions whose markers may be among the lost offsets, those that must end first at the start. */
-    private List<Open> undecided(List<AbortedTransaction> later, long from, long to) {
-        Map<Long, Open> all = new HashMap<>();
-        firstOffsets.forEach((producerId, first) -> all.put(producerId, new Open(producerId, first)));
+    private List<UndecidedTransaction> undecided(List<AbortedTransaction> later, long from, long to) {
+        Map<Long, UndecidedTransaction> all = new HashMap<>();
+        firstOffsets.forEach((producerId, first) -> all.put(producerId, new UndecidedTransaction(producerId, first)));
         all.values().removeIf(open -> snapshot.offset() >= to && isInSnapshot(open));
         lookAhead(new HashMap<>(all), to - from == 1, to);
         for (AbortedTransaction aborted : later) {
-            Open open = all.get(aborted.producerId());
+            UndecidedTransaction open = all.get(aborted.producerId());
             if (open != null && aborted.firstOffset() <= open.firstOffset) {
                 all.remove(open.producerId);
             } else if (open != null && aborted.firstOffset() < open.endedBy) {
@@ -186,18 +186,19 @@ final class MarkerPlan {
                 open.commitFollows = false;
             }
         }
-        List<Open> sorted = new ArrayList<>(all.values());
-        sorted.sort(Comparator.<Open>comparingLong(open -> open.endedBy).thenComparingLong(open -> open.firstOffset));
+        List<UndecidedTransaction> sorted = new ArrayList<>(all.values());
+        sorted.sort(Comparator.<UndecidedTransaction>comparingLong(open -> open.endedBy)
+                .thenComparingLong(open -> open.firstOffset));
         return sorted;
     }
 
-    private void lookAhead(Map<Long, Open> waiting, boolean oneIsLost, long from) {
+    private void lookAhead(Map<Long, UndecidedTransaction> waiting, boolean oneIsLost, long from) {
         long[] next = {from};
         long[] gapEnd = {from};
         walk(waiting.isEmpty() ? NEVER : from, walk -> {
             gapEnd[0] = walk.baseOffset() > next[0] ? walk.baseOffset() : gapEnd[0];
             next[0] = walk.nextOffset();
-            Open open = waiting.get(walk.producerId());
+            UndecidedTransaction open = waiting.get(walk.producerId());
             if (open == null) {
                 return true;
             }
@@ -224,13 +225,13 @@ final class MarkerPlan {
     }
 
     /** Visits the valid batches from the offset on, until the visitor returns false. */
-    private void walk(long from, Predicate<BatchWalk> visitor) {
+    private void walk(long from, Predicate<BatchCursor> visitor) {
         for (Segment segment : log.segments()) {
             if (segment.endOffset() <= from || segment.sizeBytes() == 0) {
                 continue;
             }
             try (SegmentReader reader = new SegmentReader(log, segment);
-                    BatchWalk walk = BatchWalk.scan(reader, reader.before(Math.max(from, segment.baseOffset())))
+                    BatchCursor walk = BatchCursor.scan(reader, reader.before(Math.max(from, segment.baseOffset())))
                             .ignoringDamage()) {
                 while (walk.next()) {
                     if (stopping.getAsBoolean()) {

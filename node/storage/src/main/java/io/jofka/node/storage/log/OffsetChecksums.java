@@ -85,7 +85,7 @@ final class OffsetChecksums {
     }
 
     /** Some batches are not noted. Only before the checksums are shared. */
-    void incomplete() {
+    void markIncomplete() {
         next = -1;
     }
 
@@ -116,7 +116,7 @@ final class OffsetChecksums {
     }
 
     /** The checksums that remain when the reader's segment is truncated to the extent. */
-    OffsetChecksums until(SegmentExtent extent, SegmentReader reader) {
+    OffsetChecksums truncatedTo(SegmentExtent extent, SegmentReader reader) {
         long base = reader.segment().baseOffset();
         int end = extent.sizeBytes();
         OffsetChecksums kept = new OffsetChecksums();
@@ -147,7 +147,7 @@ final class OffsetChecksums {
     /** Reads the trailer of a seal; those of earlier versions have none. */
     void read(ByteBuffer in) {
         if (!in.hasRemaining()) {
-            incomplete();
+            markIncomplete();
             return;
         }
         next = in.getLong();

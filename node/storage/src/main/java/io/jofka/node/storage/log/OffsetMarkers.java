@@ -33,7 +33,7 @@ final class OffsetMarkers {
         try {
             if (paths.context().disk().exists(paths.file(name))) {
                 paths.context().disk().deleteIfExists(paths.file(name));
-                paths.context().disk().forceDirectory(paths.directory());
+                paths.context().disk().flushDirectory(paths.directory());
             }
         } catch (IOException failure) {
             throw paths.writeFailed("remove the marker '" + name + "'", failure);

@@ -20,7 +20,7 @@ final class OpenFile {
     private volatile boolean written;
     private volatile boolean used = true;
     private volatile boolean evicted;
-    private volatile boolean unwanted;
+    private volatile boolean deleted;
 
     OpenFile(DiskFile file, Segment segment, DirectoryHealth health) {
         this.file = file;
@@ -61,11 +61,11 @@ final class OpenFile {
             return;
         }
         try {
-            if (written && !unwanted) {
+            if (written && !deleted) {
                 file.force();
             }
         } catch (IOException failure) {
-            var _ = health.broken("flush " + segment, failure);
+            var _ = health.takeOffline("flush " + segment, failure);
         } finally {
             closeQuietly();
         }
@@ -75,8 +75,8 @@ final class OpenFile {
         try {
             file.close();
         } catch (IOException failure) {
-            if (written && !unwanted) {
-                var _ = health.broken("close " + segment, failure);
+            if (written && !deleted) {
+                var _ = health.takeOffline("close " + segment, failure);
             }
         }
     }
@@ -120,7 +120,7 @@ final class OpenFile {
     }
 
     /** The segment is deleted, so closing the file need not flush it. */
-    void markUnwanted() {
-        unwanted = true;
+    void markDeleted() {
+        deleted = true;
     }
 }

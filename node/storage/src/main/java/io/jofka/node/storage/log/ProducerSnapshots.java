@@ -38,7 +38,7 @@ final class ProducerSnapshots {
     }
 
     /** Sets the snapshots found by recovery or in the checkpoint: any number, in any order. */
-    synchronized void found(List<Stored> found) {
+    synchronized void initialize(List<Stored> found) {
         List<Stored> sorted = new ArrayList<>(found);
         sorted.sort((one, other) -> Long.compare(one.offset, other.offset));
         stored = List.copyOf(sorted.subList(Math.max(0, sorted.size() - KEPT), sorted.size()));
@@ -188,7 +188,7 @@ final class ProducerSnapshots {
             }
         }
         if (removed) {
-            paths.context().disk().forceDirectory(paths.directory());
+            paths.context().disk().flushDirectory(paths.directory());
         }
         return found;
     }

@@ -28,13 +28,13 @@ final class RangeCopy {
     }
 
     private final LogInternals log;
-    private final List<LogIntegrity.Source> answering;
+    private final List<LogIntegrity.Source> reachableSources;
     private final BooleanSupplier stopping;
     private boolean allAnswered = true;
 
     RangeCopy(LogInternals log, List<LogIntegrity.Source> sources, BooleanSupplier stopping) {
         this.log = log;
-        this.answering = new ArrayList<>(sources);
+        this.reachableSources = new ArrayList<>(sources);
         this.stopping = stopping;
     }
 
@@ -54,27 +54,27 @@ final class RangeCopy {
     }
 
     /** Returns the offset up to which the target has been served. */
-    private long step(long offset, SegmentDamage.Offsets room, Target target) throws IOException {
-        long availableFrom = room.to();
+    private long step(long offset, SegmentDamage.Offsets bounds, Target target) throws IOException {
+        long availableFrom = bounds.to();
         long deletedBelow = 0;
-        for (LogIntegrity.Source source : List.copyOf(answering)) {
+        for (LogIntegrity.Source source : List.copyOf(reachableSources)) {
             if (stopping.getAsBoolean()) {
                 throw new CancellationException("the repair was stopped");
             }
             Optional<LogIntegrity.Copy> copy = source.copy(offset);
             if (copy.isEmpty()) {
-                answering.remove(source);
+                reachableSources.remove(source);
                 allAnswered = false;
                 continue;
             }
-            long next = take(copy.get(), offset, room, target);
+            long next = take(copy.get(), offset, bounds, target);
             if (next > offset) {
                 // it probably has the next part too
-                answering.remove(source);
-                answering.addFirst(source);
+                reachableSources.remove(source);
+                reachableSources.addFirst(source);
                 return next;
             }
-            deletedBelow = Math.max(deletedBelow, Math.min(copy.get().logStartOffset(), room.to()));
+            deletedBelow = Math.max(deletedBelow, Math.min(copy.get().logStartOffset(), bounds.to()));
             if (copy.get().availableFrom() > offset) {
                 availableFrom = Math.min(availableFrom, copy.get().availableFrom());
             }
@@ -83,7 +83,7 @@ final class RangeCopy {
         if (remote.isPresent()) {
             // a replica that starts beyond the remote end knows of an upload that this node has yet to learn of
             allAnswered &= deletedBelow <= offset || offset < remote.get().endOffset();
-            deletedBelow = Math.min(remote.get().endOffset(), room.to());
+            deletedBelow = Math.min(remote.get().endOffset(), bounds.to());
         }
         if (deletedBelow > offset) {
             // these records are in the object store, or have been deleted and this log had not followed yet
@@ -95,31 +95,31 @@ final class RangeCopy {
     }
 
     /** Passes on the batches that belong to this log, and returns the offset after them. */
-    private long take(LogIntegrity.Copy copy, long offset, SegmentDamage.Offsets room, Target target)
+    private long take(LogIntegrity.Copy copy, long offset, SegmentDamage.Offsets bounds, Target target)
             throws IOException {
         ByteBuffer batches = copy.batches();
         log.context.metrics().repairedBytes.add(batches.remaining());
         long next = offset;
-        long lowest = room.from();
-        for (int at = batches.position(); batches.limit() - at >= BatchFields.HEADER_SIZE && next < room.to(); ) {
+        long lowest = bounds.from();
+        for (int at = batches.position(); batches.limit() - at >= BatchFields.HEADER_SIZE && next < bounds.to(); ) {
             int size = BatchFields.sizeAt(batches, at);
             if (size < BatchFields.HEADER_SIZE || size > batches.limit() - at || !BatchFields.crcMatches(batches, at)) {
                 break;
             }
             BatchHeader header = BatchHeader.read(batches, at);
-            if (header.baseOffset() >= room.to()) {
+            if (header.baseOffset() >= bounds.to()) {
                 // compaction has removed the rest of the range there
-                return room.to();
+                return bounds.to();
             }
-            if (header.baseOffset() < lowest || header.lastOffset() < next || header.lastOffset() >= room.to()) {
+            if (header.baseOffset() < lowest || header.lastOffset() < next || header.lastOffset() >= bounds.to()) {
                 break;
             }
             int epoch = log.epochs().epochAt(header.lastOffset());
             if (epoch < 0 || epoch == header.leaderEpoch()) {
-                if (!isAbortedOnlyThere(header, copy)) {
+                if (!isAbortedOnlyAtSource(header, copy)) {
                     target.batch(batches.slice(at, size));
                 }
-            } else if (!wasNeverHere(header, epoch, copy)) {
+            } else if (!wasCompactedBeforeCopy(header, epoch, copy)) {
                 break;
             }
             next = header.nextOffset();
@@ -130,7 +130,7 @@ final class RangeCopy {
     }
 
     /** Compaction removed such a batch before this log was copied, so its index does not hide the batch from readers. */
-    private boolean isAbortedOnlyThere(BatchHeader header, LogIntegrity.Copy copy) {
+    private boolean isAbortedOnlyAtSource(BatchHeader header, LogIntegrity.Copy copy) {
         Predicate<Log.AbortedTransaction> hides = aborted -> aborted.producerId() == header.producerId()
                 && aborted.firstOffset() <= header.baseOffset()
                 && header.baseOffset() < aborted.lastOffset();
@@ -143,7 +143,7 @@ final class RangeCopy {
     }
 
     /** The copy of a compacted log learns of an epoch with its first remaining batch, so others may have earlier ones. */
-    private boolean wasNeverHere(BatchHeader header, int ownEpoch, LogIntegrity.Copy copy) {
+    private boolean wasCompactedBeforeCopy(BatchHeader header, int ownEpoch, LogIntegrity.Copy copy) {
         return log.config().compact() && header.leaderEpoch() > ownEpoch && header.lastOffset() < copy.highWatermark();
     }
 }

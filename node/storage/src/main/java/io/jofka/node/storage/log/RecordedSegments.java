@@ -62,7 +62,7 @@ final class RecordedSegments {
      * @param mayBeCompacted whether the file may have been replaced by a smaller one since the checkpoint
      */
     Optional<Entry> of(long base, long next, int size, boolean mayBeCompacted) throws IOException {
-        Optional<Entry> remembered = remembered(base, next);
+        Optional<Entry> remembered = fromCheckpoint(base, next);
         if (remembered
                 .filter(entry ->
                         entry.extent().sizeBytes() == size && entry.extent().endOffset() == next)
@@ -88,7 +88,7 @@ final class RecordedSegments {
         for (long base = from; base < to; base = found.getLast().extent().endOffset()) {
             long at = base;
             Optional<Entry> entry =
-                    seal(at).filter(seal -> seal.extent().endOffset() <= to).or(() -> remembered(at, to));
+                    seal(at).filter(seal -> seal.extent().endOffset() <= to).or(() -> fromCheckpoint(at, to));
             if (entry.isEmpty() || entry.get().extent().endOffset() <= base) {
                 return List.of();
             }
@@ -103,7 +103,7 @@ final class RecordedSegments {
      */
     long endOf(Segment segment, long nextFile) {
         Long next = sealed().higher(segment.baseOffset());
-        return remembered(segment.baseOffset(), nextFile)
+        return fromCheckpoint(segment.baseOffset(), nextFile)
                 .map(Entry::extent)
                 .filter(extent -> extent.sizeBytes() == segment.sizeBytes())
                 .map(SegmentExtent::endOffset)
@@ -142,7 +142,7 @@ final class RecordedSegments {
     }
 
     /** Whether the segment of this point has a seal, other than that of a clean stop at or before the point. */
-    boolean isSealedAfter(LogInternals.Forced point) throws IOException {
+    boolean isSealedAfter(LogInternals.FlushPoint point) throws IOException {
         return sealed().contains(point.segmentBase())
                 && seal(point.segmentBase())
                         .map(Entry::extent)
@@ -167,7 +167,7 @@ final class RecordedSegments {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    private Optional<Entry> remembered(long base, long next) {
+    private Optional<Entry> fromCheckpoint(long base, long next) {
         return Optional.ofNullable(checkpoint.get(base))
                 .filter(extent -> extent.endOffset() <= Math.min(next, checkpointed))
                 .map(extent -> new Entry(base, extent, EpochTable.EMPTY));

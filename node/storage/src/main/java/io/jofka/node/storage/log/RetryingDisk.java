@@ -27,7 +27,7 @@ record RetryingDisk(Disk inner, BooleanSupplier spare) implements Disk {
     }
 
     /** An operation that failed for lack of a file descriptor has changed nothing and can be repeated. */
-    private <T> T sparing(Operation<T> operation) throws IOException {
+    private <T> T retryIfOutOfDescriptors(Operation<T> operation) throws IOException {
         while (true) {
             try {
                 return operation.run();
@@ -39,8 +39,8 @@ record RetryingDisk(Disk inner, BooleanSupplier spare) implements Disk {
         }
     }
 
-    private void sparingly(Step step) throws IOException {
-        sparing(() -> {
+    private void runWithRetry(Step step) throws IOException {
+        retryIfOutOfDescriptors(() -> {
             step.run();
             return true;
         });
@@ -54,19 +54,19 @@ record RetryingDisk(Disk inner, BooleanSupplier spare) implements Disk {
     @Override
     public DiskFile open(Path file, boolean create) throws IOException {
         return create
-                ? inFolder(file.getParent(), () -> inner.open(file, true))
-                : sparing(() -> inner.open(file, false));
+                ? retryIfDirectoryMissing(file.getParent(), () -> inner.open(file, true))
+                : retryIfOutOfDescriptors(() -> inner.open(file, false));
     }
 
     @Override
     public DiskFile openDirect(Path file) throws IOException {
-        return sparing(() -> inner.openDirect(file));
+        return retryIfOutOfDescriptors(() -> inner.openDirect(file));
     }
 
-    /** The missing files of such a folder are damage like any other. Without {@code meta}, the disk may be unmounted. */
-    private <T> T inFolder(@Nullable Path folder, Operation<T> operation) throws IOException {
+    /** Recreates a deleted log directory and retries, unless {@code meta} is gone too: the disk may be unmounted. */
+    private <T> T retryIfDirectoryMissing(@Nullable Path folder, Operation<T> operation) throws IOException {
         try {
-            return sparing(operation);
+            return retryIfOutOfDescriptors(operation);
         } catch (NoSuchFileException absent) {
             Path root = folder == null ? null : folder.getParent();
             if (folder == null
@@ -78,8 +78,8 @@ record RetryingDisk(Disk inner, BooleanSupplier spare) implements Disk {
             }
             LOG.log(System.Logger.Level.WARNING, "The folder {0} has disappeared and is created again", folder);
             inner.createDirectories(folder);
-            sparingly(() -> inner.forceDirectory(root));
-            return sparing(operation);
+            runWithRetry(() -> inner.flushDirectory(root));
+            return retryIfOutOfDescriptors(operation);
         }
     }
 
@@ -90,7 +90,7 @@ record RetryingDisk(Disk inner, BooleanSupplier spare) implements Disk {
 
     @Override
     public List<String> list(Path directory) throws IOException {
-        return inFolder(directory, () -> inner.list(directory));
+        return retryIfDirectoryMissing(directory, () -> inner.list(directory));
     }
 
     @Override
@@ -110,13 +110,13 @@ record RetryingDisk(Disk inner, BooleanSupplier spare) implements Disk {
 
     @Override
     public void deleteTree(Path directory) throws IOException {
-        sparingly(() -> inner.deleteTree(directory));
+        runWithRetry(() -> inner.deleteTree(directory));
     }
 
     @Override
-    public void forceDirectory(Path directory) throws IOException {
-        inFolder(directory, () -> {
-            inner.forceDirectory(directory);
+    public void flushDirectory(Path directory) throws IOException {
+        retryIfDirectoryMissing(directory, () -> {
+            inner.flushDirectory(directory);
             return true;
         });
     }
@@ -138,6 +138,6 @@ record RetryingDisk(Disk inner, BooleanSupplier spare) implements Disk {
 
     @Override
     public Closeable lock(Path file) throws IOException {
-        return sparing(() -> inner.lock(file));
+        return retryIfOutOfDescriptors(() -> inner.lock(file));
     }
 }

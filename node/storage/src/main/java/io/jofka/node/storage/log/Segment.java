@@ -19,7 +19,7 @@ final class Segment {
     private volatile boolean retired;
 
     /** Bytes known to be durable; written by the flush thread under the log's force lock. */
-    volatile int forcedBytes;
+    volatile int flushedBytes;
 
     /** Size of the segment when the last {@link EarlyFlush} was requested. Owner only. */
     int earlyFlushAt;
@@ -34,7 +34,7 @@ final class Segment {
     boolean exists;
 
     /** Whether the size of the file was compared with the extent. Owner only. */
-    boolean verified;
+    boolean sizeVerified;
 
     final SegmentDamage damage = new SegmentDamage();
 
@@ -46,7 +46,7 @@ final class Segment {
         this.baseOffset = baseOffset;
         this.extent = extent;
         this.createdMs = createdMs;
-        this.forcedBytes = extent.sizeBytes();
+        this.flushedBytes = extent.sizeBytes();
         // a segment emptied by compaction still covers offsets and has an empty file
         this.exists = extent.sizeBytes() > 0 || extent.endOffset() > baseOffset;
         this.index = extent.sizeBytes() == 0 ? new SparseIndex() : null;
@@ -114,7 +114,7 @@ final class Segment {
      * Returns the exception for a failed read, which is harmless if the segment was truncated or replaced in the
      * meantime.
      */
-    RuntimeException unread(StorageFailure failure) {
+    RuntimeException readFailure(StorageFailure failure) {
         return retired ? new RetiredSegment() : failure;
     }
 

@@ -88,7 +88,7 @@ final class SegmentDamage {
         return allAnswered && !unavailable.isEmpty();
     }
 
-    void notRepaired(List<Offsets> missing, boolean answered) {
+    void recordFailedRepair(List<Offsets> missing, boolean answered) {
         unavailable = List.copyOf(missing);
         allAnswered = answered;
     }
@@ -98,7 +98,7 @@ final class SegmentDamage {
         return unlinked;
     }
 
-    void unlinked() {
+    void markUnlinked() {
         unlinked = true;
     }
 }

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /** A log in segment files of a {@link LogDirectory}. See {@link LogInternals} for its state and locks. */
 final class SegmentLog implements Log {
     /** Segments are rarely retired; a reader that sees it this often has met a change that failed halfway. */
-    private static final int MOST_ATTEMPTS = 1_000;
+    private static final int MAX_ATTEMPTS = 1_000;
 
     private final LogInternals internals;
     private final RecoveryReport recovery;
@@ -25,7 +25,7 @@ final class SegmentLog implements Log {
     private volatile SliceFinder.@Nullable Hint hint;
 
     /** This log's queue entry in the flush pool, for group commit. */
-    final FlushPool.Ticket ticket = new FlushPool.Ticket(this);
+    final FlushPool.QueueEntry flushEntry = new FlushPool.QueueEntry(this);
 
     SegmentLog(LogInternals internals, RecoveryReport recovery) {
         this.internals = internals;
@@ -46,24 +46,26 @@ final class SegmentLog implements Log {
                     ? Segment.empty(paths, end, now)
                     : new Segment(paths, at.baseOffset(), extent, now);
         }
-        LogInternals.Forced forced = state.forced().offset() > state.endOffset()
-                ? LogInternals.Forced.before(state.endOffset(), state.forced().segmentBase())
-                : state.forced();
-        LogInternals internals = new LogInternals(paths, config, segments, state.startOffset(), state.epochs(), forced);
+        LogInternals.FlushPoint flushPoint = state.flushPoint().offset() > state.endOffset()
+                ? LogInternals.FlushPoint.before(
+                        state.endOffset(), state.flushPoint().segmentBase())
+                : state.flushPoint();
+        LogInternals internals =
+                new LogInternals(paths, config, segments, state.startOffset(), state.epochs(), flushPoint);
         internals.restore(
                 state.damagedAt() < 0
                         ? null
                         : new LogInternals.Damage(
-                                state.damagedAt(), state.forced().offset()),
+                                state.damagedAt(), state.flushPoint().offset()),
                 state.cleanedTo());
         internals.integrity.restore(state.integrity(), state.endOffset());
         if (state.integrity().endConfirmed()) {
             internals.integrity.confirmEnd();
         }
         if (state.aborted()) {
-            internals.aborted.mayBeOnDisk();
+            internals.aborted.markOnDisk();
         }
-        internals.snapshots.found(state.snapshots());
+        internals.snapshots.initialize(state.snapshots());
         String detail = state.damagedAt() >= 0 ? "flushed records are invalid or missing" : "";
         return new SegmentLog(internals, new RecoveryReport(state.damagedAt() < 0, 0, state.damagedAt(), 0, detail));
     }
@@ -72,7 +74,7 @@ final class SegmentLog implements Log {
     static SegmentLog create(LogPaths paths, LogConfig config) {
         Segment[] segments = {Segment.empty(paths, 0, paths.context().clock().wallMs())};
         LogInternals internals =
-                new LogInternals(paths, config, segments, 0, EpochTable.EMPTY, LogInternals.Forced.before(0, 0));
+                new LogInternals(paths, config, segments, 0, EpochTable.EMPTY, LogInternals.FlushPoint.before(0, 0));
         internals.directoryCreated();
         return new SegmentLog(internals, new RecoveryReport(true, 0, -1, 0, ""));
     }
@@ -96,8 +98,8 @@ final class SegmentLog implements Log {
     }
 
     @Override
-    public long forcedOffset() {
-        return internals.journal.durable().offset();
+    public long flushedOffset() {
+        return internals.journal.durablePoint().offset();
     }
 
     @Override
@@ -127,7 +129,7 @@ final class SegmentLog implements Log {
     }
 
     @Override
-    public long force() {
+    public long flush() {
         return internals.journal.flush();
     }
 
@@ -144,7 +146,7 @@ final class SegmentLog implements Log {
 
     private LogSlice read(SliceFinder.Request request) {
         long offset = request.offset();
-        return withoutRetired(() -> {
+        return retryIfRetired(() -> {
             Segment[] all = internals.segments();
             for (int i = LogInternals.floor(all, offset);
                     i < all.length && Math.max(offset, all[i].baseOffset()) < request.endOffset();
@@ -177,8 +179,8 @@ final class SegmentLog implements Log {
     }
 
     /** Repeats a read that meets a retired segment, after waiting for the change of the segment list to finish. */
-    <T> T withoutRetired(Supplier<T> reading) {
-        for (int attempt = 0; attempt < MOST_ATTEMPTS; attempt++) {
+    <T> T retryIfRetired(Supplier<T> reading) {
+        for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
             try {
                 return reading.get();
             } catch (RetiredSegment changed) {
@@ -196,12 +198,12 @@ final class SegmentLog implements Log {
 
     @Override
     public Optional<TimestampedOffset> findByTimestamp(long timestampMs, long endOffset) {
-        return withoutRetired(() -> new TimeSearch(internals, endOffset).first(timestampMs));
+        return retryIfRetired(() -> new TimeSearch(internals, endOffset).first(timestampMs));
     }
 
     @Override
     public Optional<TimestampedOffset> maxTimestamp(long endOffset) {
-        return withoutRetired(() -> new TimeSearch(internals, endOffset).largest());
+        return retryIfRetired(() -> new TimeSearch(internals, endOffset).largest());
     }
 
     @Override
@@ -267,7 +269,7 @@ final class SegmentLog implements Log {
     @Override
     public void scan(long fromOffset, BatchVisitor visitor) {
         HeaderScan scan = new HeaderScan(internals, fromOffset, visitor);
-        while (withoutRetired(scan::next)) {
+        while (retryIfRetired(scan::next)) {
             // each call visits one segment
         }
     }
@@ -283,7 +285,7 @@ final class SegmentLog implements Log {
         if (snapshot.offset() > internals.endOffset()) {
             throw new IllegalArgumentException("snapshot offset " + snapshot.offset() + " exceeds the log end offset");
         }
-        LogFlusher.forceAborted(internals);
+        LogFlusher.flushAborted(internals);
         internals.snapshots.write(snapshot);
         internals.markChanged();
     }

@@ -29,8 +29,8 @@ record SegmentLogIntegrity(SegmentLog log, LogInternals internals, IntegrityStat
     }
 
     @Override
-    public void committed(long highWatermark) {
-        state.committed(highWatermark);
+    public void advanceHighWatermark(long highWatermark) {
+        state.advanceHighWatermark(highWatermark);
     }
 
     @Override
@@ -90,7 +90,7 @@ record SegmentLogIntegrity(SegmentLog log, LogInternals internals, IntegrityStat
         return Optional.ofNullable(internals.damage())
                 .map(damage -> new DamagedRange(
                         damage.offset(),
-                        Math.max(damage.forcedOffset(), damage.offset() + 1),
+                        Math.max(damage.flushedOffset(), damage.offset() + 1),
                         LogPaths.name(internals.active().baseOffset(), LogPaths.LOG),
                         log.recovery().detail(),
                         true));
@@ -101,12 +101,12 @@ record SegmentLogIntegrity(SegmentLog log, LogInternals internals, IntegrityStat
         return missingEnd().map(range -> {
             internals.requireWritable();
             MarkerPlan markers = new MarkerPlan(internals, OpenTransactionsAt.START, () -> false);
-            markers.passBelow(range.fromOffset());
+            markers.replayBelow(range.fromOffset());
             List<Log.AbortedTransaction> aborted = log.abortedIn(range.fromOffset(), range.fromOffset() + 1).stream()
                     .filter(one -> one.firstOffset() < range.fromOffset())
                     .toList();
             aborted.forEach(markers::add);
-            DamagedRange givenUp = range.withNote(markers.giveUp(range.fromOffset(), Long.MAX_VALUE));
+            DamagedRange givenUp = range.withNote(markers.planForLostRange(range.fromOffset(), Long.MAX_VALUE));
             // after a crash, recovery reports the end as missing again
             OffsetMarkers.write(internals.paths, LogPaths.ACCEPTED, range.toOffset());
             try {
@@ -139,7 +139,7 @@ record SegmentLogIntegrity(SegmentLog log, LogInternals internals, IntegrityStat
             // readers have seen these offsets, so other records must not get them
             append(LostRecords.placeholder(range.toOffset() - 1, epoch));
         }
-        var _ = log.force();
+        var _ = log.flush();
     }
 
     private void append(ByteBuffer batch) {
@@ -149,13 +149,13 @@ record SegmentLogIntegrity(SegmentLog log, LogInternals internals, IntegrityStat
     @Override
     public Copy copy(long offset) {
         if (offset < log.logStartOffset()) {
-            return nothingBefore(log.logStartOffset());
+            return emptyCopy(log.logStartOffset());
         }
         long committed = highWatermark();
         try (LogSlice slice = log.load(offset, COPY_BYTES, log.logEndOffset(), Integer.MAX_VALUE)) {
             // retention may have deleted the segment in the meantime
             return slice.isEmpty() || offset < log.logStartOffset()
-                    ? nothingBefore(offset < log.logStartOffset() ? log.logStartOffset() : Long.MAX_VALUE)
+                    ? emptyCopy(offset < log.logStartOffset() ? log.logStartOffset() : Long.MAX_VALUE)
                     : new Copy(
                             slice.toBuffer(),
                             offset,
@@ -163,16 +163,16 @@ record SegmentLogIntegrity(SegmentLog log, LogInternals internals, IntegrityStat
                             committed,
                             log.abortedIn(slice.baseOffset(), slice.nextOffset()));
         } catch (DamagedRecords damaged) {
-            return nothingBefore(damaged.range().toOffset());
+            return emptyCopy(damaged.range().toOffset());
         } finally {
             if (internals.isClosed()) {
                 Stream.of(internals.segments())
-                        .forEach(segment -> internals.context.files().forget(segment, false));
+                        .forEach(segment -> internals.context.files().invalidate(segment, false));
             }
         }
     }
 
-    private Copy nothingBefore(long offset) {
+    private Copy emptyCopy(long offset) {
         return new Copy(ByteBuffer.allocate(0), offset, log.logStartOffset(), 0, List.of());
     }
 
@@ -193,14 +193,14 @@ record SegmentLogIntegrity(SegmentLog log, LogInternals internals, IntegrityStat
             // compaction or retention had shortened the file after the checkpoint
             return;
         }
-        String sentence = "The index of aborted transactions was incomplete and has been rebuilt from the log";
-        LOG.log(System.Logger.Level.WARNING, sentence + ": " + internals.paths.file(LogPaths.ABORTED));
+        String message = "The index of aborted transactions was incomplete and has been rebuilt from the log";
+        LOG.log(System.Logger.Level.WARNING, message + ": " + internals.paths.file(LogPaths.ABORTED));
         internals
                 .context
                 .events()
                 .publish(
                         "log.repaired",
-                        sentence,
+                        message,
                         Map.of("partition", log.partition().toString(), "file", LogPaths.ABORTED));
     }
 
@@ -214,7 +214,7 @@ record SegmentLogIntegrity(SegmentLog log, LogInternals internals, IntegrityStat
         long from = state.takeWrittenFrom();
         Segment[] all = internals.segments();
         for (int i = all.length - 1; i >= 0 && (all[i].endOffset() > from || all[i].sizeBytes() == 0); i--) {
-            LogScrub.checkName(internals, all[i]);
+            LogScrub.detectUnlinkedFile(internals, all[i]);
         }
     }
 
@@ -235,11 +235,11 @@ record SegmentLogIntegrity(SegmentLog log, LogInternals internals, IntegrityStat
 
     @Override
     public void endScrub() {
-        state.scrubbed();
+        state.finishScrub();
     }
 
     @Override
     public long scrub(long maxBytes) {
-        return isScrubbing() ? log.withoutRetired(() -> LogScrub.step(internals, maxBytes)) : 0;
+        return isScrubbing() ? log.retryIfRetired(() -> LogScrub.step(internals, maxBytes)) : 0;
     }
 }

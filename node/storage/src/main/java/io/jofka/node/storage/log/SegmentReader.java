@@ -41,9 +41,9 @@ record SegmentReader(LogInternals log, Segment segment, SegmentExtent extent, Op
     }
 
     /** The start of a walk that reaches the offset. */
-    BatchWalk.Start before(long offset) {
+    BatchCursor.Start before(long offset) {
         SparseIndex index = index();
-        return BatchWalk.Start.at(segment, index, index.floorOffset(offset - segment.baseOffset()));
+        return BatchCursor.Start.at(segment, index, index.floorOffset(offset - segment.baseOffset()));
     }
 
     /** Reads unchecked bytes, as many as the file has. */
@@ -51,7 +51,7 @@ record SegmentReader(LogInternals log, Segment segment, SegmentExtent extent, Op
         try {
             return file.file().read(target, position);
         } catch (IOException failure) {
-            throw segment.unread(DirectoryHealth.unreadable(segment + " at position " + position, failure));
+            throw segment.readFailure(DirectoryHealth.unreadable(segment + " at position " + position, failure));
         }
     }
 

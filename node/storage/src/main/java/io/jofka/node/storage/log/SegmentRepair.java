@@ -26,11 +26,11 @@ final class SegmentRepair implements RangeCopy.Target {
     private final RangeCopy copy;
     private final int truncations;
     private final List<SegmentDamage.Offsets> unavailable = new ArrayList<>();
-    /** Null while it is only found out which offsets are available. */
+    /** The new segment; null while the repair only checks which offsets are available. */
     private @Nullable CleanedSegment output;
 
     private final MarkerPlan markers;
-    /** What {@link MarkerPlan#giveUp} has to tell, by the first lost offset. */
+    /** The messages from {@link MarkerPlan#planForLostRange}, by the first lost offset. */
     private final NavigableMap<Long, String> notes = new TreeMap<>();
 
     /** Damaged ranges with some of these offsets stay as they are. */
@@ -63,7 +63,7 @@ final class SegmentRepair implements RangeCopy.Target {
             }
             acceptsLoss = acceptLoss;
             if (acceptLoss) {
-                markers.passBelow(segment.baseOffset());
+                markers.replayBelow(segment.baseOffset());
             }
             if (unavailable.isEmpty() && rewrite()) {
                 reportRepair();
@@ -80,7 +80,7 @@ final class SegmentRepair implements RangeCopy.Target {
         }
     }
 
-    /** Not with checksums of offsets: batches that fail one would pass for valid in the new file. */
+    /** Repairs the available ranges, unless the segment has offset checksums: kept damage could then look valid. */
     private void repairOtherRanges() throws IOException {
         kept = List.copyOf(unavailable);
         acceptsLoss = false;
@@ -95,7 +95,7 @@ final class SegmentRepair implements RangeCopy.Target {
             SegmentDamage before = segment.damage;
             Segment[] all = log.segments();
             segment = all[LogInternals.floor(all, segment.baseOffset())];
-            segment.damage.notRepaired(before.unavailable(), before.isLost());
+            segment.damage.recordFailedRepair(before.unavailable(), before.isLost());
             LogScrub.inspect(log, segment);
         }
         unavailable.sort(Comparator.comparingLong(SegmentDamage.Offsets::from));
@@ -135,7 +135,7 @@ final class SegmentRepair implements RangeCopy.Target {
 
     private void copyAll() throws IOException {
         try (SegmentReader reader = new SegmentReader(log, segment);
-                BatchWalk walk = BatchWalk.scan(reader, reader.before(segment.baseOffset()))
+                BatchCursor walk = BatchCursor.scan(reader, reader.before(segment.baseOffset()))
                         .ignoringDamage()) {
             int position = 0;
             long offset = segment.baseOffset();
@@ -150,7 +150,7 @@ final class SegmentRepair implements RangeCopy.Target {
                     if (!isKept(offset, end)) {
                         copyRange(new SegmentDamage.Offsets(offset, end));
                     } else if (output != null) {
-                        output.keep(reader, position, walk.position());
+                        output.copyDamagedBytes(reader, position, walk.position());
                     }
                 }
                 if (more && output != null) {
@@ -198,7 +198,7 @@ final class SegmentRepair implements RangeCopy.Target {
 
     private void write(ByteBuffer batch) throws IOException {
         if (output != null) {
-            markers.pass(BatchHeader.read(batch, batch.position()));
+            markers.replay(BatchHeader.read(batch, batch.position()));
             output.add(batch);
         }
     }
@@ -210,7 +210,7 @@ final class SegmentRepair implements RangeCopy.Target {
                 continues ? new SegmentDamage.Offsets(unavailable.removeLast().from(), offsets.to()) : offsets);
         if (acceptsLoss && copy.haveAllAnswered()) {
             writeMarkersBelow(offsets.from());
-            notes.put(offsets.from(), markers.giveUp(offsets.from(), offsets.to()));
+            notes.put(offsets.from(), markers.planForLostRange(offsets.from(), offsets.to()));
             batch(LostRecords.placeholder(offsets.to() - 1, epochAt(offsets.to() - 1)));
         } else {
             output = null;
@@ -220,7 +220,7 @@ final class SegmentRepair implements RangeCopy.Target {
     /** The copies may have values that compaction had removed here. It must see them before their tombstones go. */
     private void compactAgain() {
         if (log.compactedTo() > segment.baseOffset()) {
-            log.uncompacted(segment.baseOffset());
+            log.markDirtyFrom(segment.baseOffset());
             log.context.checkpoint();
         }
     }
@@ -238,7 +238,7 @@ final class SegmentRepair implements RangeCopy.Target {
 
     private void reportFailure() {
         boolean known = segment.damage.isLost() && segment.damage.unavailable().equals(unavailable);
-        segment.damage.notRepaired(unavailable, copy.haveAllAnswered());
+        segment.damage.recordFailedRepair(unavailable, copy.haveAllAnswered());
         if (segment.damage.isLost() && !known) {
             unavailable.forEach(
                     lost -> log.integrity.report("log.lost", "No replica has a copy of the damaged", range(lost)));

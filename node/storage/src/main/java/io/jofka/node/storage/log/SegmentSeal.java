@@ -55,7 +55,7 @@ record SegmentSeal(
         for (int i = 0; i < entries; i++) {
             content.putInt(index.relativeOffset(i)).putInt(index.position(i)).putLong(index.maxTimestampBefore(i));
         }
-        // last, where earlier versions do not read
+        // written last, because earlier versions ignore trailing bytes
         index.checksums().write(content);
         return content.flip();
     }
@@ -111,7 +111,7 @@ record SegmentSeal(
                         .filter(seal -> seal.endOffset == last.endOffset())
                         .isEmpty()) {
             disk.deleteIfExists(index);
-            disk.forceDirectory(paths.directory());
+            disk.flushDirectory(paths.directory());
         }
     }
 }

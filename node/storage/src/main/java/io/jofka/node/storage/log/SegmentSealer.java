@@ -19,7 +19,7 @@ final class SegmentSealer {
                     || log.context.health().failure().isPresent()) {
                 return;
             }
-            LogFlusher.forceBelow(log, segment.endOffset());
+            LogFlusher.flushBelow(log, segment.endOffset());
             write(log, segment);
         }
     }

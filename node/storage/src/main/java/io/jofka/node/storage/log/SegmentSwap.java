@@ -10,7 +10,7 @@ import java.util.Set;
 /**
  * Puts a compacted or repaired file in the place of closed segments; {@link SwapRecovery} completes it after a crash.
  *
- * @param truncations their number before the segments were read; after another one, the file is outdated
+ * @param truncations the log's truncation count before the segments were read; after another one, the file is outdated
  */
 record SegmentSwap(LogInternals log, int truncations) {
     /** Returns false when the segments of the run are no longer in the log. */
@@ -21,8 +21,8 @@ record SegmentSwap(LogInternals log, int truncations) {
         synchronized (log.forceLock()) {
             // a record may only be removed if the later one is durable, and the seal of the new segment states that
             // everything below its end is; this flush may take long, and appends continue during it
-            log.journal.cancel();
-            LogFlusher.forceBelow(log, durableTo);
+            log.journal.invalidateEntries();
+            LogFlusher.flushBelow(log, durableTo);
             synchronized (log) {
                 log.requireWritable();
                 if (log.truncations() != truncations) {
@@ -56,15 +56,15 @@ record SegmentSwap(LogInternals log, int truncations) {
             old.add(LogPaths.name(segment.baseOffset(), LogPaths.LOG));
             old.add(LogPaths.name(segment.baseOffset(), LogPaths.INDEX));
         }
-        log.paths.forceDirectory();
+        log.paths.flushDirectory();
         // new readers wait for the lock: the paths are about to refer to other files
         log.retire(run);
-        run.forEach(segment -> log.context.files().forget(segment, true));
+        run.forEach(segment -> log.context.files().invalidate(segment, true));
         try {
             SwapRecovery.removeOld(log.paths, seal, old);
             SwapRecovery.putInPlace(log.paths, swap, seal);
         } catch (IOException failure) {
-            throw log.context.health().broken("replace a segment of " + log.paths.partition(), failure);
+            throw log.context.health().takeOffline("replace a segment of " + log.paths.partition(), failure);
         }
     }
 

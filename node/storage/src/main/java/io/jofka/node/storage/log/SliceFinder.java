@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /** Finds and checks the range of whole batches in one segment that a read returns. Used once. */
 final class SliceFinder {
     /** The end of the last read, where the next one usually starts. */
-    record Hint(Segment segment, long offset, BatchWalk.Start start) {}
+    record Hint(Segment segment, long offset, BatchCursor.Start start) {}
 
     /**
      * The arguments of {@code Log.read}.
@@ -45,12 +45,13 @@ final class SliceFinder {
     LogSlice find() {
         long offset = request.offset();
         Hint last = hint;
-        BatchWalk.Start start = last != null && last.segment() == reader.segment() && last.offset() == offset
+        BatchCursor.Start start = last != null && last.segment() == reader.segment() && last.offset() == offset
                 ? last.start()
                 : reader.before(offset);
         int bytes = (int) Math.min((long) request.maxBytes() + LEAD_BYTES, Integer.MAX_VALUE / 2);
-        try (BatchWalk walk =
-                request.keep() ? BatchWalk.keeping(reader, start, bytes) : BatchWalk.of(reader, start, bytes)) {
+        try (BatchCursor walk = request.keep()
+                ? BatchCursor.withHeapBuffer(reader, start, bytes)
+                : BatchCursor.of(reader, start, bytes)) {
             var _ = walk.ignoringDamageBelow(offset);
             do {
                 // a batch that does not fit is not read and checked
@@ -68,7 +69,7 @@ final class SliceFinder {
         }
     }
 
-    private LogSlice sliceFrom(BatchWalk walk) {
+    private LogSlice sliceFrom(BatchCursor walk) {
         int start = walk.position();
         long baseOffset = walk.baseOffset();
         long limit = (long) start + request.maxBytes();
@@ -88,7 +89,7 @@ final class SliceFinder {
             complete = false;
         }
         long nextOffset = complete ? endOffset : after;
-        hint = new Hint(reader.segment(), nextOffset, new BatchWalk.Start(end, after));
-        return new FileSlice(reader, start, end - start, baseOffset, nextOffset, walk.kept(start, end));
+        hint = new Hint(reader.segment(), nextOffset, new BatchCursor.Start(end, after));
+        return new FileSlice(reader, start, end - start, baseOffset, nextOffset, walk.heapBytes(start, end));
     }
 }

@@ -43,7 +43,8 @@ final class SparseIndex {
     }
 
     /** Notes the next batch of the segment; it gets an entry if the last one is at least the interval before it. */
-    void batch(long relativeOffset, long offsets, int position, int sizeBytes, long maxTimestampBefore, int interval) {
+    void addBatch(
+            long relativeOffset, long offsets, int position, int sizeBytes, long maxTimestampBefore, int interval) {
         if (position - lastPosition() >= interval) {
             add((int) relativeOffset, position, maxTimestampBefore);
         }
@@ -132,9 +133,9 @@ final class SparseIndex {
     }
 
     /** The index that remains when the reader's segment is truncated to the extent. */
-    SparseIndex until(SegmentExtent extent, SegmentReader reader) {
+    SparseIndex truncatedTo(SegmentExtent extent, SegmentReader reader) {
         int kept = floorPosition(extent.sizeBytes() - 1L) + 1;
-        SparseIndex copy = new SparseIndex(checksums.until(extent, reader));
+        SparseIndex copy = new SparseIndex(checksums.truncatedTo(extent, reader));
         copy.offsets = Arrays.copyOf(offsets, kept);
         copy.positions = Arrays.copyOf(positions, kept);
         copy.timestamps = Arrays.copyOf(timestamps, kept);

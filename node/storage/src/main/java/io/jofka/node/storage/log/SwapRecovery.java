@@ -73,7 +73,7 @@ final class SwapRecovery {
                     epochs = epochs.with(scan.batchEpoch(), scan.batchBaseOffset());
                 }
                 if (scan.position() != size) {
-                    index.checksums().incomplete();
+                    index.checksums().markIncomplete();
                 }
             }
             return new SegmentSeal(base, end, size, maxTimestamp, epochs, index);
@@ -97,7 +97,7 @@ final class SwapRecovery {
                 disk.deleteIfExists(paths.file(name));
             }
         }
-        disk.forceDirectory(paths.directory());
+        disk.flushDirectory(paths.directory());
     }
 
     /**
@@ -108,6 +108,6 @@ final class SwapRecovery {
         Disk disk = paths.context().disk();
         seal.putInPlace(paths);
         disk.rename(paths.file(swap), paths.log(seal.baseOffset()));
-        disk.forceDirectory(paths.directory());
+        disk.flushDirectory(paths.directory());
     }
 }

@@ -35,7 +35,7 @@ final class TailScan implements AutoCloseable {
     private int gapPosition = -1;
 
     private long gapOffset = -1;
-    private boolean passedDamage;
+    private boolean skippedDamage;
 
     /**
      * What a segment file may hold.
@@ -59,8 +59,8 @@ final class TailScan implements AutoCloseable {
         this.baseOffset = bounds.baseOffset();
         this.fileSize = bounds.sizeBytes();
         this.limit = bounds.limit();
-        this.pool = context.scans();
-        this.buffer = pool.take();
+        this.pool = context.scanBuffers();
+        this.buffer = pool.acquire();
         this.buffer.limit(0);
         this.position = start.position();
         this.nextOffset = start.offset();
@@ -89,7 +89,7 @@ final class TailScan implements AutoCloseable {
      */
     boolean next() throws IOException {
         int at = position + batchSize;
-        if (!goodAt(at, nextOffset)) {
+        if (!isValidBatchAt(at, nextOffset)) {
             position = at;
             batchSize = 0;
             return false;
@@ -105,7 +105,7 @@ final class TailScan implements AutoCloseable {
         return true;
     }
 
-    private boolean goodAt(int at, long expected) throws IOException {
+    private boolean isValidBatchAt(int at, long expected) throws IOException {
         if (fileSize - at < HEADER || !load(at)) {
             return false;
         }
@@ -177,7 +177,7 @@ final class TailScan implements AutoCloseable {
     /** Adds the current batch to the index of the segment. */
     void addTo(SparseIndex index, long maxTimestampBefore, int intervalBytes) {
         long base = batchBaseOffset();
-        index.batch(base - baseOffset, nextOffset - base, position, batchSize, maxTimestampBefore, intervalBytes);
+        index.addBatch(base - baseOffset, nextOffset - base, position, batchSize, maxTimestampBefore, intervalBytes);
     }
 
     long batchBaseOffset() {
@@ -210,7 +210,7 @@ final class TailScan implements AutoCloseable {
             if (buffer.get(window + BatchFields.MAGIC) == BatchFields.CURRENT_MAGIC
                     && buffer.getLong(window) > nextOffset
                     && buffer.getLong(window) - nextOffset < Integer.MAX_VALUE
-                    && goodAt(at, nextOffset)) {
+                    && isValidBatchAt(at, nextOffset)) {
                 batchSize = 0;
                 return at;
             }
@@ -226,14 +226,14 @@ final class TailScan implements AutoCloseable {
      * @param flushedTo below this offset, invalid bytes are not a torn write
      * @param epochsTo below this offset, the leader epochs are known
      */
-    boolean passDamage(long flushedTo, long epochsTo) throws IOException {
-        if (position == fileSize || misplaced() >= 0) {
+    boolean skipDamage(long flushedTo, long epochsTo) throws IOException {
+        if (position == fileSize || findMisplacedBatch() >= 0) {
             return false;
         }
         int good = findNext();
         if (good < 0 && nextOffset < limit && limit <= epochsTo) {
             // the damage reaches the end of a closed segment
-            passedDamage = true;
+            skippedDamage = true;
             position = fileSize;
             nextOffset = limit;
         }
@@ -248,23 +248,23 @@ final class TailScan implements AutoCloseable {
         if (base > epochsTo && buffer.getInt(window + BatchFields.LEADER_EPOCH) != epoch) {
             return false;
         }
-        passedDamage = true;
+        skippedDamage = true;
         position = good;
         nextOffset = base;
         return next();
     }
 
-    boolean hasPassedDamage() {
-        return passedDamage;
+    boolean hasSkippedDamage() {
+        return skippedDamage;
     }
 
     /**
      * After {@link #next} returned false: the position of a batch whose offset must be wrong because valid batches with
      * lower offsets follow it, or -1. The CRC does not cover the offset.
      */
-    int misplaced() throws IOException {
+    int findMisplacedBatch() throws IOException {
         long next = nextOffset;
-        boolean follows = gapPosition >= 0 && goodAt(position, gapOffset);
+        boolean follows = gapPosition >= 0 && isValidBatchAt(position, gapOffset);
         batchSize = 0;
         return follows && load(position) && buffer.getLong((int) (position - windowStart)) < next ? gapPosition : -1;
     }
@@ -305,7 +305,7 @@ final class TailScan implements AutoCloseable {
     boolean hasUnwrittenSector(int to) throws IOException {
         for (int start = position; start < to; start = (start / SECTOR + 1) * SECTOR) {
             int end = Math.min(fileSize, (start / SECTOR + 1) * SECTOR);
-            if (zeros(start, end) && (end - start >= BatchFields.LOG_OVERHEAD || headerIsTorn(start, end))) {
+            if (isAllZeros(start, end) && (end - start >= BatchFields.LOG_OVERHEAD || headerIsTorn(start, end))) {
                 return true;
             }
         }
@@ -324,7 +324,7 @@ final class TailScan implements AutoCloseable {
         return end - start > 8 || buffer.getLong(window) < nextOffset;
     }
 
-    private boolean zeros(int from, int to) throws IOException {
+    private boolean isAllZeros(int from, int to) throws IOException {
         ByteBuffer bytes = ByteBuffer.allocate(to - from);
         file.read(bytes, from);
         for (int i = 0; i < bytes.position(); i++) {
@@ -337,6 +337,6 @@ final class TailScan implements AutoCloseable {
 
     @Override
     public void close() {
-        pool.give(buffer);
+        pool.release(buffer);
     }
 }

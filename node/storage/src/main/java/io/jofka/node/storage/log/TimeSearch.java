@@ -60,7 +60,7 @@ final class TimeSearch {
             SegmentExtent extent = segment.extent();
             if (segment.baseOffset() < endOffset && extent.endOffset() > startOffset && extent.sizeBytes() > 0) {
                 try (SegmentReader reader = new SegmentReader(log, segment);
-                        BatchWalk walk = BatchWalk.scan(reader, BatchWalk.Start.first(segment))) {
+                        BatchCursor walk = BatchCursor.scan(reader, BatchCursor.Start.first(segment))) {
                     while (walk.next() && walk.baseOffset() < endOffset) {
                         boolean counts = walk.lastOffset() >= startOffset
                                 && walk.header().recordCount() > 0;
@@ -89,7 +89,7 @@ final class TimeSearch {
                 entry = index.floorOffset(endOffset - 1 - segment.baseOffset());
                 largest = entry < 0 ? -1 : index.maxTimestampBefore(entry);
             }
-            try (BatchWalk walk = BatchWalk.of(reader, BatchWalk.Start.at(segment, index, entry), 0)) {
+            try (BatchCursor walk = BatchCursor.of(reader, BatchCursor.Start.at(segment, index, entry), 0)) {
                 while (walk.next() && walk.baseOffset() < endOffset) {
                     if (walk.lastOffset() >= startOffset && walk.maxTimestampMs() > largest) {
                         largest = largestOf(walk, largest);
@@ -100,7 +100,7 @@ final class TimeSearch {
         }
     }
 
-    private long largestOf(BatchWalk walk, long least) {
+    private long largestOf(BatchCursor walk, long least) {
         if (walk.baseOffset() >= startOffset && walk.lastOffset() < endOffset) {
             return walk.maxTimestampMs();
         }
@@ -121,7 +121,7 @@ final class TimeSearch {
                 entry = Math.max(entry, index.floorOffset(startOffset - segment.baseOffset()));
             }
 
-            try (BatchWalk walk = BatchWalk.of(reader, BatchWalk.Start.at(segment, index, entry), 0)) {
+            try (BatchCursor walk = BatchCursor.of(reader, BatchCursor.Start.at(segment, index, entry), 0)) {
                 while (walk.next() && walk.baseOffset() < endOffset) {
                     if (walk.maxTimestampMs() >= timestampMs && walk.lastOffset() >= startOffset) {
                         TimestampedOffset found = inBatch(segment, walk.load(), walk.leaderEpoch(), timestampMs);
@@ -144,7 +144,7 @@ final class TimeSearch {
             }
             return null;
         } catch (BadBatch damage) {
-            throw segment.unread(
+            throw segment.readFailure(
                     DirectoryHealth.damaged("Damaged batch in " + log.paths.partition() + ": " + damage.detail()));
         }
     }

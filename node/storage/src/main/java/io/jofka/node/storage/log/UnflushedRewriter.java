@@ -14,8 +14,8 @@ record UnflushedRewriter(LogContext context) {
      * Rewrites the unflushed end of a segment while its log is being opened; the file stays marked as written until it
      * is flushed.
      */
-    void unforcedEnd(Segment segment) {
-        int from = segment.forcedBytes;
+    void rewriteUnflushedTail(Segment segment) {
+        int from = segment.flushedBytes;
         if (from >= segment.sizeBytes()) {
             return;
         }
@@ -34,7 +34,7 @@ record UnflushedRewriter(LogContext context) {
     }
 
     private void rewrite(DiskFile file, int from, int to) throws IOException {
-        ByteBuffer buffer = context.scans().take();
+        ByteBuffer buffer = context.scanBuffers().acquire();
         try {
             int position = from;
             while (position < to) {
@@ -47,7 +47,7 @@ record UnflushedRewriter(LogContext context) {
                 position += count;
             }
         } finally {
-            context.scans().give(buffer);
+            context.scanBuffers().release(buffer);
         }
     }
 
@@ -55,9 +55,9 @@ record UnflushedRewriter(LogContext context) {
      * Flushes the segment that the checkpoint calls durable, perhaps because of the journal. If the frames with its bytes
      * were damaged, no replay has flushed it, and after a kill those bytes are still in the page cache only.
      */
-    void journaledEnd(LogInternals log, LogState state) {
+    void flushJournaledTail(LogInternals log, LogState state) {
         Segment[] all = log.segments();
-        Segment segment = all[LogInternals.floor(all, state.forced().segmentBase())];
+        Segment segment = all[LogInternals.floor(all, state.flushPoint().segmentBase())];
         OpenFile file = segment.sizeBytes() == 0 ? null : context.files().acquire(segment);
         if (file == null) {
             return;

@@ -23,12 +23,12 @@ public final class H2Images {
     private static final Pattern NAME = Pattern.compile("image-(\\d{1,19})-(\\d{1,10})\\.mv\\.db");
     private static final int KEPT = 2;
 
-    private final Path folder;
+    private final Path directory;
     private final Disk disk;
 
-    /** @param folder created when the first image is written */
-    public H2Images(Path folder, Disk disk) {
-        this.folder = folder.toAbsolutePath();
+    /** @param directory created when the first image is written */
+    public H2Images(Path directory, Disk disk) {
+        this.directory = directory.toAbsolutePath();
         this.disk = disk;
     }
 
@@ -38,7 +38,7 @@ public final class H2Images {
     /** The image files, newest first; empty if the folder is unreadable. */
     public List<Stored> stored() {
         try {
-            return disk.list(folder).stream()
+            return disk.list(directory).stream()
                     .map(this::parse)
                     .flatMap(Optional::stream)
                     .sorted(Comparator.comparingLong(Stored::index).reversed())
@@ -55,7 +55,7 @@ public final class H2Images {
         }
         try {
             return Optional.of(new Stored(
-                    folder.resolve(name), Long.parseLong(matcher.group(1)), Integer.parseInt(matcher.group(2))));
+                    directory.resolve(name), Long.parseLong(matcher.group(1)), Integer.parseInt(matcher.group(2))));
         } catch (NumberFormatException e) {
             return Optional.empty();
         }
@@ -89,18 +89,18 @@ public final class H2Images {
     /** Writes an image durably, then deletes all but the latest two. */
     public Stored write(ImageHeader header, List<ImageTable> tables) {
         String base = "image-" + header.index() + "-" + header.term();
-        Path written = folder.resolve(base + ".tmp" + SUFFIX);
-        Path file = folder.resolve(base + SUFFIX);
+        Path written = directory.resolve(base + ".tmp" + SUFFIX);
+        Path file = directory.resolve(base + SUFFIX);
         try {
-            disk.createDirectories(folder);
+            disk.createDirectories(directory);
             dropUnfinished();
-            ImageDatabase.write(folder.resolve(base + ".tmp"), header, tables);
+            ImageDatabase.write(directory.resolve(base + ".tmp"), header, tables);
             // closing the database moves blocks after its own sync
             try (DiskFile closed = disk.open(written, false)) {
                 closed.force();
             }
             disk.rename(written, file);
-            disk.forceDirectory(folder);
+            disk.flushDirectory(directory);
             List<Stored> all = stored();
             for (Stored old : all.subList(Math.min(KEPT, all.size()), all.size())) {
                 disk.deleteIfExists(old.file());
@@ -120,9 +120,9 @@ public final class H2Images {
     }
 
     private void dropUnfinished() throws IOException {
-        for (String name : disk.list(folder)) {
+        for (String name : disk.list(directory)) {
             if (name.contains(".tmp")) {
-                disk.deleteIfExists(folder.resolve(name));
+                disk.deleteIfExists(directory.resolve(name));
             }
         }
     }
@@ -130,7 +130,7 @@ public final class H2Images {
     private StorageFailure failure(String what, Exception cause) {
         return new StorageFailure(
                 StorageFailure.Scope.PARTITION,
-                "Metadata images in " + folder + ": " + what + ": " + cause.getMessage(),
+                "Metadata images in " + directory + ": " + what + ": " + cause.getMessage(),
                 cause);
     }
 }

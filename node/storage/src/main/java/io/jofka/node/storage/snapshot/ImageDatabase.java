@@ -38,7 +38,7 @@ public final class ImageDatabase implements AutoCloseable {
     static void write(Path database, ImageHeader header, List<ImageTable> tables) throws SQLException {
         try (Connection connection = connect("jdbc:h2:file:" + database + WRITE_OPTIONS)) {
             connection.setAutoCommit(false);
-            Map<String, TableSum> sums = new HashMap<>();
+            Map<String, TableChecksum> sums = new HashMap<>();
             for (ImageTable table : tables) {
                 sums.put(table.name(), writeTable(connection, table));
             }
@@ -50,7 +50,7 @@ public final class ImageDatabase implements AutoCloseable {
         }
     }
 
-    private static TableSum writeTable(Connection connection, ImageTable table) throws SQLException {
+    private static TableChecksum writeTable(Connection connection, ImageTable table) throws SQLException {
         String columns = table.columns().stream()
                 .map(column -> column.name() + " " + column.type().sql() + " NOT NULL")
                 .collect(Collectors.joining(", "));
@@ -70,7 +70,7 @@ public final class ImageDatabase implements AutoCloseable {
         }
     }
 
-    private static void writeHeader(Connection connection, ImageHeader header, Map<String, TableSum> sums)
+    private static void writeHeader(Connection connection, ImageHeader header, Map<String, TableChecksum> sums)
             throws SQLException {
         try (Statement statement = connection.createStatement()) {
             statement.execute("CREATE TABLE " + HEADER_TABLE + " (log_index BIGINT NOT NULL, term INTEGER NOT NULL,"
@@ -87,7 +87,7 @@ public final class ImageDatabase implements AutoCloseable {
             insert.executeUpdate();
         }
         try (PreparedStatement insert = connection.prepareStatement("INSERT INTO image_rows VALUES (?, ?, ?)")) {
-            for (Map.Entry<String, TableSum> sum : sums.entrySet()) {
+            for (Map.Entry<String, TableChecksum> sum : sums.entrySet()) {
                 insert.setString(1, sum.getKey());
                 insert.setLong(2, sum.getValue().rows());
                 insert.setString(3, sum.getValue().sha256());
@@ -128,7 +128,7 @@ public final class ImageDatabase implements AutoCloseable {
         }
     }
 
-    private TableSum written(String table) throws SQLException, DamagedImage {
+    private TableChecksum storedChecksum(String table) throws SQLException, DamagedImage {
         try (PreparedStatement query =
                 connection.prepareStatement("SELECT row_count, sha256 FROM image_rows WHERE table_name = ?")) {
             query.setString(1, table);
@@ -136,7 +136,7 @@ public final class ImageDatabase implements AutoCloseable {
                 if (!row.next()) {
                     throw new DamagedImage("the image has no checksum for table " + table);
                 }
-                return new TableSum(row.getLong(1), row.getString(2));
+                return new TableChecksum(row.getLong(1), row.getString(2));
             }
         }
     }
@@ -151,8 +151,8 @@ public final class ImageDatabase implements AutoCloseable {
      */
     public void each(String table, List<Column> columns, Consumer<Object[]> row) throws DamagedImage {
         String names = columns.stream().map(Column::name).collect(Collectors.joining(", "));
-        TableSum.Adder read = new TableSum.Adder();
-        TableSum written;
+        TableChecksum.Adder read = new TableChecksum.Adder();
+        TableChecksum written;
         try (Statement statement = connection.createStatement();
                 ResultSet rows = statement.executeQuery("SELECT " + names + " FROM " + table + " ORDER BY _ROWID_")) {
             while (rows.next()) {
@@ -163,11 +163,11 @@ public final class ImageDatabase implements AutoCloseable {
                 read.add(values);
                 row.accept(values);
             }
-            written = written(table);
+            written = storedChecksum(table);
         } catch (SQLException | RuntimeException e) {
             throw new DamagedImage("table " + table + " cannot be read: " + firstLine(e), e);
         }
-        TableSum found = read.sum();
+        TableChecksum found = read.sum();
         if (!found.equals(written)) {
             throw new DamagedImage("table " + table + " has " + found + ", expected " + written);
         }
@@ -210,7 +210,7 @@ public final class ImageDatabase implements AutoCloseable {
     /** Inserts rows in batches with one prepared statement. */
     private static final class Inserter implements Consumer<Object[]> {
         private final PreparedStatement insert;
-        private final TableSum.Adder sum = new TableSum.Adder();
+        private final TableChecksum.Adder sum = new TableChecksum.Adder();
         private int waiting;
         private long characters;
 
@@ -241,7 +241,7 @@ public final class ImageDatabase implements AutoCloseable {
             }
         }
 
-        TableSum finish() throws SQLException {
+        TableChecksum finish() throws SQLException {
             insert.executeBatch();
             return sum.sum();
         }

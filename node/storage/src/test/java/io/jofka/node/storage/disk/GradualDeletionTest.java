@@ -25,13 +25,13 @@ class GradualDeletionTest {
     private static final int SIZE = 10 * STEP + 7;
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private Path file;
 
     @BeforeEach
     void write() throws IOException {
-        file = Files.write(Files.createDirectory(folder.resolve("log")).resolve("segment"), new byte[SIZE]);
+        file = Files.write(Files.createDirectory(directory.resolve("log")).resolve("segment"), new byte[SIZE]);
     }
 
     private static NioDisk disk(long scarceBytes) {
@@ -40,7 +40,7 @@ class GradualDeletionTest {
 
     private static NioDisk disk(int mostSteps, long scarceBytes, Consumer<Runnable> background) {
         return new NioDisk(
-                new GradualDeletion(new GradualDeletion.Pace(STEP, 0, mostSteps, scarceBytes, 2), background));
+                new GradualDeletion(new GradualDeletion.Limits(STEP, 0, mostSteps, scarceBytes, 2), background));
     }
 
     @Test
@@ -62,10 +62,10 @@ class GradualDeletionTest {
             disk.rename(small, file);
             assertThat(replaced.size(), is((long) STEP));
             assertThat(Files.readAllBytes(file), is(new byte[] {1, 2, 3}));
-            disk.deleteTree(folder.resolve("log"));
+            disk.deleteTree(directory.resolve("log"));
             assertThat(deleted.size(), is((long) STEP));
         }
-        assertThat(Files.exists(folder.resolve("log")), is(false));
+        assertThat(Files.exists(directory.resolve("log")), is(false));
     }
 
     @Test
@@ -85,7 +85,7 @@ class GradualDeletionTest {
 
     @Test
     void fileWithAnotherHardLinkKeepsItsContent() throws IOException {
-        Path backup = Files.createLink(folder.resolve("backup"), file);
+        Path backup = Files.createLink(directory.resolve("backup"), file);
         disk(0).deleteIfExists(file);
         assertThat(Files.size(backup), is((long) SIZE));
     }
@@ -117,7 +117,7 @@ class GradualDeletionTest {
 
     @Test
     void filesBeyondTheLimitAndSymbolicLinksAreOnlyUnlinked() throws IOException {
-        Path target = Files.write(folder.resolve("target"), new byte[SIZE]);
+        Path target = Files.write(directory.resolve("target"), new byte[SIZE]);
         Path link = Files.createSymbolicLink(file.resolveSibling("link"), target);
         disk(0).deleteIfExists(link);
         assertThat(Files.size(target), is((long) SIZE));

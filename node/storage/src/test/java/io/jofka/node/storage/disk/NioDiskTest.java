@@ -121,7 +121,7 @@ class NioDiskTest {
             }
         }
         disk.rename(folder.resolve("a/b/new"), folder.resolve("a/b/old"));
-        disk.forceDirectory(folder.resolve("a/b"));
+        disk.flushDirectory(folder.resolve("a/b"));
         assertThat(disk.list(folder.resolve("a/b")), contains("old"));
         assertThat(Files.readString(folder.resolve("a/b/old")), is("a/b/new"));
         disk.deleteTree(folder.resolve("a"));
@@ -156,7 +156,7 @@ class NioDiskTest {
                 LogKit.append(log, 0, i, "v" + i);
                 written.add("v" + i);
             }
-            CompletableFuture<Long> forced = directory.forceSoon(log);
+            CompletableFuture<Long> forced = directory.flushAsync(log);
             assertThat(forced.join(), is(300L));
         }
         try (LogDirectory directory = open()) {

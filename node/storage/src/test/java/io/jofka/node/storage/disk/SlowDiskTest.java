@@ -35,7 +35,7 @@ final class SlowDiskTest {
             ByteBuffer[] bytes = {ByteBuffer.wrap(new byte[] {1, 2, 3})};
             assertThat(tookMs(() -> file.write(bytes, 0)), greaterThanOrEqualTo(60L));
             assertThat(tookMs(file::force), greaterThanOrEqualTo(60L));
-            assertThat(tookMs(() -> disk.forceDirectory(Path.of("/d"))), greaterThanOrEqualTo(60L));
+            assertThat(tookMs(() -> disk.flushDirectory(Path.of("/d"))), greaterThanOrEqualTo(60L));
             assertThat(file.sizeBytes(), is(3L));
             Thread.currentThread().interrupt();
             assertThat("also for who is interrupted", tookMs(file::force), greaterThanOrEqualTo(60L));

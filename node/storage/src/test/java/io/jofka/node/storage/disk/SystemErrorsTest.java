@@ -81,8 +81,8 @@ class SystemErrorsTest {
         Assumptions.assumeTrue(Files.exists(FULL_DEVICE));
         IOException full = assertThrows(IOException.class, () -> Files.write(FULL_DEVICE, new byte[1]));
         assertThat(SystemErrors.strerror(28), hasItem(full.getMessage()));
-        for (String sentence : SystemErrors.strerror(69)) {
-            assertThat(SystemErrors.translated(new IOException(sentence)), instanceOf(DiskFullException.class));
+        for (String message : SystemErrors.strerror(69)) {
+            assertThat(SystemErrors.translated(new IOException(message)), instanceOf(DiskFullException.class));
         }
     }
 }

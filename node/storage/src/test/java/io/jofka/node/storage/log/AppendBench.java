@@ -111,7 +111,7 @@ public class AppendBench {
         }
         BatchFields.setBaseOffset(batch, 0, to.logEndOffset());
         to.append(new ByteBuffer[] {batch.duplicate()}, List.of(BatchHeader.read(batch, 0)));
-        return forced ? to.force() : to.logEndOffset();
+        return forced ? to.flush() : to.logEndOffset();
     }
 
     @Benchmark

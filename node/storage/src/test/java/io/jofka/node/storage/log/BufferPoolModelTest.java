@@ -16,7 +16,7 @@ final class BufferPoolModelTest {
         private final @Nullable ByteBuffer[] held = new ByteBuffer[2];
 
         public Loans() {
-            pool.give(ByteBuffer.allocate(1));
+            pool.release(ByteBuffer.allocate(1));
         }
 
         @Operation(nonParallelGroup = "first")
@@ -31,11 +31,11 @@ final class BufferPoolModelTest {
 
         @SuppressWarnings("ReferenceEquality") // buffers with the same content are equal
         private boolean isAlone(int reader) {
-            ByteBuffer buffer = pool.take();
+            ByteBuffer buffer = pool.acquire();
             held[reader] = buffer;
             boolean alone = held[1 - reader] != buffer;
             held[reader] = null;
-            pool.give(buffer);
+            pool.release(buffer);
             return alone;
         }
     }

@@ -98,7 +98,7 @@ final class DamageHistory {
     private void append(int batches) {
         written.append(replicas.stream().map(replica -> replica.log).toList(), batches);
         for (DamagedReplica replica : replicas) {
-            replica.log.integrity().committed(LogKit.commit(replica.directory, replica.log));
+            replica.log.integrity().advanceHighWatermark(LogKit.commit(replica.directory, replica.log));
             if (random.nextBoolean()) {
                 replica.snapshot();
             }
@@ -204,7 +204,7 @@ final class DamageHistory {
     private void stop(DamagedReplica replica, Stop stop) {
         if (stop == Stop.KILL_AFTER_TRUNCATION) {
             LogKit.append(replica.log, written.epoch, 1, "never", "committed");
-            var _ = replica.log.force();
+            var _ = replica.log.flush();
         }
         replica.directory.checkpoint();
         switch (stop) {

@@ -90,7 +90,7 @@ final class DamagedReplica {
             restoreState();
         }
         assertThat("the log end offset has changed", log.logEndOffset(), is(written.end));
-        log.integrity().committed(log.force());
+        log.integrity().advanceHighWatermark(log.flush());
         return isShort;
     }
 
@@ -136,7 +136,7 @@ final class DamagedReplica {
 
     /** Large snapshots have a file, small ones are in the checkpoint. */
     void snapshot() {
-        long end = log.force();
+        long end = log.flush();
         log.writeSnapshot(new Log.StateSnapshot(end, state(end, random.nextInt(3) == 0 ? 10 : 1100)));
     }
 

@@ -30,12 +30,12 @@ class DescriptorsTest {
         Log log = LogKit.log(directory, TINY);
         LogKit.append(log, 0, 1, "a".repeat(200));
         kit.disk.limitOpenFiles(0);
-        refused(() -> LogKit.append(log, 0, 1, "b".repeat(200)));
-        refused(log::force);
+        rejected(() -> LogKit.append(log, 0, 1, "b".repeat(200)));
+        rejected(log::flush);
         assertThat(directory.offline().isPresent(), is(false));
         kit.disk.heal();
         LogKit.append(log, 0, 1, "c");
-        assertThat(log.force(), is(2L));
+        assertThat(log.flush(), is(2L));
         kit.disk.crash(1);
         assertThat(LogKit.values(LogKit.log(kit.open(), TINY)), contains("a".repeat(200), "c"));
     }
@@ -47,11 +47,11 @@ class DescriptorsTest {
             Log log = LogKit.log(own.open(), TINY);
             LogKit.append(log, 0, 1, "a");
             own.disk.limitOpenFiles(0);
-            refused(log::force);
+            rejected(log::flush);
             own.disk.heal();
-            assertThat(log.force(), is(1L));
+            assertThat(log.flush(), is(1L));
             own.disk.limitOpenFiles(0);
-            refused(() -> log.advanceStart(1));
+            rejected(() -> log.advanceStart(1));
             own.disk.heal();
             own.disk.crash(seed);
             assertThat(LogKit.values(LogKit.log(own.open(), TINY)), contains("a"));
@@ -67,7 +67,7 @@ class DescriptorsTest {
             for (int i = 0; i < 5; i++) {
                 LogKit.append(log, 0, 1, "x".repeat(200));
             }
-            assertThat(log.force(), is(6L));
+            assertThat(log.flush(), is(6L));
         }
         assertThat(directory.offline().isPresent(), is(false));
     }
@@ -79,13 +79,13 @@ class DescriptorsTest {
             Log log = LogKit.log(directory, TINY);
             LogKit.append(log, 0, 1, "a");
             kit.disk.limitOpenFiles(0);
-            CompletableFuture<Long> forced = directory.forceSoon(log);
+            CompletableFuture<Long> forced = directory.flushAsync(log);
             assertThat(
                     forced.copy()
                             .completeOnTimeout(-1L, 300, TimeUnit.MILLISECONDS)
                             .get(),
                     is(-1L));
-            CompletableFuture<Long> next = directory.forceSoon(log);
+            CompletableFuture<Long> next = directory.flushAsync(log);
             kit.disk.heal();
             assertThat(forced.get(20, TimeUnit.SECONDS), is(1L));
             assertThat(next.get(20, TimeUnit.SECONDS), is(1L));
@@ -108,7 +108,7 @@ class DescriptorsTest {
         assertThat(kit.disk.openFiles(), is(0));
     }
 
-    private static void refused(Runnable change) {
+    private static void rejected(Runnable change) {
         try {
             change.run();
             throw new AssertionError("done without a descriptor");

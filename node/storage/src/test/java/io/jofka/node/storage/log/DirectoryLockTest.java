@@ -16,17 +16,17 @@ import org.junit.jupiter.api.io.TempDir;
 /** Two processes and one lock. */
 class DirectoryLockTest {
     private static final int TAKEN = 10;
-    private static final int REFUSED = 11;
+    private static final int REJECTED = 11;
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     /** The other process. */
     public static void main(String[] args) {
         try (Closeable lock = new NioDisk().lock(Path.of(args[0]))) {
             System.exit(lock == null ? 1 : TAKEN);
         } catch (IOException held) {
-            System.exit(REFUSED);
+            System.exit(REJECTED);
         }
     }
 
@@ -49,15 +49,15 @@ class DirectoryLockTest {
     @Test
     void lockIsKeptWhenASecondOwnerInThisProcessIsRefused() throws Exception {
         Disk disk = new NioDisk();
-        Path file = folder.resolve("lock");
-        Path link = Files.createSymbolicLink(folder.resolve("link"), file);
+        Path file = directory.resolve("lock");
+        Path link = Files.createSymbolicLink(directory.resolve("link"), file);
         try (Closeable lock = disk.lock(file)) {
             assertThat(lock != null, is(true));
             for (Path path : new Path[] {file, link}) {
                 try (Closeable second = new NioDisk().lock(path)) {
                     throw new AssertionError("taken twice: " + second);
                 } catch (IOException held) {
-                    assertThat(otherProcess(file), is(REFUSED));
+                    assertThat(otherProcess(file), is(REJECTED));
                 }
             }
         }

@@ -49,7 +49,7 @@ class EarlyFlushTest {
 
     private void flushOther() {
         LogKit.append(awaited, 0, 1, "acknowledged when it is durable");
-        assertThat(directory.forceSoon(awaited).join(), is(awaited.logEndOffset()));
+        assertThat(directory.flushAsync(awaited).join(), is(awaited.logEndOffset()));
     }
 
     private void append(int records) {
@@ -62,25 +62,25 @@ class EarlyFlushTest {
     void logIsFlushedInPiecesOfFourMebibytesWhileOthersAreFlushed() {
         flushOther();
         append(3);
-        assertThat(unawaited.forcedOffset(), is(0L));
+        assertThat(unawaited.flushedOffset(), is(0L));
         append(1);
-        assertThat(unawaited.forcedOffset(), is(4L));
+        assertThat(unawaited.flushedOffset(), is(4L));
         append(3);
-        assertThat(unawaited.forcedOffset(), is(4L));
+        assertThat(unawaited.flushedOffset(), is(4L));
         append(1);
-        assertThat(unawaited.forcedOffset(), is(8L));
+        assertThat(unawaited.flushedOffset(), is(8L));
     }
 
     @Test
     void logIsNotFlushedEarlyWhenNobodyHasWaitedForASecond() {
         append(5);
-        assertThat("nobody ever waited", unawaited.forcedOffset(), is(0L));
+        assertThat("nobody ever waited", unawaited.flushedOffset(), is(0L));
         flushOther();
         kit.clock.advanceMs(1_000);
         append(5);
-        assertThat(unawaited.forcedOffset(), is(0L));
+        assertThat(unawaited.flushedOffset(), is(0L));
         flushOther();
         append(1);
-        assertThat(unawaited.forcedOffset(), is(11L));
+        assertThat(unawaited.flushedOffset(), is(11L));
     }
 }

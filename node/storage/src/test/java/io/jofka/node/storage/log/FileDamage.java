@@ -27,7 +27,7 @@ record FileDamage(SimulatedDisk disk, SplittableRandom random, Consumer<String> 
     /** All files that are not segments. */
     List<Path> otherFiles() {
         return Stream.of(LogKit.ROOT, LogKit.file(""))
-                .flatMap(folder -> disk.list(folder).stream().sorted().map(folder::resolve))
+                .flatMap(directory -> disk.list(directory).stream().sorted().map(directory::resolve))
                 .filter(file -> !file.equals(LogKit.file("")) && !kind(file).equals(LogPaths.LOG))
                 .toList();
     }

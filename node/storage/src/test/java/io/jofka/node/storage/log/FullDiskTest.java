@@ -29,7 +29,7 @@ class FullDiskTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void compactionThatFindsNoSpaceAtAnyMomentLosesNothing(boolean stopped) {
-        int refused = 0;
+        int rejected = 0;
         for (int free = 0; free < 4_000; free += free < 800 ? 3 : 50) {
             LogKit kit = new LogKit();
             LogDirectory directory = kit.open();
@@ -40,12 +40,12 @@ class FullDiskTest {
                 last.put(key, "v" + i);
                 LogKit.append(log, LogKit.keyed(i, i, key, "v" + i));
             }
-            log.force();
+            log.flush();
             othersTakeWhatIsFreed(kit, free);
             try {
                 log.compact(1_000, 120);
             } catch (StorageFailure full) {
-                refused++;
+                rejected++;
                 assertThat("" + full, full.scope(), is(StorageFailure.Scope.FULL));
             }
             kit.disk.besides(null);
@@ -61,7 +61,7 @@ class FullDiskTest {
             found.compact(2_000, 120);
             assertThat(free + " bytes free", lastValues(found), is(last));
         }
-        assertThat("passes that found no space", refused, greaterThan(10));
+        assertThat("passes that found no space", rejected, greaterThan(10));
     }
 
     /** Earlier versions called a log clean whose segments were gone when the space ended. */
@@ -94,7 +94,7 @@ class FullDiskTest {
         for (int i = 0; i < 400; i++) {
             LogKit.append(log, LogKit.keyed(i, i < 390 ? i : 10_000, "k" + i, "v" + i));
         }
-        log.force();
+        log.flush();
         long before = log.sizeBytes();
         kit.disk.limitFreeBytes(free);
         assertThat(log.applyRetention(10_000, 400), greaterThan(before / 2));
@@ -114,7 +114,7 @@ class FullDiskTest {
         LogDirectory directory = kit.open();
         Log log = LogKit.log(directory, DELETED);
         LogKit.append(log, 0, 1, "old");
-        log.force();
+        log.flush();
         kit.disk.limitFreeBytes(1);
         assertThat(log.applyRetention(10_000, 1), greaterThan(0L));
         assertThat(log.logStartOffset(), is(1L));

@@ -72,7 +72,7 @@ class InterleavingSim {
         History(long seed) {
             random = new SplittableRandom(seed);
             directory = kit.open();
-            directory.pool().leaveBackgroundTo(background::add);
+            directory.pool().setBackgroundExecutor(background::add);
             actors = new LogStress(directory, seed, () -> false);
             internals = actors.internals();
         }

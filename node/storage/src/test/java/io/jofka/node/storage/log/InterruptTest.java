@@ -63,7 +63,7 @@ class InterruptTest {
             interrupted("transferTo", () -> file.transferTo(0, 5, Channels.newChannel(sent)));
             assertThat(sent.size(), is(5));
         }
-        interrupted("forceDirectory", () -> disk.forceDirectory(parent));
+        interrupted("flushDirectory", () -> disk.flushDirectory(parent));
         interrupted("list", () -> assertThat(disk.list(parent).size(), is(1)));
         interrupted("lock", () -> disk.lock(folder.resolve("lock")).close());
         interrupted("rename", () -> disk.rename(path, folder.resolve("d/g")));
@@ -89,7 +89,7 @@ class InterruptTest {
             Map<String, Step> steps = new LinkedHashMap<>();
             steps.put("read", () -> assertThat(file.read(ByteBuffer.allocate(100_000), 0), is(100_000)));
             steps.put("force", file::force);
-            steps.put("directory", () -> disk.forceDirectory(folder));
+            steps.put("directory", () -> disk.flushDirectory(folder));
             steps.put("write", () -> file.write(new ByteBuffer[] {ByteBuffer.wrap(new byte[50_000])}, 0));
             Thread[] threads = steps.values().stream()
                     .map(step -> Thread.ofPlatform().start(() -> {
@@ -118,7 +118,7 @@ class InterruptTest {
     void everyChangeOfALogWorksInAnInterruptedThread() {
         Map<String, Consumer<Log>> changes = new LinkedHashMap<>();
         changes.put("append", log -> LogKit.append(log, LogKit.keyed(100, 1, "k", "v")));
-        changes.put("force", Log::force);
+        changes.put("force", Log::flush);
         changes.put("advanceStart", log -> log.advanceStart(5));
         changes.put("truncateTo", log -> log.truncateTo(50));
         changes.put("applyRetention", log -> log.applyRetention(10_000, 100));

@@ -51,9 +51,9 @@ final class JournalHistory {
 
     private LogDirectory open() {
         LogDirectory opened = kit.open();
-        opened.journal().writer().leaveBackgroundTo(writer::add);
-        opened.pool().leaveBackgroundTo(work -> flushes.add(() -> runInBackground(work)));
-        opened.pool().leaveFlushesTo(flushes::add);
+        opened.journal().writer().setBackgroundExecutor(writer::add);
+        opened.pool().setBackgroundExecutor(work -> flushes.add(() -> runInBackground(work)));
+        opened.pool().setFlushExecutor(flushes::add);
         return opened;
     }
 
@@ -103,7 +103,7 @@ final class JournalHistory {
             kit.disk.fail(SimulatedDisk.Operation.FORCE, ofJournal ? "journal." : LogPaths.LOG);
             logs.forEach(this::appendAndCommit);
             kit.clock.advanceMs(30_000);
-            directory.journal().endOldLap();
+            directory.journal().rotateIfExpired();
             drain();
             return true;
         }
@@ -111,7 +111,7 @@ final class JournalHistory {
             trace.add("clean stop");
             drain();
             assertThat("a commit was not answered", commits.stream().allMatch(CompletableFuture::isDone));
-            directory.pool().leaveFlushesTo(Runnable::run);
+            directory.pool().setFlushExecutor(Runnable::run);
             directory.close();
             assertThat(kit.disk.list(LogKit.ROOT), not(hasItem(startsWith("journal"))));
         }
@@ -145,7 +145,7 @@ final class JournalHistory {
             trace.add("time passes");
             int ms = random.nextInt(40_000);
             kit.clock.advanceMs(ms < 35_000 ? ms : JournalFile.ERASE_AFTER.toMillis());
-            directory.journal().endOldLap();
+            directory.journal().rotateIfExpired();
         } else {
             shortage();
         }

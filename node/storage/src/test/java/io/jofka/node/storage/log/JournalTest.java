@@ -86,10 +86,10 @@ class JournalTest {
                 .toList();
         commit(log, "creates the journal");
         List<Runnable> writer = new ArrayList<>();
-        directory.journal().writer().leaveBackgroundTo(writer::add);
+        directory.journal().writer().setBackgroundExecutor(writer::add);
         logs.forEach(one -> LogKit.append(one, 0, 1, "second"));
         List<CompletableFuture<Long>> commits =
-                logs.stream().map(directory::forceSoon).toList();
+                logs.stream().map(directory::flushAsync).toList();
         long before = kit.disk.changes();
 
         writer.forEach(Runnable::run);
@@ -115,7 +115,7 @@ class JournalTest {
         commit(log, "truncated");
         log.truncateTo(1);
         LogKit.append(log, 1, 1, "successor");
-        log.force();
+        log.flush();
         losePower();
         start();
         assertThat(LogKit.values(log), contains("first", "successor"));
@@ -192,7 +192,7 @@ class JournalTest {
                 kit.disk.deleteIfExists(folder.resolve(name));
             }
         }
-        kit.disk.forceDirectory(folder);
+        kit.disk.flushDirectory(folder);
 
         directory.journal().checkFiles(List.of((SegmentLog) log));
         commit(log, "third");
@@ -237,10 +237,10 @@ class JournalTest {
     @Test
     void oldEntriesAreFlushedToTheirSegments() {
         commit(log, "second");
-        directory.journal().endOldLap();
+        directory.journal().rotateIfExpired();
         assertThat(unflushedBytes(), greaterThan(0L));
         kit.clock.advanceMs(kit.config.flushMs());
-        directory.journal().endOldLap();
+        directory.journal().rotateIfExpired();
         assertThat(unflushedBytes(), is(0L));
     }
 
@@ -274,7 +274,7 @@ class JournalTest {
         kit.disk.fail(SimulatedDisk.Operation.FORCE, "journal.0");
         StorageFailure failure = assertThrows(StorageFailure.class, () -> commit(log, "third"));
         assertThat(failure.scope(), is(StorageFailure.Scope.DIRECTORY));
-        assertThat(log.forcedOffset(), is(2L));
+        assertThat(log.flushedOffset(), is(2L));
         assertThat(directory.offline().isPresent(), is(true));
     }
 
@@ -283,11 +283,11 @@ class JournalTest {
         for (int lap = 0; lap < 2; lap++) {
             commit(log, "personal");
             kit.clock.advanceMs(kit.config.flushMs());
-            directory.journal().endOldLap();
+            directory.journal().rotateIfExpired();
         }
         kit.clock.advanceMs(JournalFile.ERASE_AFTER.toMillis());
-        directory.journal().endOldLap();
-        directory.journal().endOldLap();
+        directory.journal().rotateIfExpired();
+        directory.journal().rotateIfExpired();
 
         assertThat(
                 JournalFile.NAMES.stream()

@@ -96,10 +96,10 @@ final class JournaledLog {
     CompletableFuture<?> commit() {
         int asked = generation;
         long end = log.logEndOffset();
-        return directory.forceSoon(log).handle((offset, failure) -> {
+        return directory.flushAsync(log).handle((offset, failure) -> {
             if (failure == null && asked == generation) {
                 assertThat("the flush covers earlier appends", offset, greaterThanOrEqualTo(end));
-                assertThat(log.forcedOffset(), greaterThanOrEqualTo(offset));
+                assertThat(log.flushedOffset(), greaterThanOrEqualTo(offset));
                 acknowledged = Math.max(acknowledged, offset);
             }
             return 0;

@@ -294,7 +294,7 @@ class LogCompactionTest {
                 LogKit.append(victim, LogKit.keyed(i, i, key, "v" + i));
                 model.put(key, "v" + i);
             }
-            victim.force();
+            victim.flush();
             if (random.nextBoolean()) {
                 first.checkpoint();
             }

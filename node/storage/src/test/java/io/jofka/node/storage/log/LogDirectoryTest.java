@@ -43,12 +43,12 @@ class LogDirectoryTest {
         return LogDirectory.open(SimulatedContext.of(1, new SimulatedClock()), LogKit.ROOT, clusterId, disk, config);
     }
 
-    private void assertRefused(String clusterId, Matcher<String> sentence) {
+    private void assertRejected(String clusterId, Matcher<String> message) {
         try {
             open(kit.disk, clusterId, kit.config).close();
         } catch (StorageFailure failure) {
             assertThat(failure.scope(), is(StorageFailure.Scope.DIRECTORY));
-            assertThat(failure.getMessage(), sentence);
+            assertThat(failure.getMessage(), message);
             return;
         }
         throw new AssertionError("the directory was taken");
@@ -57,7 +57,7 @@ class LogDirectoryTest {
     @Test
     void directoryInUseIsRefusedAndFreeAfterClose() {
         LogDirectory first = kit.open();
-        assertRefused("cluster", containsString("lock is locked by another process"));
+        assertRejected("cluster", containsString("lock is locked by another process"));
         Log log = LogKit.log(first, SMALL);
         append(log, 0, 1, "still works");
         first.close();
@@ -68,7 +68,7 @@ class LogDirectoryTest {
     void logThatWasNotOpenedBetweenACrashAndACleanStopIsStillThere() {
         Log log = LogKit.log(kit.open(), SMALL);
         append(log, 0, 1, "kept");
-        log.force();
+        log.flush();
         kit.disk.kill();
         kit.open().close();
         try (LogDirectory next = kit.open()) {
@@ -82,7 +82,7 @@ class LogDirectoryTest {
         Log log = LogKit.log(directory, SMALL);
         append(log, 0, 1, "kept");
         kit.disk.fail(SimulatedDisk.Operation.FORCE, "");
-        assertThat("the force fails", fails(log::force), is(true));
+        assertThat("the force fails", fails(log::flush), is(true));
         assertThat("nothing is removed", fails(log::delete), is(true));
         assertThat(LogKit.values(LogKit.log(directory, SMALL)), equalTo(List.of("kept")));
     }
@@ -102,7 +102,7 @@ class LogDirectoryTest {
             append(LogKit.log(ours, SMALL), 0, 1, "ours");
         }
         List<String> before = kit.disk.list(LogKit.ROOT);
-        assertRefused("other", allOf(containsString("belongs to cluster cluster"), containsString("not to other")));
+        assertRejected("other", allOf(containsString("belongs to cluster cluster"), containsString("not to other")));
         assertThat(kit.disk.list(LogKit.ROOT), equalTo(before));
         try (LogDirectory ours = kit.open()) {
             assertThat("the mark of the clean stop is still there", ours.wasClean(), is(true));
@@ -114,7 +114,7 @@ class LogDirectoryTest {
     void directoryOfANewerFormatIsRefused() throws IOException {
         kit.open().close();
         writeMeta(3);
-        assertRefused("cluster", allOf(containsString("has format 3"), containsString("supports formats up to 2")));
+        assertRejected("cluster", allOf(containsString("has format 3"), containsString("supports formats up to 2")));
     }
 
     private void writeMeta(int format) throws IOException {
@@ -129,7 +129,7 @@ class LogDirectoryTest {
         kit.open().close();
         kit.disk.flipBit(META, 20, 3);
         kit.disk.flipBit(META_COPY, 20, 3);
-        assertRefused("cluster", containsString("meta is damaged"));
+        assertRejected("cluster", containsString("meta is damaged"));
     }
 
     @Test
@@ -138,7 +138,7 @@ class LogDirectoryTest {
         first.close();
         for (Path file : List.of(META, META_COPY)) {
             kit.disk.flipBit(file, 20, 3);
-            assertRefused("other", containsString("belongs to cluster cluster"));
+            assertRejected("other", containsString("belongs to cluster cluster"));
             kit.open().close();
             kit.disk.deleteIfExists(file);
             try (LogDirectory again = kit.open()) {
@@ -169,7 +169,7 @@ class LogDirectoryTest {
         }
         kit.disk.deleteIfExists(META);
         kit.disk.deleteIfExists(META_COPY);
-        assertRefused("cluster", containsString("contains logs but no file 'meta'"));
+        assertRejected("cluster", containsString("contains logs but no file 'meta'"));
     }
 
     /** A disk whose segment files are forced only when the test says so; counts those forces. */
@@ -246,12 +246,12 @@ class LogDirectoryTest {
         try (LogDirectory directory = open(slow.port(), "cluster", config)) {
             Log log = LogKit.log(directory, oneSegment());
             append(log, 0, 1, "first");
-            CompletableFuture<Long> first = directory.forceSoon(log);
+            CompletableFuture<Long> first = directory.flushAsync(log);
             assertThat(slow.firstRuns.await(20, TimeUnit.SECONDS), is(true));
             List<CompletableFuture<Long>> waiters = new ArrayList<>();
             for (int i = 0; i < 200; i++) {
                 append(log, 0, 1, "v" + i);
-                waiters.add(directory.forceSoon(log));
+                waiters.add(directory.flushAsync(log));
             }
             assertThat("nobody is told before", waiters.stream().anyMatch(CompletableFuture::isDone), is(false));
             slow.mayEnd.countDown();

@@ -139,7 +139,7 @@ final class LogHistory {
 
     private void force() {
         trace.add("force");
-        forced = epoch % 4 == 3 ? log.force() : LogKit.commit(directory, log);
+        forced = epoch % 4 == 3 ? log.flush() : LogKit.commit(directory, log);
         assertThat("everything is flushed", forced, is(end));
     }
 
@@ -327,7 +327,7 @@ final class LogHistory {
         trace.add("a flush fails");
         try {
             append(0);
-            log.force();
+            log.flush();
             throw new AssertionError("the fault was not noticed");
         } catch (StorageFailure failure) {
             assertThat(failure.scope(), is(StorageFailure.Scope.DIRECTORY));

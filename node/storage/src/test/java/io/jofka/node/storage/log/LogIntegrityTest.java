@@ -121,7 +121,7 @@ class LogIntegrityTest {
         Log log = LogKit.log(directory, tiered);
         LogKit.append(log, 0, 1, "a");
         LogKit.append(log, 0, 1, "b", "c", "d");
-        log.force();
+        log.flush();
         directory.checkpoint();
         kit.disk.kill();
         kit.disk.cutFile(LogKit.segment(0), log.sizeBytes() - 1);
@@ -138,7 +138,7 @@ class LogIntegrityTest {
     void abortMarkerInAMissingEndIsWrittenAgain() {
         Log log = LogKit.log(directory, LogKit.SMALL);
         transaction(log, ControlRecord.Outcome.ABORT);
-        log.writeSnapshot(new Log.StateSnapshot(log.force(), new byte[0]));
+        log.writeSnapshot(new Log.StateSnapshot(log.flush(), new byte[0]));
         directory.checkpoint();
         kit.disk.kill();
         kit.disk.cutFile(LogKit.segment(0), log.sizeBytes() - 1);
@@ -156,7 +156,7 @@ class LogIntegrityTest {
             Log log = LogKit.log(before, LogKit.SMALL);
             LogKit.append(log, 0, 1, "kept");
             LogKit.append(log, 0, 1, "lost", "too");
-            var _ = log.force();
+            var _ = log.flush();
             before.checkpoint();
             crashing.disk.kill();
             crashing.disk.cutFile(LogKit.segment(0), log.sizeBytes() - 1);
@@ -367,7 +367,7 @@ class LogIntegrityTest {
         for (int i = 0; i < 120; i++) {
             LogKit.append(log, LogKit.keyed(log.logEndOffset(), 1, "key" + i, "x"));
         }
-        var _ = log.force();
+        var _ = log.flush();
         directory.checkpoint();
         kit.disk.kill();
         // only the newest record of the key "other" is left, so the first segment ends with a gap
@@ -389,7 +389,7 @@ class LogIntegrityTest {
         while (log.segments().size() < 2) {
             LogKit.append(log, 0, 1, "value");
         }
-        var _ = log.force();
+        var _ = log.flush();
         directory.checkpoint();
         kit.disk.kill();
         long active = log.segments().getLast().baseOffset();
@@ -404,11 +404,11 @@ class LogIntegrityTest {
         Log log = LogKit.log(directory, LogKit.SMALL);
         transaction(log, ControlRecord.Outcome.COMMIT);
         if (listsASnapshot) {
-            log.writeSnapshot(new Log.StateSnapshot(log.force(), new byte[2000]));
+            log.writeSnapshot(new Log.StateSnapshot(log.flush(), new byte[2000]));
         }
         directory.checkpoint();
         transaction(log, ControlRecord.Outcome.ABORT);
-        log.writeSnapshot(new Log.StateSnapshot(log.force(), new byte[2000]));
+        log.writeSnapshot(new Log.StateSnapshot(log.flush(), new byte[2000]));
         kit.disk.kill();
         kit.disk.deleteIfExists(LogKit.file(LogPaths.ABORTED));
         Log recovered = LogKit.log(kit.open(), LogKit.SMALL);

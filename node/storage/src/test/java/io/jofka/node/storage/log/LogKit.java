@@ -57,7 +57,7 @@ public final class LogKit {
 
     LogDirectory open(Disk on) {
         return LogDirectory.open(
-                SimulatedContext.of(1, clock, (type, sentence, details) -> {
+                SimulatedContext.of(1, clock, (type, message, details) -> {
                     events.add(type);
                     eventDetails.add(type + " " + details.get("detail"));
                 }),
@@ -131,9 +131,9 @@ public final class LogKit {
     public static long commit(LogDirectory directory, Log log) {
         if (!(log instanceof SegmentLog)) {
             // a log with a planted bug
-            return log.force();
+            return log.flush();
         }
-        CompletableFuture<Long> done = directory.forceSoon(log);
+        CompletableFuture<Long> done = directory.flushAsync(log);
         if (done.isCompletedExceptionally() && done.exceptionNow() instanceof RuntimeException failure) {
             throw failure;
         }

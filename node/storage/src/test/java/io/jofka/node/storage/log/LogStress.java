@@ -88,7 +88,7 @@ final class LogStress {
                 Optional.empty());
         this.log = LogKit.log(directory, config);
         this.other = directory.createLog(OTHER, config);
-        log.force();
+        log.flush();
     }
 
     LogInternals internals() {
@@ -190,7 +190,7 @@ final class LogStress {
         // keeps the flush threads busy, so that rolled segments wait for their seals
         CountDownLatch passed = new CountDownLatch(1);
         Thread caller = Thread.currentThread();
-        var _ = directory.forceSoon(other).thenRun(() -> {
+        var _ = directory.flushAsync(other).thenRun(() -> {
             if (Thread.currentThread() != caller) {
                 await(passed);
             }
@@ -216,7 +216,7 @@ final class LogStress {
             directory.checkpoint();
         } else if (dice.nextInt(4) > 0) {
             long kept = highWatermark;
-            CompletableFuture<Void> done = directory.forceSoon(log).thenAccept(forced -> promise(kept, forced));
+            CompletableFuture<Void> done = directory.flushAsync(log).thenAccept(forced -> promise(kept, forced));
             if (internals().context.config().forceThreads() > 0) {
                 done.join();
             }
@@ -226,7 +226,7 @@ final class LogStress {
     }
 
     private void promise() {
-        promise(highWatermark, log.force());
+        promise(highWatermark, log.flush());
     }
 
     private synchronized void promise(long kept, long forced) {

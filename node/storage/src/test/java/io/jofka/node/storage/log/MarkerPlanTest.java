@@ -84,7 +84,7 @@ class MarkerPlanTest {
     }
 
     private void restartWithoutIndex() throws IOException {
-        log.writeSnapshot(new Log.StateSnapshot(log.force(), new byte[0]));
+        log.writeSnapshot(new Log.StateSnapshot(log.flush(), new byte[0]));
         directory.close();
         kit.disk.deleteIfExists(LogKit.file(LogPaths.ABORTED));
         directory = kit.open();
@@ -151,7 +151,7 @@ class MarkerPlanTest {
     @ValueSource(longs = {1, 2, 3, 4, 5, 6})
     void indexIsFlushedWithTheMarkers(long seed) {
         write("r73 a73 r73 c73");
-        var _ = log.force();
+        var _ = log.flush();
         kit.disk.crash(seed);
         assertThat(LogKit.log(kit.open(), LogKit.SMALL).abortedIn(0, 4), hasSize(1));
     }
@@ -191,7 +191,7 @@ class MarkerPlanTest {
     void transactionsBeforeAMissingEndGetTheirMarkers(String before, boolean indexIsLost, String after)
             throws IOException {
         write(before);
-        log.writeSnapshot(new Log.StateSnapshot(log.force(), new byte[0]));
+        log.writeSnapshot(new Log.StateSnapshot(log.flush(), new byte[0]));
         directory.checkpoint();
         try (LogSlice first = log.read(0, 1, 1, true)) {
             kit.disk.cutFile(LogKit.segment(0), first.toBuffer().remaining());

@@ -54,7 +54,7 @@ final class OpenFileModelTest {
         /** The segment is only named in messages, and all that hangs on it would take the model checker long to prepare. */
         @SuppressWarnings("NullAway")
         private static OpenFile open(DiskFile file) {
-            return new OpenFile(file, null, new DirectoryHealth(Path.of("/data"), (type, sentence, details) -> {}));
+            return new OpenFile(file, null, new DirectoryHealth(Path.of("/data"), (type, message, details) -> {}));
         }
 
         /** Whether the file stays open while it is read. */

@@ -86,8 +86,8 @@ class RecoveryTest {
         assertThat(kit.events, hasItem("log.damaged"));
         try {
             append(log, 0, 1, "more");
-        } catch (StorageFailure refused) {
-            assertThat(refused.getMessage(), containsString("rejects appends until it is truncated"));
+        } catch (StorageFailure rejected) {
+            assertThat(rejected.getMessage(), containsString("rejects appends until it is truncated"));
             return;
         }
         throw new AssertionError("a damaged log took a record");
@@ -108,7 +108,7 @@ class RecoveryTest {
     @ParameterizedTest
     @CsvSource({"0, true", "0, false", "20, true", "20, false", "30, false"})
     void missingSegmentIsADamagedRange(long base, boolean checkpointed) throws IOException {
-        fill(TEN_BATCHES, 45).force();
+        fill(TEN_BATCHES, 45).flush();
         if (checkpointed) {
             directory.checkpoint();
             kit.disk.deleteIfExists(LogKit.index(base));
@@ -120,7 +120,7 @@ class RecoveryTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void missingFolderIsDamageAlsoAfterFurtherStarts(boolean clean) throws IOException {
-        fill(TEN_BATCHES, 45).force();
+        fill(TEN_BATCHES, 45).flush();
         directory.checkpoint();
         if (clean) {
             directory.close();
@@ -134,7 +134,7 @@ class RecoveryTest {
 
     @Test
     void logContinuesAfterAMissingEndWhoseLossIsAccepted() {
-        fill(ONE_SEGMENT, 40).force();
+        fill(ONE_SEGMENT, 40).flush();
         directory.checkpoint();
         kit.disk.cutFile(LogKit.segment(0), 30L * BATCH);
         killAndOpen(ONE_SEGMENT).integrity().acceptMissingEnd();
@@ -147,9 +147,9 @@ class RecoveryTest {
     @Test
     void highWatermarkIsStoredButNotAboveWhatIsFlushedOrTruncated() {
         Log log = fill(ONE_SEGMENT, 30);
-        log.force();
+        log.flush();
         append(log, 0, 1, "not flushed");
-        log.integrity().committed(31);
+        log.integrity().advanceHighWatermark(31);
         directory.checkpoint();
         log = killAndOpen(ONE_SEGMENT);
         assertThat(log.integrity().highWatermark(), is(30L));
@@ -166,7 +166,7 @@ class RecoveryTest {
         LogDirectory first = own.open();
         Log log = LogKit.log(first, LogKit.SMALL);
         LogKit.append(log, 5, 1, "a", "b");
-        log.force();
+        log.flush();
         if (checkpointed) {
             first.checkpoint();
         }
@@ -174,7 +174,7 @@ class RecoveryTest {
         log.truncateTo(2);
         assertThat(log.latestEpoch(), is(-1));
         LogKit.append(log, 4, 1, "c", "d");
-        assertThat(log.force(), is(4L));
+        assertThat(log.flush(), is(4L));
         own.disk.crash(1);
         Log found = LogKit.log(own.open(), LogKit.SMALL);
         assertThat(LogKit.values(found), is(List.of("c", "d")));
@@ -192,7 +192,7 @@ class RecoveryTest {
             fresh.disk.kill();
             Log after = LogKit.log(fresh.open(), ONE_SEGMENT);
             append(after, 0, 0, "kept");
-            after.force();
+            after.flush();
             fresh.disk.crash(seed);
             assertThat(LogKit.values(LogKit.log(fresh.open(), ONE_SEGMENT)), equalTo(List.of("kept")));
         }
@@ -200,7 +200,7 @@ class RecoveryTest {
 
     @Test
     void flippedBitInAForcedSegmentIsReportedAndNothingIsCut() throws IOException {
-        fill(TEN_BATCHES, 45).force();
+        fill(TEN_BATCHES, 45).flush();
         directory.checkpoint();
         kit.disk.kill();
         kit.disk.flipBit(LogKit.segment(20), 3L * BATCH + 70, 2);
@@ -218,7 +218,7 @@ class RecoveryTest {
 
     @Test
     void indexesThatHadToBeMadeAnewAreCounted() throws IOException {
-        fill(TEN_BATCHES, 45).force();
+        fill(TEN_BATCHES, 45).flush();
         kit.disk.kill();
         damage(LogKit.index(10));
         kit.disk.deleteIfExists(LogKit.index(30));
@@ -229,7 +229,7 @@ class RecoveryTest {
 
     @Test
     void forcedFileThatWasCutIsReportedAlsoAtEveryLaterStart() {
-        fill(ONE_SEGMENT, 40).force();
+        fill(ONE_SEGMENT, 40).flush();
         directory.checkpoint();
         kit.disk.kill();
         kit.disk.cutFile(LogKit.segment(0), 30L * BATCH + 100);
@@ -245,14 +245,14 @@ class RecoveryTest {
 
     @Test
     void damagedLogServesAgainAfterItWasTruncatedThere() {
-        fill(ONE_SEGMENT, 40).force();
+        fill(ONE_SEGMENT, 40).flush();
         directory.checkpoint();
         kit.disk.kill();
         kit.disk.cutFile(LogKit.segment(0), 30L * BATCH + 100);
         Log log = killAndOpen(ONE_SEGMENT);
         log.truncateTo(30);
         append(log, 1, 1, "new");
-        log.force();
+        log.flush();
         Log again = killAndOpen(ONE_SEGMENT);
         assertThat(again.recovery().damagedAt(), is(-1L));
         assertThat(again.logEndOffset(), is(31L));
@@ -260,7 +260,7 @@ class RecoveryTest {
 
     @Test
     void forcedFilesThatAreGoneAreReported() throws IOException {
-        fill(ONE_SEGMENT, 40).force();
+        fill(ONE_SEGMENT, 40).flush();
         directory.checkpoint();
         kit.disk.kill();
         kit.disk.deleteIfExists(LogKit.segment(0));
@@ -271,7 +271,7 @@ class RecoveryTest {
     void damageInDeletedRecordsDoesNotTakeTheForcedOnesBehindThem() {
         Log log = fill(TEN_BATCHES, 18);
         log.advanceStart(5);
-        log.force();
+        log.flush();
         directory.checkpoint();
         kit.disk.kill();
         kit.disk.flipBit(LogKit.segment(0), 2L * BATCH + 70, 2);
@@ -286,7 +286,7 @@ class RecoveryTest {
 
     @Test
     void flippedBitBehindTheKnownForcedOffsetIsDamageWhenGoodBatchesFollow() {
-        fill(ONE_SEGMENT, 40).force();
+        fill(ONE_SEGMENT, 40).flush();
         kit.disk.kill();
         kit.disk.flipBit(LogKit.segment(0), 20L * BATCH + 70, 2);
         assertDamagedRange(killAndOpen(ONE_SEGMENT), 20, 21, 40);
@@ -296,7 +296,7 @@ class RecoveryTest {
     void damageEndsTheLogIfItsLeaderEpochIsUnknown() {
         Log log = fill(ONE_SEGMENT, 21);
         append(log, 1, 21, value(21));
-        log.force();
+        log.flush();
         kit.disk.kill();
         kit.disk.flipBit(LogKit.segment(0), 20L * BATCH + 70, 2);
         assertDamaged(killAndOpen(ONE_SEGMENT), 20, "but valid batches after it");
@@ -306,12 +306,12 @@ class RecoveryTest {
     @ValueSource(ints = {0, 1})
     void firstSegmentThatWasClosedAfterTheCheckpointIsMissed(int laterEpoch) throws IOException {
         Log log = fill(TEN_BATCHES, 6);
-        log.force();
+        log.flush();
         directory.checkpoint();
         for (int i = 6; i < 15; i++) {
             append(log, laterEpoch, i, value(i));
         }
-        log.force();
+        log.flush();
         kit.disk.kill();
         kit.disk.deleteIfExists(LogKit.segment(0));
         kit.disk.deleteIfExists(LogKit.index(0));
@@ -325,7 +325,7 @@ class RecoveryTest {
     @Test
     void holeThatAPowerCutLeftInTheUnforcedEndIsCut() throws IOException {
         Log log = fill(ONE_SEGMENT, 10);
-        log.force();
+        log.flush();
         directory.checkpoint();
         for (int i = 10; i < 40; i++) {
             append(log, 0, i, value(i));
@@ -346,7 +346,7 @@ class RecoveryTest {
 
     @Test
     void endThatAForcedSegmentLostIsDamageAlsoWhereABatchEnds() {
-        fill(TEN_BATCHES, 45).force();
+        fill(TEN_BATCHES, 45).flush();
         directory.checkpoint();
         kit.disk.kill();
         kit.disk.cutFile(LogKit.segment(20), 5L * BATCH);
@@ -363,7 +363,7 @@ class RecoveryTest {
             for (int i = 0; i < 10; i++) {
                 append(before, 0, i, value(i));
             }
-            before.force();
+            before.flush();
             before.addAborted(aborted);
             fresh.disk.fail(SimulatedDisk.Operation.FORCE, LogPaths.ABORTED);
             Log.StateSnapshot snapshot = new Log.StateSnapshot(10, new byte[] {1});
@@ -379,7 +379,7 @@ class RecoveryTest {
     /** The checksum does not cover the offset, and offsets may be missing before a batch. */
     @Test
     void batchWithAnOffsetThatRoseIsDamageAndTakesNoneOfThoseBehindIt() {
-        fill(ONE_SEGMENT, 40).force();
+        fill(ONE_SEGMENT, 40).flush();
         kit.disk.kill();
         kit.disk.flipBit(LogKit.segment(0), 20L * BATCH + 6, 2);
         Log log = killAndOpen(ONE_SEGMENT);
@@ -390,7 +390,7 @@ class RecoveryTest {
 
     @Test
     void theSameHoleInForcedDataIsDamage() throws IOException {
-        fill(TEN_BATCHES, 55).force();
+        fill(TEN_BATCHES, 55).flush();
         kit.disk.kill();
         damage(LogKit.index(20));
         try (DiskFile file = kit.disk.open(LogKit.segment(20), false)) {
@@ -407,7 +407,7 @@ class RecoveryTest {
         for (int i = 0; i < 15; i++) {
             append(log, 0, i, value(i));
         }
-        log.force();
+        log.flush();
         assertThat(LogKit.values(killAndOpen(TEN_BATCHES)), equalTo(values(0, 15)));
     }
 }

@@ -58,7 +58,7 @@ final class StorageRun {
         directory = kit.open();
         log = LogKit.log(directory, config);
         // otherwise a power failure before the first flush would remove the log's folder
-        log.force();
+        log.flush();
     }
 
     /** Number of power failures that recovery reported as damage. */
@@ -167,7 +167,7 @@ final class StorageRun {
 
     private void force() {
         trace.add("force");
-        long forced = random.nextInt(4) == 0 ? log.force() : LogKit.commit(directory, log);
+        long forced = random.nextInt(4) == 0 ? log.flush() : LogKit.commit(directory, log);
         assertThat(forced, is(model.end));
         model.forced = forced;
     }
@@ -211,7 +211,7 @@ final class StorageRun {
         reopen();
         assertThat(directory.wasClean(), is(true));
         assertThat(log.logEndOffset(), is(model.end));
-        assertThat("closing forces", log.forcedOffset(), is(model.end));
+        assertThat("closing forces", log.flushedOffset(), is(model.end));
         model.forced = model.end;
     }
 
@@ -288,7 +288,7 @@ final class StorageRun {
             model.restartAt(model.start);
         }
         assertThat("the log ends with a batch", model.isBoundary(log.logEndOffset()), is(true));
-        assertThat("what is called forced is there", log.forcedOffset(), lessThanOrEqualTo(log.logEndOffset()));
+        assertThat("what is called forced is there", log.flushedOffset(), lessThanOrEqualTo(log.logEndOffset()));
         model.truncateTo(log.logEndOffset());
         if (log.logStartOffset() >= lowestStart) {
             model.start = log.logStartOffset();
@@ -343,14 +343,14 @@ final class StorageRun {
         List<StorageModel.Batch> batches = batches();
         try {
             append(batches);
-            log.force();
+            log.flush();
             throw new AssertionError("the fault was not noticed");
         } catch (StorageFailure failure) {
             assertThat(failure.scope(), is(Scope.DIRECTORY));
         }
         kit.disk.heal();
         assertThat(directory.offline().isPresent(), is(true));
-        for (Runnable change : List.<Runnable>of(log::force, () -> log.truncateTo(0), () -> append(batches()))) {
+        for (Runnable change : List.<Runnable>of(log::flush, () -> log.truncateTo(0), () -> append(batches()))) {
             try {
                 change.run();
                 throw new AssertionError("a directory that is offline took a change");

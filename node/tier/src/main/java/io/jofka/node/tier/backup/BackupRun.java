@@ -32,7 +32,7 @@ final class BackupRun {
     private static final int THREADS = 2;
     private static final int ATTEMPTS = 10;
 
-    private final OwnCluster cluster;
+    private final BackupContext cluster;
     private final Cuts cuts;
     private final BackupStore target;
     private final StorePin pin;
@@ -41,7 +41,7 @@ final class BackupRun {
     private final Map<String, Long> chunkSizes;
     private final Map<TopicPartition, SavedLog> ofEarlierBackup = new HashMap<>();
     private final Map<TopicPartition, SavedLog> ofEarlierCut = new ConcurrentHashMap<>();
-    private final Set<String> overtaken = new ConcurrentSkipListSet<>();
+    private final Set<String> incompletePartitions = new ConcurrentSkipListSet<>();
 
     BackupRun(Cuts cuts, BackupStore target, StorePin pin, Function<RemoteLog, CompletableFuture<Manifest>> manifests) {
         this.cluster = cuts.cluster();
@@ -50,7 +50,7 @@ final class BackupRun {
         this.pin = pin;
         this.manifests = manifests;
         this.earlier = target.list();
-        this.chunkSizes = new VerifiedReads(target.store()).sizes(target.chunkFolder());
+        this.chunkSizes = new VerifiedReads(target.store()).sizes(target.chunkDirectory());
         earlier.stream().limit(1).flatMap(last -> target.read(last).stream()).forEach(last -> {
             MetadataImage image = SavedImages.unpack(last.getMetadata().getRecords());
             BackupStore.allLogs(last)
@@ -64,16 +64,16 @@ final class BackupRun {
     /** @param exclusion why a topic is saved without its records */
     BackupInfo save(boolean isScheduled, Function<TopicImage, Optional<String>> exclusion) {
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-            Cuts.Cut cut = cuts.take(topic -> !isBeingRestored(topic), OwnCluster.TIMEOUT_MS);
+            Cuts.Cut cut = cuts.take(topic -> !isBeingRestored(topic), BackupContext.TIMEOUT_MS);
             if (SavedImages.isHalfRestored(cut.image())) {
-                throw OwnCluster.refusal("The restore of this cluster is unfinished.");
+                throw BackupContext.rejection("The restore of this cluster is unfinished.");
             }
-            overtaken.clear();
+            incompletePartitions.clear();
             List<SavedLog> logs = cluster.inParallel(
                     THREADS,
                     cut.parts(),
                     part -> copy(part, exclusion.apply(part.topic()).isEmpty()));
-            if (overtaken.isEmpty()) {
+            if (incompletePartitions.isEmpty()) {
                 Backup backup = manifest(cut, logs, exclusion);
                 pin.confirm();
                 // it becomes the newest even if the clock has gone back
@@ -87,8 +87,8 @@ final class BackupRun {
                 return target.info(written, backup, List.of());
             }
         }
-        throw OwnCluster.refusal(
-                "The records of " + overtaken
+        throw BackupContext.rejection(
+                "The records of " + incompletePartitions
                         + " are deleted faster than they can be saved. Raise their retention, or list their topics in jofka.backup.exclude.");
     }
 
@@ -102,17 +102,17 @@ final class BackupRun {
     }
 
     private boolean isBeingRestored(TopicImage topic) {
-        return cluster.current()
+        return cluster.currentImage()
                 .table(TierTables.RESTORING)
                 .rows()
                 .containsKey(topic.id().toString());
     }
 
     /** The folders in the source of a restore that have objects of this partition which are not copied yet. */
-    private List<String> sourceFolders(Cuts.Part part) {
+    private List<String> sourceDirectories(Cuts.Part part) {
         return part
                 .remote()
-                .flatMap(log -> OwnCluster.text(cluster.current(), OwnCluster.SOURCES, log.folder()))
+                .flatMap(log -> BackupContext.rowText(cluster.currentImage(), BackupContext.SOURCES, log.directory()))
                 .stream()
                 .flatMap(String::lines)
                 .skip(1)
@@ -136,14 +136,14 @@ final class BackupRun {
                 .forEach(object -> backup.addDamage("The tiered object " + ObjectKey.of(log.getTiered(), object)
                         + " of topic " + log.getTopic() + " was found damaged. Put it back, and verify again.")));
         cut.parts().stream()
-                .filter(part -> !sourceFolders(part).isEmpty())
+                .filter(part -> !sourceDirectories(part).isEmpty())
                 .map(part -> part.topic().name())
                 .distinct()
                 .forEach(topic ->
                         backup.addNotes("This backup may need the source from which the tiered records of topic "
                                 + topic + " were still being copied."));
         Set<String> saved = logs.stream().map(SavedLog::getTopic).collect(Collectors.toSet());
-        for (TopicImage topic : OwnCluster.topics(cut.image())) {
+        for (TopicImage topic : BackupContext.topics(cut.image())) {
             if (!saved.contains(topic.name())) {
                 backup.addDamage("Topic " + topic.name() + " is missing, because it was being restored.");
             }
@@ -168,10 +168,10 @@ final class BackupRun {
         SavedLog ofThisRun = ofEarlierCut.get(part.id());
         SavedLog saved = ofThisRun != null
                 ? copy.run(remote(part), ofThisRun, _ -> true)
-                : copy.run(remote(part), continuable(part), this::isIntact);
+                : copy.run(remote(part), incrementalBase(part), this::isIntact);
         ofEarlierCut.put(part.id(), saved);
         if (copy.hasMissedRecords()) {
-            overtaken.add(part.name());
+            incompletePartitions.add(part.name());
         }
         return saved;
     }
@@ -183,7 +183,7 @@ final class BackupRun {
                 .map(log -> manifests.apply(log).join())
                 .orElse(Manifest.getDefaultInstance());
         return all.toBuilder()
-                .addAllFolders(sourceFolders(part))
+                .addAllFolders(sourceDirectories(part))
                 .clearObjects()
                 .addAllObjects(all.getObjectsList().stream()
                         .takeWhile(object -> !isDamaged(object)
@@ -200,7 +200,7 @@ final class BackupRun {
     }
 
     /** A compacted log is saved anew if a tombstone may have come and gone, or if most of the saved records are replaced. */
-    private SavedLog continuable(Cuts.Part part) {
+    private SavedLog incrementalBase(Cuts.Part part) {
         SavedLog last = ofEarlierBackup.get(part.id());
         TopicSettings topic = cluster.settings(part.topic());
         return last == null

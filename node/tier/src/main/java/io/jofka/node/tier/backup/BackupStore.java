@@ -79,17 +79,17 @@ public record BackupStore(ObjectStore store, String generation) {
         }
     }
 
-    public String chunkFolder() {
+    public String chunkDirectory() {
         return generation + "/chunks/";
     }
 
     public String key(Chunk chunk) {
-        return chunkFolder() + HexFormat.of().toHexDigits(chunk.getRandom());
+        return chunkDirectory() + HexFormat.of().toHexDigits(chunk.getRandom());
     }
 
     /** Exists if a verification has found the chunk or tiered object with this random part damaged. */
     public String damageMarker(long random) {
-        return chunkFolder() + HexFormat.of().toHexDigits(random) + DAMAGED;
+        return chunkDirectory() + HexFormat.of().toHexDigits(random) + DAMAGED;
     }
 
     public BackupInfo info(Listed listed, Backup backup, List<String> damage) {
@@ -107,7 +107,7 @@ public record BackupStore(ObjectStore store, String generation) {
                 List.copyOf(backup.getNotesList()));
     }
 
-    /** Those of topics and of idempotency keys. */
+    /** The saved logs of topics and of idempotency keys. */
     public static Stream<SavedLog> allLogs(Backup backup) {
         return Stream.concat(backup.getLogsList().stream(), backup.getKeysList().stream());
     }

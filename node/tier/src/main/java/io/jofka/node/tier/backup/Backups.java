@@ -41,7 +41,7 @@ public final class Backups {
      */
     public record Schedule(long intervalMs, boolean isIntervalSet, long keepMs, List<String> excluded) {}
 
-    private final OwnCluster cluster;
+    private final BackupContext cluster;
     private final Cuts cuts;
     private final LeasedStore store;
     private final Function<RemoteLog, CompletableFuture<Manifest>> manifests;
@@ -70,17 +70,17 @@ public final class Backups {
         return time(LAST).map(Instant::ofEpochMilli);
     }
 
-    /** Without a backup, the time since the start of this node. */
+    /** The age of the last backup, or the uptime of this node if there is none. */
     public long ageMs() {
         return Math.max(0, cluster.wallMs() - time(LAST).orElse(startedMs));
     }
 
     public Optional<String> problem() {
-        return OwnCluster.text(cluster.current(), TABLE, PROBLEM);
+        return BackupContext.rowText(cluster.currentImage(), TABLE, PROBLEM);
     }
 
     private Optional<Long> time(String row) {
-        return OwnCluster.text(cluster.current(), TABLE, row).map(Long::valueOf);
+        return BackupContext.rowText(cluster.currentImage(), TABLE, row).map(Long::valueOf);
     }
 
     public BackupInfo create(boolean isScheduled) {
@@ -94,12 +94,12 @@ public final class Backups {
             BackupInfo backup = run.save(isScheduled, topic -> exclusion(topic, onlyTiered));
             long timeMs = backup.createdAt().toEpochMilli();
             Map<String, Optional<ByteString>> rows = new HashMap<>(Map.of(
-                    FINISHED, OwnCluster.value(Long.toString(cluster.wallMs())),
-                    PROBLEM, backup.damage().stream().findFirst().flatMap(OwnCluster::value)));
+                    FINISHED, BackupContext.rowValue(Long.toString(cluster.wallMs())),
+                    PROBLEM, backup.damage().stream().findFirst().flatMap(BackupContext::rowValue)));
             if (backup.damage().isEmpty()) {
-                rows.put(LAST, OwnCluster.value(Long.toString(timeMs)));
+                rows.put(LAST, BackupContext.rowValue(Long.toString(timeMs)));
             }
-            cluster.change(TABLE, _ -> rows);
+            cluster.updateTable(TABLE, _ -> rows);
             // a running restore may need any backup
             if (backup.damage().isEmpty()) {
                 run.deleteExpired(timeMs, schedule.keepMs());
@@ -108,24 +108,25 @@ public final class Backups {
         }
     }
 
-    /** Such a cluster has uploaded snapshots, but its operator has not asked for other records than the tiered ones. */
+    /** Whether the store has snapshots of an earlier version. By default, only tiered topics are then backed up. */
     private boolean isFromEarlierVersion() {
         return new VerifiedReads(store)
                 .sizes(cluster.generation() + "/cluster/").keySet().stream().anyMatch(key -> key.endsWith(".metadata"));
     }
 
     private Optional<String> exclusion(TopicImage topic, boolean onlyTiered) {
-        if (OwnCluster.matches(schedule.excluded(), topic.name())) {
+        if (BackupContext.matches(schedule.excluded(), topic.name())) {
             return Optional.of("as jofka.backup.exclude says");
         }
         return onlyTiered
-                        && TierTables.activation(cluster.current(), topic.id()).isEmpty()
+                        && TierTables.activation(cluster.currentImage(), topic.id())
+                                .isEmpty()
                 ? Optional.of("because it is not tiered and jofka.backup.interval is not set")
                 : Optional.empty();
     }
 
     private boolean isScheduled() {
-        return schedule.intervalMs() > 0 && !SavedImages.isHalfRestored(cluster.current());
+        return schedule.intervalMs() > 0 && !SavedImages.isHalfRestored(cluster.currentImage());
     }
 
     public void createIfDue() {
@@ -138,7 +139,7 @@ public final class Backups {
         } catch (RuntimeException e) {
             String why = String.valueOf(Throwables.getRootCause(e).getMessage());
             if (!isStopping && !problem().equals(Optional.of(why))) {
-                cluster.change(TABLE, _ -> Map.of(PROBLEM, OwnCluster.value(why)));
+                cluster.updateTable(TABLE, _ -> Map.of(PROBLEM, BackupContext.rowValue(why)));
             }
             throw e;
         }

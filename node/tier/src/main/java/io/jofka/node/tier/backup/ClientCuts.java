@@ -29,7 +29,7 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.Collectors;
 
-/** What a client needs to copy topics itself. */
+/** Provides consistent offsets (cuts) and compaction pins for backups that a client writes itself. */
 public record ClientCuts(Cuts cuts) {
     private static final int MAX_TOPICS = 20_000;
     private static final int MAX_PINS = 16;
@@ -37,18 +37,20 @@ public record ClientCuts(Cuts cuts) {
     private static final int TIMEOUT_MS = 1_000;
 
     public void pin(BackupPin pin) {
-        OwnCluster cluster = cuts.cluster();
+        BackupContext cluster = cuts.cluster();
         String key = "client/" + CallerAccess.current().caller().login().principal() + "/"
                 + BodyFields.text("/id", pin.id(), MAX_ID);
-        Set<UUID> ids = readable(pin.topics());
+        Set<UUID> ids = requireReadableTopics(pin.topics());
         if (ids.isEmpty()
-                && OwnCluster.text(cluster.image(), BackupPins.TABLE, key).isEmpty()) {
+                && BackupContext.rowText(cluster.latestImage(), BackupPins.TABLE, key)
+                        .isEmpty()) {
             return;
         }
-        cluster.change(BackupPins.TABLE, image -> {
+        cluster.updateTable(BackupPins.TABLE, image -> {
             Set<String> live = BackupPins.live(image, cluster.wallMs()).keySet();
             if (live.size() >= MAX_PINS && !live.contains(key)) {
-                throw OwnCluster.refusal("At most " + MAX_PINS + " backups of compacted topics can run at a time.");
+                throw BackupContext.rejection(
+                        "At most " + MAX_PINS + " backups of compacted topics can run at a time.");
             }
             Map<String, Optional<ByteString>> rows = new HashMap<>();
             image.table(BackupPins.TABLE).rows().keySet().stream()
@@ -64,7 +66,7 @@ public record ClientCuts(Cuts cuts) {
     }
 
     public BackupCut cut(BackupCutSpec spec) {
-        Set<UUID> ids = readable(spec.topics());
+        Set<UUID> ids = requireReadableTopics(spec.topics());
         if (ids.isEmpty()) {
             return new BackupCut(
                     Instant.ofEpochMilli(cuts.cluster().wallMs()),
@@ -76,8 +78,8 @@ public record ClientCuts(Cuts cuts) {
                     0);
         }
         Cuts.Cut cut = cuts.take(topic -> ids.contains(topic.id()), TIMEOUT_MS);
-        if (!ids.equals(readable(spec.topics()))) {
-            throw OwnCluster.refusal("A topic was deleted meanwhile.");
+        if (!ids.equals(requireReadableTopics(spec.topics()))) {
+            throw BackupContext.rejection("A topic was deleted meanwhile.");
         }
         return new BackupCut(
                 Instant.ofEpochMilli(cut.timeMs()),
@@ -100,18 +102,18 @@ public record ClientCuts(Cuts cuts) {
                 cut.image().nextProducerId());
     }
 
-    private Set<UUID> readable(List<String> names) {
+    private Set<UUID> requireReadableTopics(List<String> names) {
         Set<UUID> ids = new TreeSet<>();
         for (String name : BodyFields.list("topics", names, MAX_TOPICS)) {
             CallerAccess.current().require(AclOperation.READ, ResourceType.TOPIC, name);
             TopicImage topic = TopicLookup.find(cuts.cluster().platform().images(), name);
             if ((topic.internal() && !name.equals(BackupKeys.TOPIC))
-                    || OwnCluster.text(
-                                    cuts.cluster().current(),
+                    || BackupContext.rowText(
+                                    cuts.cluster().currentImage(),
                                     TierTables.RESTORING,
                                     topic.id().toString())
                             .isPresent()) {
-                throw OwnCluster.refusal(
+                throw BackupContext.rejection(
                         "Topic " + name + (topic.internal() ? " is internal." : " is being restored."));
             }
             ids.add(topic.id());
@@ -123,14 +125,14 @@ public record ClientCuts(Cuts cuts) {
     private static List<CutPosition> visible(List<SavedProgress> all) {
         CallerAccess caller = CallerAccess.current();
         return all.stream()
-                .filter(one -> caller.shows(AclOperation.DESCRIBE, ResourceType.GROUP, one.getName()))
+                .filter(one -> caller.isVisible(AclOperation.DESCRIBE, ResourceType.GROUP, one.getName()))
                 .map(one -> new CutPosition(
                         one.getName(),
                         one.getTopic(),
                         one.getPartition(),
                         one.getOffset(),
                         one.getOpenList().stream()
-                                .map(page -> caller.shows(AclOperation.READ, ResourceType.GROUP, one.getName())
+                                .map(page -> caller.isVisible(AclOperation.READ, ResourceType.GROUP, one.getName())
                                         ? page
                                         : QueueBackups.withoutReasons(page))
                                 .map(page -> Base64.getEncoder().encodeToString(page.toByteArray()))

@@ -49,7 +49,7 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 
 /** Restores what a client cannot write itself when it copies topics back. Each call can be repeated. Blocks, and throws problems. */
-public record ClientRestores(OwnCluster cluster) {
+public record ClientRestores(BackupContext cluster) {
     private static final int MAX_ITEMS = 1_000;
     private static final int MAX_GAPS = 100;
     private static final long MAX_PRODUCER_ID = 1_000 * RecoveryMargins.PRODUCER_IDS;
@@ -70,8 +70,8 @@ public record ClientRestores(OwnCluster cluster) {
                 offsets.stream()
                         .map(CutPosition::name)
                         .distinct()
-                        .filter(name ->
-                                CallerAccess.current().shows(AclOperation.DESCRIBE_CONFIGS, ResourceType.GROUP, name))
+                        .filter(name -> CallerAccess.current()
+                                .isVisible(AclOperation.DESCRIBE_CONFIGS, ResourceType.GROUP, name))
                         .map(name -> new CutGroup(
                                 name,
                                 Maps.filterKeys(
@@ -81,7 +81,7 @@ public record ClientRestores(OwnCluster cluster) {
                         .toList());
     }
 
-    /** Those of queues need further rights, and are restored with their queue. */
+    /** Excludes queue settings, which need further permissions and are restored with their queue. */
     private static boolean isGroupSetting(String key) {
         return key.startsWith("consumer.") || key.startsWith("streams.");
     }
@@ -89,27 +89,27 @@ public record ClientRestores(OwnCluster cluster) {
     public void restore(BackupDetails details) {
         Map<String, Optional<ByteString>> gaps = new HashMap<>();
         BodyFields.list("gaps", details.gaps(), MAX_ITEMS)
-                .forEach(gap -> gaps.putAll(checked(gap).row()));
+                .forEach(gap -> gaps.putAll(validate(gap).row()));
         Map<String, List<GroupRequest.NewOffset>> offsets =
                 BodyFields.list("offsets", details.offsets(), MAX_ITEMS).stream()
                         .collect(Collectors.groupingBy(
                                 one -> group(AclOperation.READ, one.name()),
-                                Collectors.mapping(this::checked, Collectors.toList())));
+                                Collectors.mapping(this::validate, Collectors.toList())));
         List<TopicAdmin.ConfigChange> settings = BodyFields.list("groups", details.groups(), MAX_ITEMS).stream()
-                .map(this::checked)
+                .map(this::validate)
                 .filter(change -> !change.ops().isEmpty())
                 .toList();
         if (!settings.isEmpty()) {
             cluster.platform()
                     .metadata()
                     .topics()
-                    .alterConfigs(settings, false, OwnCluster.TIMEOUT_MS)
+                    .alterConfigs(settings, false, BackupContext.TIMEOUT_MS)
                     .join()
                     .outcomes()
                     .forEach(ProblemException::valueOrThrow);
         }
         if (!gaps.isEmpty()) {
-            cluster.change(OffsetGaps.TABLE, _ -> gaps);
+            cluster.updateTable(OffsetGaps.TABLE, _ -> gaps);
         }
         offsets.forEach(cluster::commit);
     }
@@ -130,7 +130,7 @@ public record ClientRestores(OwnCluster cluster) {
         return new TopicPartition(topic.id(), number);
     }
 
-    private GroupRequest.NewOffset checked(CutPosition saved) {
+    private GroupRequest.NewOffset validate(CutPosition saved) {
         if (saved.offset() < 0) {
             throw BodyFields.invalid("/offsets", "Each offset must be 0 or more.");
         }
@@ -141,10 +141,10 @@ public record ClientRestores(OwnCluster cluster) {
                 Objects.requireNonNullElse(saved.metadata(), ""));
     }
 
-    /** What the group has set in this cluster stays. */
-    private TopicAdmin.ConfigChange checked(CutGroup saved) {
-        Map<String, String> own =
-                cluster.current().nodeConfigs(NamedConfigs.GROUP.key(group(AclOperation.ALTER_CONFIGS, saved.name())));
+    /** Validates a group's saved settings, and skips those that are already set in this cluster. */
+    private TopicAdmin.ConfigChange validate(CutGroup saved) {
+        Map<String, String> own = cluster.currentImage()
+                .nodeConfigs(NamedConfigs.GROUP.key(group(AclOperation.ALTER_CONFIGS, saved.name())));
         if (!saved.configs().keySet().stream().allMatch(ClientRestores::isGroupSetting)) {
             throw BodyFields.invalid("/groups", "The settings of a group begin with 'consumer.' or 'streams.'.");
         }
@@ -158,12 +158,12 @@ public record ClientRestores(OwnCluster cluster) {
                 Optional.empty());
     }
 
-    /** A false gap would hide records from lag and counts.  */
-    private OffsetGaps.Gap checked(CutGap gap) {
+    /** Verifies that the gap has no records, which it would otherwise hide from lag and counts. */
+    private OffsetGaps.Gap validate(CutGap gap) {
         TopicPartition id = partition(AclOperation.WRITE, gap.topic(), gap.partition());
         if (gap.startOffset() < 0
                 || gap.startOffset() >= gap.endOffset()
-                || OffsetGaps.of(cluster.current(), id).size() >= MAX_GAPS) {
+                || OffsetGaps.of(cluster.currentImage(), id).size() >= MAX_GAPS) {
             throw BodyFields.invalid(
                     "/gaps", "A gap must have offsets, and a partition can have at most " + MAX_GAPS + " gaps.");
         }
@@ -178,8 +178,8 @@ public record ClientRestores(OwnCluster cluster) {
                 List.of(new FetchService.FetchPosition(id, from, 1)), 0, 1, 0, FetchService.Isolation.READ_UNCOMMITTED);
         FetchOutcome outcome =
                 cluster.platform().partitions().fetch().fetchLoaded(request).getFirst();
-        if (outcome instanceof FetchOutcome.Refused refused) {
-            throw new ProblemException(refused.fault(), refused.detail());
+        if (outcome instanceof FetchOutcome.Rejected rejected) {
+            throw new ProblemException(rejected.fault(), rejected.detail());
         }
         CutReader.Page page = LogCopy.page((FetchOutcome.Data) outcome, false);
         boolean isEmpty = page.nextOffset() > from;
@@ -189,7 +189,7 @@ public record ClientRestores(OwnCluster cluster) {
                             .noneMatch(record -> record.offset() >= from && record.offset() < gap.endOffset());
         }
         if (!isEmpty) {
-            throw OwnCluster.refusal("Partition " + gap.topic() + "-" + gap.partition()
+            throw BackupContext.rejection("Partition " + gap.topic() + "-" + gap.partition()
                     + " has not skipped the offsets from " + from + " to before " + gap.endOffset() + ".");
         }
         return page.nextOffset();
@@ -207,16 +207,17 @@ public record ClientRestores(OwnCluster cluster) {
         });
         long restore = Objects.requireNonNullElseGet(
                 keys.restore(), () -> reserveProducerIds(Objects.requireNonNullElse(keys.nextProducerId(), -1L)));
-        if (restore < 1 || restore > cluster.image().table(TierTables.RESTORE).revision()) {
+        if (restore < 1
+                || restore > cluster.latestImage().table(TierTables.RESTORE).revision()) {
             throw BodyFields.invalid("/restore", "This is not the number of a restore.");
         }
         if (!records.isEmpty()) {
             cluster.keys().restore(records, Objects.requireNonNullElse(keys.stableOffset(), 0L), restore);
         }
         Map<String, Optional<ByteString>> rows = new HashMap<>();
-        lineages.forEach((id, lineage) -> rows.putAll(TierTables.succession(id, lineage, restore)));
+        lineages.forEach((id, lineage) -> rows.putAll(TierTables.lineageRow(id, lineage, restore)));
         if (!rows.isEmpty()) {
-            cluster.change(TierTables.RESTORE, _ -> rows);
+            cluster.updateTable(TierTables.RESTORE, _ -> rows);
         }
         return new BackupKeys(restore, null, null, null, null);
     }
@@ -243,26 +244,26 @@ public record ClientRestores(OwnCluster cluster) {
         }
         var metadata = cluster.platform().metadata();
         var _ = valueOrThrow(metadata.cluster()
-                .raiseLevel(MetadataRecord.Feature.TABLES_LEVEL, OwnCluster.TIMEOUT_MS)
+                .raiseLevel(MetadataRecord.Feature.TABLES_LEVEL, BackupContext.TIMEOUT_MS)
                 .join()
                 .outcomes()
                 .getFirst());
-        List<MetadataRecord> records = cluster.reservation(savedNextId);
-        long revision = cluster.current().table(TierTables.RESTORE).revision();
+        List<MetadataRecord> records = cluster.producerIdReservation(savedNextId);
+        long revision = cluster.currentImage().table(TierTables.RESTORE).revision();
         if (metadata.restoreSteps()
-                        .restore(revision, records, OwnCluster.TIMEOUT_MS)
+                        .restore(revision, records, BackupContext.TIMEOUT_MS)
                         .join()
                         .outcomes()
                         .getFirst()
-                instanceof Outcome.Refused<Long> refused) {
+                instanceof Outcome.Rejected<Long> rejected) {
             // a node may just have taken a block of ids
-            throw new ProblemException(Fault.OVERLOADED, refused.detail() + ".");
+            throw new ProblemException(Fault.OVERLOADED, rejected.detail() + ".");
         }
         return revision + 1;
     }
 
     public UsedOffsets usedOffsets() {
-        return new UsedOffsets(TierTables.endsOfDeletedGaps(cluster.image()).entrySet().stream()
+        return new UsedOffsets(TierTables.endsOfDeletedGaps(cluster.latestImage()).entrySet().stream()
                 .map(end -> new CutGap(end.getKey(), 0, 0, end.getValue()))
                 .toList());
     }

@@ -5,8 +5,8 @@ import io.jofka.node.broker.PartitionOffsets;
 import io.jofka.node.broker.TransactionMarkers;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
-import io.jofka.node.groups.message.GroupAnswer;
 import io.jofka.node.groups.message.GroupRequest;
+import io.jofka.node.groups.message.GroupResponse;
 import io.jofka.node.groups.rest.GroupCalls;
 import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.MetadataImage;
@@ -39,12 +39,12 @@ import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Finds a state of topics, groups and queues that fits together (docs/internals/backups.md). Thread-safe; blocks, and throws problems. */
-public record Cuts(OwnCluster cluster, MarkerHolds holds) {
+/** Finds a consistent state of topics, groups and queues (docs/internals/backups.md). Thread-safe; blocks, and throws problems. */
+public record Cuts(BackupContext cluster, MarkerHolds holds) {
     private static final int THREADS = 16;
     private static final int PARTITIONS_AT_ONCE = 1_000;
     private static final int FIRST_HOLD_MS = 250;
-    private static final int LONGEST_HOLD_MS = 4_000;
+    private static final int MAX_HOLD_MS = 4_000;
 
     /** @param remote from before the offsets were read */
     public record Part(
@@ -85,14 +85,14 @@ public record Cuts(OwnCluster cluster, MarkerHolds holds) {
 
     public Cut take(Predicate<TopicImage> selection, int timeoutMs) {
         AtomicInteger holdMs = new AtomicInteger(FIRST_HOLD_MS);
-        return cluster.retrying(timeoutMs, () -> attempt(selection, holdMs));
+        return cluster.withRetries(timeoutMs, () -> attempt(selection, holdMs));
     }
 
     private Cut attempt(Predicate<TopicImage> selection, AtomicInteger holdMs) {
         long timeMs = cluster.wallMs();
-        MetadataImage before = cluster.image();
+        MetadataImage before = cluster.latestImage();
         // programs without transactions keep their positions in compacted topics, which must not be ahead of the others
-        Map<TopicPartition, TopicImage> topics = readablePartitions(OwnCluster.topics(before).stream()
+        Map<TopicPartition, TopicImage> topics = readablePartitions(BackupContext.topics(before).stream()
                 .filter(selection)
                 .sorted(Comparator.comparing(topic -> !cluster.settings(topic).compact())));
         Map<TopicPartition, TopicImage> keys =
@@ -101,12 +101,12 @@ public record Cuts(OwnCluster cluster, MarkerHolds holds) {
         Map<String, List<SavedProgress>> groups = new TreeMap<>();
         GroupCalls calls = new GroupCalls(cluster.groups());
         List<Part> settledKeys = ends(before, keys);
-        List<Part> parts = holds.during(
+        List<Part> parts = holds.readWhileHeld(
                 before,
-                holdMs.getAndUpdate(ms -> Math.min(LONGEST_HOLD_MS, 2 * ms)),
+                holdMs.getAndUpdate(ms -> Math.min(MAX_HOLD_MS, 2 * ms)),
                 () -> readOffsets(
                         calls.list(new GroupRequest.ListGroups(Set.of(), Set.of())).stream()
-                                .map(GroupAnswer.Listed::group)
+                                .map(GroupResponse.Listed::group)
                                 .toList(),
                         topics,
                         groups),
@@ -118,7 +118,7 @@ public record Cuts(OwnCluster cluster, MarkerHolds holds) {
         GroupStarts starts = new GroupStarts(cluster, parts);
         List<List<SavedProgress>> positions =
                 cluster.inParallel(THREADS, groups.entrySet(), group -> starts.addTo(group.getKey(), group.getValue()));
-        MetadataImage after = cluster.image();
+        MetadataImage after = cluster.latestImage();
         if (!layout(before, selection).equals(layout(after, selection))) {
             throw new ProblemException(
                     Fault.LEADER_NOT_AVAILABLE, "Topics, queues or leaders keep changing while the cut is read.");
@@ -158,12 +158,12 @@ public record Cuts(OwnCluster cluster, MarkerHolds holds) {
         return layout;
     }
 
-    /** A new leader does not know its high watermark at first. */
+    /** Throws unless the leader knows its high watermark, which a new leader does not at first. */
     private TopicPartition requireKnownEnd(TopicImage topic, TopicPartition id) {
         int epoch = topic.partitions().get(id.partition()).leaderEpoch();
         if (cluster.platform().partitions().offsets().offsets(id, epoch)
-                instanceof Outcome.Refused<PartitionOffsets> refused) {
-            throw unreadable(topic, id, refused.detail());
+                instanceof Outcome.Rejected<PartitionOffsets> rejected) {
+            throw unreadable(topic, id, rejected.detail());
         }
         return id;
     }
@@ -180,11 +180,15 @@ public record Cuts(OwnCluster cluster, MarkerHolds holds) {
         rounds.values().stream()
                 .flatMap(round -> round.stream().gather(Gatherers.windowFixed(PARTITIONS_AT_ONCE)))
                 .forEach(some -> {
-                    var answers =
-                            cluster.platform().partitions().replicas().led(some).iterator();
+                    var responses = cluster.platform()
+                            .partitions()
+                            .replicas()
+                            .describeLeaders(some)
+                            .iterator();
                     for (TopicPartition id : some) {
                         TopicImage topic = Objects.requireNonNull(topics.get(id));
-                        var led = answers.next()
+                        var led = responses
+                                .next()
                                 .filter(one -> one.offlineReason().isEmpty())
                                 .orElseThrow(() -> unreadable(topic, id, "Its leader does not answer."));
                         parts.add(new Part(
@@ -218,7 +222,7 @@ public record Cuts(OwnCluster cluster, MarkerHolds holds) {
                 .forEach(group -> into.put(
                         group.getKey(),
                         group.getValue().positions().stream()
-                                .map(GroupAnswer.CommittedOffset::offset)
+                                .map(GroupResponse.CommittedOffset::offset)
                                 .flatMap(one -> Stream.ofNullable(topics.get(one.partition()))
                                         .map(topic -> progress(group.getKey(), topic, one.partition(), one.offset())
                                                 .setMetadata(one.metadata())

@@ -23,11 +23,11 @@ import java.util.stream.Stream;
  * that starts at the latest record would otherwise skip the topics and partitions that it has not read yet. Thread-safe; blocks.
  */
 final class GroupStarts {
-    private final OwnCluster cluster;
+    private final BackupContext cluster;
     private final List<Cuts.Part> parts;
     private final List<TopicPartition> keys;
 
-    GroupStarts(OwnCluster cluster, List<Cuts.Part> parts) {
+    GroupStarts(BackupContext cluster, List<Cuts.Part> parts) {
         this.cluster = cluster;
         this.parts = parts;
         this.keys = Stream.concat(

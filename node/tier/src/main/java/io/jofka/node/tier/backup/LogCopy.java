@@ -31,7 +31,7 @@ final class LogCopy {
     private static final int FETCH_BYTES = 1 << 20;
     private static final int TIMEOUT_MS = 60_000;
 
-    private final OwnCluster cluster;
+    private final BackupContext cluster;
     private final BackupStore target;
     private final StorePin pin;
     private final Cuts.Part part;
@@ -40,7 +40,7 @@ final class LogCopy {
     private final CutReader reader = new CutReader(this::read);
     private final Chunk.Builder open = Chunk.newBuilder();
 
-    LogCopy(OwnCluster cluster, BackupStore target, StorePin pin, Cuts.Part part) {
+    LogCopy(BackupContext cluster, BackupStore target, StorePin pin, Cuts.Part part) {
         this.cluster = cluster;
         this.target = target;
         this.pin = pin;
@@ -88,7 +88,7 @@ final class LogCopy {
         return reader.hasMissedRecords();
     }
 
-    /** An unclean election or a disk snapshot gives offsets to other records. */
+    /** Checks that the chunk's last batch is unchanged: an unclean election or a disk rollback can reuse offsets. */
     private boolean isStillInLog(Chunk chunk) {
         if (chunk.getEndOffset() > saved.getStableOffset()) {
             return false;
@@ -115,9 +115,9 @@ final class LogCopy {
                 maxBytes,
                 0,
                 committed ? FetchService.Isolation.READ_COMMITTED : FetchService.Isolation.READ_UNCOMMITTED);
-        return cluster.retrying(TIMEOUT_MS, () -> {
+        return cluster.withRetries(TIMEOUT_MS, () -> {
             pin.renew();
-            if (cluster.current().topic(part.id().topicId()).isEmpty()) {
+            if (cluster.currentImage().topic(part.id().topicId()).isEmpty()) {
                 return new CutReader.Page(List.of(), saved.getEndOffset(), true);
             }
             return switch (cluster.platform()
@@ -126,10 +126,11 @@ final class LogCopy {
                     .fetchLoaded(request)
                     .getFirst()) {
                 case FetchOutcome.Data data when data.slice().nextOffset() > offset -> page(data, committed);
-                case FetchOutcome.Refused refused
-                when refused.offsets().logStartOffset() > offset ->
-                    new CutReader.Page(List.of(), refused.offsets().logStartOffset(), true);
-                case FetchOutcome.Refused refused -> throw Cuts.unreadable(part.topic(), part.id(), refused.detail());
+                case FetchOutcome.Rejected rejected
+                when rejected.offsets().logStartOffset() > offset ->
+                    new CutReader.Page(List.of(), rejected.offsets().logStartOffset(), true);
+                case FetchOutcome.Rejected rejected ->
+                    throw Cuts.unreadable(part.topic(), part.id(), rejected.detail());
                 default ->
                     throw Cuts.unreadable(part.topic(), part.id(), "It has no records at offset " + offset + ".");
             };
@@ -166,7 +167,7 @@ final class LogCopy {
                     .setBytes(bytes.length)
                     .setCrc(Frame.crc(bytes, 0, bytes.length))
                     .build();
-            var _ = cluster.retrying(OwnCluster.TIMEOUT_MS, () -> put(chunk, bytes));
+            var _ = cluster.withRetries(BackupContext.TIMEOUT_MS, () -> put(chunk, bytes));
             saved.addChunks(chunk);
             open.setBaseOffset(chunk.getEndOffset());
             buffer.reset();

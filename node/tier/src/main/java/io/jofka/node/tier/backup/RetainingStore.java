@@ -15,21 +15,21 @@ import java.util.concurrent.Executor;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
-/** The store as tiering sees it: the deletion of an object that a backup names has no effect. Later listings find it again. */
+/** Wraps the store for tiering, and ignores deletions of objects that a backup references. Later sweeps retry them. */
 public final class RetainingStore extends ForwardingStore {
     private static final long LISTING_MS = 60_000;
 
     private final ObjectStore store;
-    private final OwnCluster cluster;
+    private final BackupContext cluster;
     private final Executor threads;
-    private List<String> known = List.of();
+    private List<String> backupKeys = List.of();
     private long revision = -1;
     private long listedMs;
     /** The sorted random parts of the keys; null if a backup cannot be read. */
-    private long @Nullable [] named = new long[0];
+    private long @Nullable [] referencedIds = new long[0];
 
     /** @param threads may block */
-    public RetainingStore(ObjectStore store, OwnCluster cluster, Executor threads) {
+    public RetainingStore(ObjectStore store, BackupContext cluster, Executor threads) {
         super(store);
         this.store = store;
         this.cluster = cluster;
@@ -44,7 +44,7 @@ public final class RetainingStore extends ForwardingStore {
 
     /** A backup that pins later cannot name the object, since no pointer leads to it any more. */
     private synchronized boolean isNeeded(ObjectKey key) {
-        ClusterImage image = cluster.current();
+        ClusterImage image = cluster.currentImage();
         if (BackupPins.live(image, cluster.wallMs()).containsKey(BackupPins.STORE)) {
             return true;
         } else if (key.manifest()) {
@@ -55,21 +55,21 @@ public final class RetainingStore extends ForwardingStore {
             revision = image.table(BackupPins.TABLE).revision();
             listedMs = cluster.wallMs();
         }
-        return named == null || Arrays.binarySearch(named, key.random()) >= 0;
+        return referencedIds == null || Arrays.binarySearch(referencedIds, key.random()) >= 0;
     }
 
     private void readBackups() {
         BackupStore backups = new BackupStore(store, cluster.generation());
         List<BackupStore.Listed> all = backups.list();
         List<String> keys = all.stream().map(BackupStore.Listed::key).toList();
-        if (named != null && keys.equals(known)) {
+        if (referencedIds != null && keys.equals(backupKeys)) {
             return;
         }
         long[] found = new long[0];
         for (BackupStore.Listed listed : all) {
             Optional<Backup> backup = backups.read(listed);
             if (backup.isEmpty()) {
-                named = null;
+                referencedIds = null;
                 return;
             }
             long[] before = found;
@@ -82,7 +82,7 @@ public final class RetainingStore extends ForwardingStore {
                     .sorted()
                     .toArray();
         }
-        named = found;
-        known = keys;
+        referencedIds = found;
+        backupKeys = keys;
     }
 }

@@ -26,11 +26,11 @@ import java.util.zip.InflaterInputStream;
 public final class SavedImages {
     private SavedImages() {}
 
-    static SavedMetadata of(OwnCluster cluster, MetadataImage image) {
+    static SavedMetadata of(BackupContext cluster, MetadataImage image) {
         AccessPolicy policy = cluster.policy();
         return SavedMetadata.newBuilder()
                 .setCluster(image.clusterId())
-                .setTopics(OwnCluster.topics(image).size())
+                .setTopics(BackupContext.topics(image).size())
                 .setRecords(pack(image))
                 .putAllTopicDefaults(cluster.topicDefaults(image))
                 .setLoginRequired(policy.loginRequired())

@@ -8,35 +8,35 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
-/** The right to make a backup in the store and to delete old ones. It also pauses compaction and the deletion of tiered objects. Thread-safe; blocks. */
+/** An exclusive lease for writing a backup and deleting old ones. It also pauses compaction and the deletion of tiered objects. Thread-safe; blocks. */
 final class StorePin implements AutoCloseable {
     static final long LEASE_MS = 120_000;
     private static final long RENEWAL_MS = 20_000;
     private static final long WAIT_MS = 600_000;
 
-    private final OwnCluster cluster;
+    private final BackupContext cluster;
     private final BooleanSupplier isStopping;
     private final String owner;
     private long renewedMs;
 
     /** Waits for the end of another backup. */
-    StorePin(OwnCluster cluster, BooleanSupplier isStopping) {
+    StorePin(BackupContext cluster, BooleanSupplier isStopping) {
         this.cluster = cluster;
         this.isStopping = isStopping;
-        this.owner = cluster.current()
+        this.owner = cluster.currentImage()
                         .node(cluster.platform().nodeId())
                         .orElseThrow()
                         .incarnation() + " "
                 + cluster.platform().node().random().nextLong();
-        renewedMs = cluster.retrying(WAIT_MS, () -> write(true));
+        renewedMs = cluster.withRetries(WAIT_MS, () -> write(true));
     }
 
     private long write(boolean isFirst) {
-        cluster.change(BackupPins.TABLE, image -> {
+        cluster.updateTable(BackupPins.TABLE, image -> {
             requireRunning();
             String holder = holder(image);
             if (!holder.equals(owner) && !isFirst) {
-                throw OwnCluster.refusal(
+                throw BackupContext.rejection(
                         "The backup has paused for so long that its records may have been compacted or deleted.");
             } else if (!holder.equals(owner)
                     && image.nodes().stream()
@@ -55,7 +55,7 @@ final class StorePin implements AutoCloseable {
 
     private void requireRunning() {
         if (isStopping.getAsBoolean()) {
-            throw OwnCluster.refusal("The node is shutting down.");
+            throw BackupContext.rejection("The node is shutting down.");
         }
     }
 
@@ -63,20 +63,20 @@ final class StorePin implements AutoCloseable {
     synchronized void renew() {
         requireRunning();
         if (cluster.wallMs() - renewedMs > RENEWAL_MS
-                || !holder(cluster.current()).equals(owner)) {
+                || !holder(cluster.currentImage()).equals(owner)) {
             renewedMs = write(false);
         }
     }
 
     /** Like {@link #renew}, but asks the controller. */
     void confirm() {
-        var _ = cluster.image();
+        var _ = cluster.latestImage();
         renew();
     }
 
     @Override
     public void close() {
-        cluster.change(
+        cluster.updateTable(
                 BackupPins.TABLE,
                 image -> holder(image).equals(owner) ? Map.of(BackupPins.STORE, Optional.empty()) : Map.of());
     }

@@ -16,7 +16,7 @@ public record Frame<M extends MessageLite>(int type, Parser<M> parser) {
 
     private static final int VERSION = 1;
 
-    /** The store has answered, but with other bytes. */
+    /** The store returned bytes that have the wrong checksum or type. */
     public static final class Damaged extends IOException {
         private static final long serialVersionUID = 1;
 

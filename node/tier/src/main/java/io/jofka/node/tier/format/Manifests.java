@@ -32,17 +32,17 @@ public final class Manifests {
     }
 
     /** @param index of the object that is replaced, or the number of objects to append one */
-    public static Manifest with(Manifest manifest, int index, String folder, ObjectSummary.Finished object) {
+    public static Manifest with(Manifest manifest, int index, String directory, ObjectSummary.Finished object) {
         Manifest.Builder next = manifest.toBuilder();
-        if (!manifest.getFoldersList().contains(folder)) {
-            next.addFolders(folder);
+        if (!manifest.getFoldersList().contains(directory)) {
+            next.addFolders(directory);
         }
         if (index < manifest.getObjectsCount()) {
             next.removeObjects(index);
         }
         next.addObjects(
                 index,
-                object.entry().toBuilder().setFolder(next.getFoldersList().indexOf(folder)));
+                object.entry().toBuilder().setFolder(next.getFoldersList().indexOf(directory)));
         object.epochs().stream()
                 .filter(epoch -> epoch.getEpoch() > lastEpoch(manifest))
                 .forEach(next::addEpochs);
@@ -51,7 +51,7 @@ public final class Manifests {
     }
 
     /** @param framed the manifest as it is stored under the key */
-    public static RemoteLog pointer(String folder, long version, String key, Manifest manifest, byte[] framed) {
+    public static RemoteLog pointer(String directory, long version, String key, Manifest manifest, byte[] framed) {
         List<DataObject> objects = manifest.getObjectsList();
         DataObject first = objects.isEmpty() ? DataObject.getDefaultInstance() : objects.getFirst();
         long start = manifest.getLogStart();
@@ -61,7 +61,7 @@ public final class Manifests {
                 start, first.getBatchBytes(), newestMs(first), newestMs, manifest.getMaxProducerId());
         var ref = new RemoteLog.ManifestRef(version, key, Frame.storedCrc(framed), bytes, lastEpoch(manifest), summary);
         return new RemoteLog(
-                folder, start, objects.isEmpty() ? start : objects.getLast().getEndOffset(), ref);
+                directory, start, objects.isEmpty() ? start : objects.getLast().getEndOffset(), ref);
     }
 
     /** The time from which retention counts. */

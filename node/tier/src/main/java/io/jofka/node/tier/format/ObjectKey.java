@@ -11,9 +11,9 @@ import java.util.regex.Pattern;
  * The key of a manifest or data object; no key is used twice. It can be committed only in its leader epoch and as its
  * version, so once the partition has passed either, an object that the committed manifest does not name is an orphan.
  *
- * @param folder of the partition, ending with a slash
+ * @param directory of the partition, ending with a slash
  */
-public record ObjectKey(String folder, long version, int leaderEpoch, long random, boolean manifest) {
+public record ObjectKey(String directory, long version, int leaderEpoch, long random, boolean manifest) {
     private static final Pattern KEY = Pattern.compile("(.*/)(\\d{12})-(\\d{1,9})-([0-9a-f]{16})\\.(data|manifest)");
 
     public static String of(Manifest manifest, DataObject object) {
@@ -44,7 +44,7 @@ public record ObjectKey(String folder, long version, int leaderEpoch, long rando
         return String.format(
                 Locale.ROOT,
                 "%s%012d-%d-%016x.%s",
-                folder,
+                directory,
                 version,
                 leaderEpoch,
                 random,

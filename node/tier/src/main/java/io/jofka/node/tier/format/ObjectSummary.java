@@ -83,7 +83,7 @@ public final class ObjectSummary {
 
     private void replay(BatchHeader header, Optional<ControlRecord> marker) {
         if (header.baseOffset() > endOffset()) {
-            producers.batchesAreGone();
+            producers.markIncomplete();
         }
         if (epochs.isEmpty() || header.leaderEpoch() > epochs.getLast().getEpoch()) {
             epochs.add(EpochStart.newBuilder()

@@ -43,7 +43,7 @@ final class ManifestRebuild {
 
     /** Empty unless intact objects have all offsets of the pointer. */
     Optional<Manifest> run() {
-        Map<String, Long> sizes = store.sizes(log.folder());
+        Map<String, Long> sizes = store.sizes(log.directory());
         int lastEpoch = ObjectKey.parse(log.manifest().key())
                 .map(ObjectKey::leaderEpoch)
                 .orElse(-1);
@@ -70,7 +70,7 @@ final class ManifestRebuild {
         }
         Manifest.Builder manifest = Manifest.newBuilder()
                 .setLogStart(log.logStart())
-                .addFolders(log.folder())
+                .addFolders(log.directory())
                 .addAllObjects(objects)
                 .setMaxProducerId(log.manifest().summary().maxProducerId());
         epochs.forEach(

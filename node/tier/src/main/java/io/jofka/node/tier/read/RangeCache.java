@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class RangeCache<T> {
     private static final long FAILURE_NANOS = TimeUnit.SECONDS.toNanos(1);
-    private static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(5);
+    private static final long STALL_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(5);
     private static final long UNREAD_NANOS = TimeUnit.SECONDS.toNanos(3);
     private static final int ENTRY_BYTES = 1 << 10;
     private static final int REQUEST_BYTES = 64 << 10;
@@ -63,7 +63,7 @@ final class RangeCache<T> {
     private final class Lane {
         final Queue<List<Entry>> queued = new ArrayDeque<>();
         long loadingBytes;
-        long silentSinceNanos;
+        long lastProgressNanos;
     }
 
     private final class Entry {
@@ -125,7 +125,9 @@ final class RangeCache<T> {
                 return CompletableFuture.failedFuture(new IOException("Too many reads wait for the store"));
             }
             touch(entry);
-            value = entry.bytes == 0 && entry.lane.loadingBytes > 0 && age(entry.lane.silentSinceNanos) > SILENCE_NANOS
+            value = entry.bytes == 0
+                            && entry.lane.loadingBytes > 0
+                            && age(entry.lane.lastProgressNanos) > STALL_TIMEOUT_NANOS
                     ? CompletableFuture.failedFuture(new IOException("The store is slow or does not answer"))
                     : entry.value();
         }
@@ -140,7 +142,7 @@ final class RangeCache<T> {
     }
 
     /** How many more bytes may be read ahead. */
-    synchronized long room() {
+    synchronized long readAheadBudget() {
         while (!unread.isEmpty() && age(unread.getFirst().sinceNanos) > UNREAD_NANOS) {
             touch(unread.getFirst());
         }
@@ -148,7 +150,7 @@ final class RangeCache<T> {
     }
 
     /** Whether the range is loaded, is being loaded, or has just failed. */
-    synchronized boolean knows(Range range) {
+    synchronized boolean contains(Range range) {
         Entry entry = entries.get(range);
         if (entry != null
                 && entry.load != null
@@ -182,7 +184,7 @@ final class RangeCache<T> {
         Lane lane = parts.stream().anyMatch(part -> part.expectedBytes() > LARGE_BYTES) ? large : normal;
         List<Entry> request = new ArrayList<>();
         for (Part<T> part : parts) {
-            if (knows(part.range()) || lane.queued.size() >= MAX_QUEUED) {
+            if (contains(part.range()) || lane.queued.size() >= MAX_QUEUED) {
                 break;
             }
             Entry entry = new Entry(part, lane);
@@ -218,7 +220,7 @@ final class RangeCache<T> {
             return null;
         }
         if (lane.loadingBytes == 0) {
-            lane.silentSinceNanos = source.clock().nanos();
+            lane.lastProgressNanos = source.clock().nanos();
         }
         lane.loadingBytes += cost(request);
         evict();
@@ -264,24 +266,24 @@ final class RangeCache<T> {
         CompletableFuture<T> load = entry.value();
         entry.cached = keep.apply(value);
         entry.load = null;
-        settle(entry, length);
+        finishLoad(entry, length);
         return load;
     }
 
     private void fail(Entry entry, Throwable failure) {
-        settle(entry, 0);
+        finishLoad(entry, 0);
         source.onFailure().accept(entry.part.range().key(), failure);
         entry.value().completeExceptionally(failure);
     }
 
     /** @param length 0 after a failure */
-    private synchronized void settle(Entry entry, int length) {
+    private synchronized void finishLoad(Entry entry, int length) {
         entry.bytes = ENTRY_BYTES + (long) expansion * length;
         entry.sinceNanos = source.clock().nanos();
         entry.lane.loadingBytes -= cost(entry);
         loadedBytes += entry.bytes;
         if (length > 0) {
-            entry.lane.silentSinceNanos = entry.sinceNanos;
+            entry.lane.lastProgressNanos = entry.sinceNanos;
         }
         if (length == 0 || !unread.contains(entry)) {
             touch(entry);

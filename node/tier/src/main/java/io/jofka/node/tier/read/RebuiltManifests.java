@@ -40,7 +40,7 @@ public final class RebuiltManifests {
     }
 
     /** Fails like the load of the manifest if it cannot be rebuilt. */
-    public CompletableFuture<Manifest> after(RemoteLog log, Throwable failure) {
+    public CompletableFuture<Manifest> rebuildAfterFailure(RemoteLog log, Throwable failure) {
         String key = log.manifest().key();
         Throwable cause = Throwables.getRootCause(failure);
         if (!(cause instanceof NoSuchFileException || cause instanceof Frame.Damaged)) {

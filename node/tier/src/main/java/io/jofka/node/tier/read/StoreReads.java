@@ -106,7 +106,7 @@ public final class StoreReads implements RemoteReads {
 
     /** Call it before the first read. */
     public void rebuildWith(RebuiltManifests rebuilt) {
-        fallback = rebuilt::after;
+        fallback = rebuilt::rebuildAfterFailure;
     }
 
     public CompletableFuture<Trailer> trailer(Manifest manifest, DataObject object) {
@@ -164,7 +164,7 @@ public final class StoreReads implements RemoteReads {
                 return from(after);
             }
             // a caller that asks for a single batch only probes
-            boolean isSequential = maxBytes > 1 && blocks.knows(object.range(Math.max(0, block - 1)));
+            boolean isSequential = maxBytes > 1 && blocks.contains(object.range(Math.max(0, block - 1)));
             CompletableFuture<byte[]> first = blocks.get(object.parts(block, Math.min(maxBytes, requestBytes())));
             if (isSequential && !first.isCompletedExceptionally()) {
                 readAhead(index, block);
@@ -233,7 +233,7 @@ public final class StoreReads implements RemoteReads {
                 ObjectBlocks object = opened.resultNow();
                 for (int block = i == firstObject ? firstBlock : 0; left > 0 && object.has(block); block++) {
                     Range range = object.range(block);
-                    if (!blocks.knows(range) && range.length() <= requestBytes()) {
+                    if (!blocks.contains(range) && range.length() <= requestBytes()) {
                         blocks.readAhead(object.parts(block, requestBytes()));
                     }
                     left -= range.length();
@@ -244,7 +244,7 @@ public final class StoreReads implements RemoteReads {
 
     /** Shrinks as more readers share the cache. */
     private long requestBytes() {
-        return Math.min(MAX_REQUEST_BYTES, blocks.room() / 2);
+        return Math.min(MAX_REQUEST_BYTES, blocks.readAheadBudget() / 2);
     }
 
     /** The index of the last element that starts at or below an offset, or -1. */

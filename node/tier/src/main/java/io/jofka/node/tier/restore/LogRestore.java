@@ -10,29 +10,29 @@ import io.jofka.node.broker.ProduceOutcome;
 import io.jofka.node.broker.ProduceService;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.rest.ProblemException;
-import io.jofka.node.tier.backup.OwnCluster;
+import io.jofka.node.tier.backup.BackupContext;
 import io.jofka.node.tier.proto.SavedLog;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.function.LongConsumer;
 
 /** Appends the records that a partition of a restore still lacks. Blocks, and throws problems. */
-record LogRestore(OwnCluster cluster, RestorePlan plan, TopicPlan topic, SavedLog log) {
+record LogRestore(BackupContext cluster, RestorePlan plan, TopicPlan topic, SavedLog log) {
     private static final int BATCH_BYTES = 512 << 10;
     private static final int TIMEOUT_MS = 60_000;
 
     /** @param progress gets the size of each object */
     SavedLog run(long producer, LongConsumer progress) {
-        PartitionOffsets before = cluster.retrying(TIMEOUT_MS, this::settledOffsets);
+        PartitionOffsets before = cluster.withRetries(TIMEOUT_MS, this::settledOffsets);
         BatchAppender appender = new BatchAppender(
-                (batch, _) -> cluster.retrying(TIMEOUT_MS, () -> append(batch)),
+                (batch, _) -> cluster.withRetries(TIMEOUT_MS, () -> append(batch)),
                 name(),
                 producer,
                 BATCH_BYTES,
                 before.highWatermark());
         if (before.logStartOffset() < log.getStartOffset()) {
             skipTo(appender, log.getStartOffset());
-            var _ = cluster.retrying(
+            var _ = cluster.withRetries(
                     TIMEOUT_MS,
                     () -> valueOrThrow(cluster.platform()
                             .partitions()
@@ -40,10 +40,10 @@ record LogRestore(OwnCluster cluster, RestorePlan plan, TopicPlan topic, SavedLo
                             .deleteRecords(id(), log.getStartOffset())
                             .join()));
         } else if (before.logStartOffset() > log.getStartOffset()) {
-            throw OwnCluster.refusal(
+            throw BackupContext.rejection(
                     "Restored records of " + name() + " were deleted. Delete the topic, so that it is restored anew.");
         }
-        for (SourceBackup.Piece piece : plan.source.pieces(log)) {
+        for (SourceBackup.BackupObject piece : plan.source.pieces(log)) {
             if (piece.endOffset() > appender.next()) {
                 plan.read(piece, batch -> add(appender, batch));
             }
@@ -72,14 +72,14 @@ record LogRestore(OwnCluster cluster, RestorePlan plan, TopicPlan topic, SavedLo
     }
 
     private long append(ByteBuffer batch) {
-        var options = new ProduceService.ProduceOptions(ProduceService.Acks.ALL, OwnCluster.TIMEOUT_MS, true);
+        var options = new ProduceService.ProduceOptions(ProduceService.Acks.ALL, BackupContext.TIMEOUT_MS, true);
         return switch (cluster.platform()
                 .internalProduce()
                 .produce(id(), batch.duplicate(), options)
                 .join()) {
             case ProduceOutcome.Appended appended -> appended.baseOffset();
-            case ProduceOutcome.Refused refused ->
-                throw new ProblemException(refused.fault(), name() + ": " + refused.detail());
+            case ProduceOutcome.Rejected rejected ->
+                throw new ProblemException(rejected.fault(), name() + ": " + rejected.detail());
             case ProduceOutcome.Unknown unknown ->
                 throw new ProblemException(Fault.OUTCOME_UNKNOWN, name() + ": " + unknown.detail());
         };
@@ -89,7 +89,7 @@ record LogRestore(OwnCluster cluster, RestorePlan plan, TopicPlan topic, SavedLo
         try {
             appender.append(batch);
         } catch (IOException e) {
-            throw OwnCluster.refusal(String.valueOf(e.getMessage()));
+            throw BackupContext.rejection(String.valueOf(e.getMessage()));
         }
     }
 
@@ -98,7 +98,7 @@ record LogRestore(OwnCluster cluster, RestorePlan plan, TopicPlan topic, SavedLo
             appender.skipTo(offset);
             appender.flush();
         } catch (IOException e) {
-            throw OwnCluster.refusal(String.valueOf(e.getMessage()));
+            throw BackupContext.rejection(String.valueOf(e.getMessage()));
         }
     }
 }

@@ -40,20 +40,20 @@ public final class ManifestChoice {
     public record Choice(RemoteLog log, Manifest manifest, Trailer trailer, int leaderEpoch, List<String> damage) {}
 
     private final VerifiedReads store;
-    private final String folder;
+    private final String directory;
     private final Set<String> listed = new HashSet<>();
     private final Map<String, Long> sizes = new HashMap<>();
     private final NavigableSet<ObjectKey> candidates = new TreeSet<>(AGE.thenComparing(ObjectKey::toString));
     private final List<String> damage = new ArrayList<>();
-    /** Of the last objects, if they are unreadable. They may belong to an earlier generation. */
-    private final Set<String> damagedFolders = new TreeSet<>();
+    /** The directories of unreadable objects at the end of the log. They may belong to an earlier generation. */
+    private final Set<String> damagedDirectories = new TreeSet<>();
 
     private long logStart;
     private long uploadedEnd;
     private long listedVersion;
     private long knownVersion;
     private int leaderEpoch;
-    /** Of the newest complete manifest. Attempts of earlier leaders can have records that an unclean election has dropped. */
+    /** The leader epoch of the newest complete manifest. Earlier ones can have records that an unclean election has dropped. */
     private int completeEpoch;
 
     private ManifestRef bestRef = ManifestRef.NONE;
@@ -63,7 +63,7 @@ public final class ManifestChoice {
 
     private ManifestChoice(ObjectStore store, RemoteLog known) {
         this.store = new VerifiedReads(store);
-        this.folder = known.folder();
+        this.directory = known.directory();
         this.logStart = known.logStart();
         this.uploadedEnd = known.remoteEnd();
         this.knownVersion = known.manifest().version();
@@ -78,7 +78,7 @@ public final class ManifestChoice {
      */
     public static CompletableFuture<Choice> of(ObjectStore store, RemoteLog known) {
         ManifestChoice choice = new ManifestChoice(store, known);
-        return choice.list(known.folder()).thenCompose(_ -> choice.tryNext()).thenApply(_ -> choice.result());
+        return choice.list(known.directory()).thenCompose(_ -> choice.tryNext()).thenApply(_ -> choice.result());
     }
 
     private CompletableFuture<Void> list(String other) {
@@ -87,7 +87,7 @@ public final class ManifestChoice {
                 : store.list(other, "", entry -> {
                     sizes.put(entry.key(), entry.bytes());
                     ObjectKey.parse(entry.key())
-                            .filter(key -> key.folder().equals(folder))
+                            .filter(key -> key.directory().equals(directory))
                             .ifPresent(this::found);
                 });
     }
@@ -158,7 +158,7 @@ public final class ManifestChoice {
                         bestTrailer = trailer.get();
                         bestEnd = object.getEndOffset();
                     } else if (isLast) {
-                        damagedFolders.add(key.substring(0, key.lastIndexOf('/') + 1));
+                        damagedDirectories.add(key.substring(0, key.lastIndexOf('/') + 1));
                     }
                 });
     }
@@ -189,17 +189,17 @@ public final class ManifestChoice {
         }
         long end = Math.max(logStart, bestEnd);
         if (end < uploadedEnd) {
-            String where = damagedFolders.isEmpty() ? folder : String.join(" and ", damagedFolders);
+            String where = damagedDirectories.isEmpty() ? directory : String.join(" and ", damagedDirectories);
             damage.add(lost(end, uploadedEnd, "an object in " + where));
         } else if (listedVersion > knownVersion + 1) {
             // one version more is an upload that the loss has interrupted
-            damage.add("The manifest of the newest objects in " + folder + " is missing or damaged.");
+            damage.add("The manifest of the newest objects in " + directory + " is missing or damaged.");
         }
         best.getEpochsList().stream().filter(epoch -> epoch.getOffset() < end).forEach(kept::addEpochs);
         Manifest manifest = kept.setLogStart(logStart).build();
         ManifestRef ref =
                 logStart == end ? ManifestRef.NONE : ref(bestRef.version(), bestRef.key(), bestRef.crc(), manifest);
-        return new Choice(new RemoteLog(folder, logStart, end, ref), manifest, bestTrailer, leaderEpoch, damage);
+        return new Choice(new RemoteLog(directory, logStart, end, ref), manifest, bestTrailer, leaderEpoch, damage);
     }
 
     private static String lost(long from, long to, String what) {

@@ -5,7 +5,7 @@ import io.jofka.node.common.Network;
 import io.jofka.node.common.PeerRequests;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.security.AccessPolicy;
-import io.jofka.node.tier.backup.OwnCluster;
+import io.jofka.node.tier.backup.BackupContext;
 import io.jofka.node.tier.proto.SettingsReport;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +19,7 @@ record PeerSettings(int node, AccessPolicy policy, Map<String, String> topicDefa
     private static final Network.Call CALL = new Network.Call("TIER_SETTINGS", Network.Lane.CONTROL);
     private static final int WAIT_MS = 10_000;
 
-    static void serve(OwnCluster cluster) {
+    static void serve(BackupContext cluster) {
         cluster.platform()
                 .net()
                 .serve(
@@ -27,8 +27,8 @@ record PeerSettings(int node, AccessPolicy policy, Map<String, String> topicDefa
                         (_, _) -> CompletableFuture.completedFuture(own(cluster).encode()));
     }
 
-    /** Of all nodes. Blocks, and throws a problem if one does not answer. */
-    static List<PeerSettings> collect(OwnCluster cluster) {
+    /** Fetches the settings of all nodes. Blocks, and throws a problem if one does not answer. */
+    static List<PeerSettings> collect(BackupContext cluster) {
         PeerSettings own = own(cluster);
         return Stream.concat(
                         Stream.of(own),
@@ -38,7 +38,7 @@ record PeerSettings(int node, AccessPolicy policy, Map<String, String> topicDefa
                 .toList();
     }
 
-    private static PeerSettings own(OwnCluster cluster) {
+    private static PeerSettings own(BackupContext cluster) {
         return new PeerSettings(
                 cluster.platform().nodeId(),
                 cluster.policy(),
@@ -46,18 +46,20 @@ record PeerSettings(int node, AccessPolicy policy, Map<String, String> topicDefa
     }
 
     /** A node that has just come online may not serve the call yet. */
-    private static PeerSettings ask(OwnCluster cluster, int node) {
-        boolean isOnline =
-                cluster.current().node(node).filter(found -> !found.fenced()).isPresent();
+    private static PeerSettings ask(BackupContext cluster, int node) {
+        boolean isOnline = cluster.currentImage()
+                .node(node)
+                .filter(found -> !found.fenced())
+                .isPresent();
         try {
-            return cluster.retrying(isOnline ? 2 * WAIT_MS : 0, () -> call(cluster, node));
+            return cluster.withRetries(isOnline ? 2 * WAIT_MS : 0, () -> call(cluster, node));
         } catch (ProblemException e) {
-            throw OwnCluster.refusal("Node " + node
+            throw BackupContext.rejection("Node " + node
                     + " does not answer, so its settings cannot be checked. Start it, and repeat the restore.");
         }
     }
 
-    private static PeerSettings call(OwnCluster cluster, int node) {
+    private static PeerSettings call(BackupContext cluster, int node) {
         try {
             return cluster.platform()
                     .net()

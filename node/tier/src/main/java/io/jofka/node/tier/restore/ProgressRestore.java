@@ -2,8 +2,8 @@ package io.jofka.node.tier.restore;
 
 import io.jofka.api.batch.LogRecord;
 import io.jofka.node.common.TopicPartition;
-import io.jofka.node.groups.message.GroupAnswer;
 import io.jofka.node.groups.message.GroupRequest;
+import io.jofka.node.groups.message.GroupResponse;
 import io.jofka.node.groups.message.GroupState;
 import io.jofka.node.groups.rest.GroupCalls;
 import io.jofka.node.metadata.MetadataRecord;
@@ -14,7 +14,7 @@ import io.jofka.node.metadata.config.StartKeys;
 import io.jofka.node.queues.coordinator.QueueBackups;
 import io.jofka.node.queues.coordinator.QueueRef;
 import io.jofka.node.queues.coordinator.QueueStates;
-import io.jofka.node.tier.backup.OwnCluster;
+import io.jofka.node.tier.backup.BackupContext;
 import io.jofka.node.tier.proto.SavedLog;
 import io.jofka.node.tier.proto.SavedProgress;
 import java.util.ArrayList;
@@ -33,7 +33,7 @@ final class ProgressRestore {
 
     private static final int THREADS = 2;
 
-    private final OwnCluster cluster;
+    private final BackupContext cluster;
     private final RestorePlan plan;
     private final Map<String, TopicPlan> topics = new HashMap<>();
     private final Map<String, List<SavedProgress>> groups;
@@ -41,18 +41,18 @@ final class ProgressRestore {
     /** Queues of this cluster that would read the topics from their start. */
     private final List<QueueRef> affected;
 
-    ProgressRestore(OwnCluster cluster, RestorePlan plan) {
+    ProgressRestore(BackupContext cluster, RestorePlan plan) {
         this.cluster = cluster;
         this.plan = plan;
-        plan.unfinished().forEach(topic -> topics.put(topic.saved().name(), topic));
+        plan.unfinishedTopics().forEach(topic -> topics.put(topic.saved().name(), topic));
         this.groups = byName(plan.source.backup().getGroupsList());
-        this.affected = QueueBackups.in(plan.own).stream()
+        this.affected = QueueBackups.in(plan.targetImage).stream()
                 .filter(queue -> topics.values().stream()
                         .anyMatch(topic -> queue.topics().contains(topic.name())))
                 .toList();
-        this.queues = QueueBackups.in(plan.lost).stream()
+        this.queues = QueueBackups.in(plan.sourceImage).stream()
                 .filter(queue -> plan.hasGroups()
-                        && (plan.isWhole() || queue.topics().stream().anyMatch(topics::containsKey)))
+                        && (plan.isFullRestore() || queue.topics().stream().anyMatch(topics::containsKey)))
                 .toList();
     }
 
@@ -82,14 +82,14 @@ final class ProgressRestore {
     }
 
     void check() {
-        RestoreChecks.requireRoomForMetadata(
+        RestoreChecks.requireMetadataFits(
                 groups.values().stream().flatMap(List::stream).toList(),
                 cluster.platform().metadata().configs().startNumber(StartKeys.OFFSET_METADATA));
-        for (GroupAnswer.Listed group : cluster.retrying(
-                OwnCluster.TIMEOUT_MS,
+        for (GroupResponse.Listed group : cluster.withRetries(
+                BackupContext.TIMEOUT_MS,
                 () -> new GroupCalls(cluster.groups()).list(new GroupRequest.ListGroups(Set.of(), Set.of())))) {
             if (groups.containsKey(group.group()) && group.state() != GroupState.EMPTY) {
-                throw OwnCluster.refusal("Group " + group.group()
+                throw BackupContext.rejection("Group " + group.group()
                         + " has members, so its offsets cannot be set. Stop them, and repeat the restore.");
             }
         }
@@ -110,21 +110,23 @@ final class ProgressRestore {
                                                 : " A schedule that was changed since then repeats only the times after its change.")));
     }
 
-    /** This may be a drill, while the other cluster still serves the endpoint. */
+    /** True after a partial restore, and for webhooks, since the source cluster may still be calling the endpoint. */
     private boolean staysPaused(QueueRef queue) {
-        return !plan.isWhole() || queue.definition().hasPush();
+        return !plan.isFullRestore() || queue.definition().hasPush();
     }
 
     /** To be committed before the topics exist. A queue that is new also gets its configuration. */
     List<List<MetadataRecord>> pauses() {
         Set<String> existing =
-                QueueBackups.in(plan.own).stream().map(QueueRef::name).collect(Collectors.toSet());
+                QueueBackups.in(plan.targetImage).stream().map(QueueRef::name).collect(Collectors.toSet());
         return Stream.concat(queues.stream(), affected.stream())
                 .map(queue -> {
                     String key = NamedConfigs.GROUP.key(queue.name());
                     Map<String, Optional<String>> configs = new HashMap<>();
                     if (!existing.contains(queue.name())) {
-                        plan.lost.nodeConfigs(key).forEach((name, value) -> configs.put(name, Optional.of(value)));
+                        plan.sourceImage
+                                .nodeConfigs(key)
+                                .forEach((name, value) -> configs.put(name, Optional.of(value)));
                     }
                     configs.put(QueueConfigs.PAUSED.name(), Optional.of("true"));
                     return List.<MetadataRecord>of(new MetadataRecord.NodeConfig(key, configs));
@@ -141,7 +143,8 @@ final class ProgressRestore {
                         key,
                         Map.of(
                                 paused,
-                                Optional.ofNullable(plan.lost.nodeConfigs(key).get(paused))))))
+                                Optional.ofNullable(
+                                        plan.sourceImage.nodeConfigs(key).get(paused))))))
                 .toList();
     }
 
@@ -153,7 +156,7 @@ final class ProgressRestore {
                     .restore(
                             queue,
                             queue.topics().stream()
-                                    .filter(topic -> plan.isWhole() || topics.containsKey(topic))
+                                    .filter(topic -> plan.isFullRestore() || topics.containsKey(topic))
                                     .toList(),
                             progress.getOrDefault(queue.name(), List.of()).stream()
                                     .map(one ->
@@ -163,10 +166,10 @@ final class ProgressRestore {
         }
     }
 
-    /** Returns the rows that make the topics use them. */
+    /** Restores the idempotency keys, and returns the metadata rows that link the restored topics to them. */
     List<List<MetadataRecord>> restoreKeys(long restore) {
         var _ = cluster.inParallel(THREADS, topics.isEmpty() ? List.<SavedLog>of() : plan.keys(), log -> {
-            for (SourceBackup.Piece piece : plan.source.pieces(log)) {
+            for (SourceBackup.BackupObject piece : plan.source.pieces(log)) {
                 List<LogRecord> records = new ArrayList<>();
                 plan.read(piece, batch -> batch.forEach(records::add));
                 cluster.keys().restore(records, log.getStableOffset(), restore);
@@ -178,9 +181,10 @@ final class ProgressRestore {
                 .map(topic -> List.<MetadataRecord>of(new MetadataRecord.TableChange(
                         TierTables.RESTORE,
                         0,
-                        TierTables.succession(
+                        TierTables.lineageRow(
                                 topic.id(),
-                                TierTables.lineage(plan.lost, topic.saved().id()),
+                                TierTables.lineage(
+                                        plan.sourceImage, topic.saved().id()),
                                 restore))))
                 .toList();
     }

@@ -11,7 +11,7 @@ import io.jofka.node.rest.ProblemException;
 import io.jofka.node.security.AccessPolicy;
 import io.jofka.node.security.AccessPolicy.Enforcement;
 import io.jofka.node.security.ModeChange;
-import io.jofka.node.tier.backup.OwnCluster;
+import io.jofka.node.tier.backup.BackupContext;
 import io.jofka.node.tier.proto.Lineage.Stage;
 import io.jofka.node.tier.proto.SavedMetadata;
 import io.jofka.node.tier.proto.SavedProgress;
@@ -32,7 +32,9 @@ record RestoreChecks(RestorePlan plan, List<PeerSettings> nodes) {
         nodes.stream()
                 .map(PeerSettings::policy)
                 .flatMap(policy ->
-                        addedProtection(before, plan.lost.nodeConfigs(""), policy, plan.own.nodeConfigs("")).stream())
+                        addedProtection(
+                                before, plan.sourceImage.nodeConfigs(""), policy, plan.targetImage.nodeConfigs(""))
+                                .stream())
                 .distinct()
                 .forEach(added ->
                         plan.notes.add("Clients may lose access: unlike the lost cluster, this one " + added + "."));
@@ -43,18 +45,20 @@ record RestoreChecks(RestorePlan plan, List<PeerSettings> nodes) {
         nodes.forEach(peer -> {
             List<String> missing = missingProtection(
                     plan.source.backup().getMetadata(),
-                    plan.lost.nodeConfigs(""),
+                    plan.sourceImage.nodeConfigs(""),
                     peer.policy(),
-                    plan.own.nodeConfigs(""));
+                    plan.targetImage.nodeConfigs(""));
             if (!missing.isEmpty()) {
-                throw OwnCluster.refusal("Node " + peer.node() + " would protect the records less than generation "
-                        + plan.source.folder().generation() + " did. Start all nodes with "
+                throw BackupContext.rejection("Node " + peer.node() + " would protect the records less than generation "
+                        + plan.source.directory().generation() + " did. Start all nodes with "
                         + String.join(" and ", missing) + ".");
             }
         });
         if (!ModeChange.isAllowed(
-                CallerAccess.current().isSuperUser(), plan.lost.nodeConfigs("").keySet())) {
-            throw new ProblemException(Fault.FORBIDDEN, "The backup has a security mode. " + ModeChange.REFUSAL + ".");
+                CallerAccess.current().isSuperUser(),
+                plan.sourceImage.nodeConfigs("").keySet())) {
+            throw new ProblemException(
+                    Fault.FORBIDDEN, "The backup has a security mode. " + ModeChange.REJECTION + ".");
         }
     }
 
@@ -83,7 +87,7 @@ record RestoreChecks(RestorePlan plan, List<PeerSettings> nodes) {
         return missing;
     }
 
-    /** What only this cluster does. It is allowed, but denies clients that had access. */
+    /** The restrictions that the source cluster lacked. They are allowed, but may lock out existing clients. */
     static List<String> addedProtection(
             SavedMetadata before, Map<String, String> oldConfigs, AccessPolicy now, Map<String, String> configs) {
         boolean enforced = wasEnforced(before, oldConfigs);
@@ -109,13 +113,13 @@ record RestoreChecks(RestorePlan plan, List<PeerSettings> nodes) {
         return before.getAclsEnforced() || "enforce".equals(oldConfigs.get(NodeConfigKeys.SECURITY_MODE));
     }
 
-    static void requireRoomForMetadata(List<SavedProgress> offsets, long limit) {
+    static void requireMetadataFits(List<SavedProgress> offsets, long limit) {
         int longest = offsets.stream()
                 .mapToInt(one -> one.getMetadata().length())
                 .max()
                 .orElse(0);
         if (longest > limit) {
-            throw OwnCluster.refusal(
+            throw BackupContext.rejection(
                     "The metadata of a committed offset is too long for this cluster. Start its nodes with "
                             + StartKeys.OFFSET_METADATA.name() + "=" + longest + " or more.");
         }
@@ -123,16 +127,17 @@ record RestoreChecks(RestorePlan plan, List<PeerSettings> nodes) {
 
     /** Ids of producers and schemas that this cluster has assigned would mean something else in the restored records. */
     void requireUnused(Stage stage) {
-        Map<String, ByteString> schemas = plan.lost.table(FeatureTable.SCHEMAS).rows();
-        boolean hasSchemas = plan.own.table(FeatureTable.SCHEMAS).rows().entrySet().stream()
+        Map<String, ByteString> schemas =
+                plan.sourceImage.table(FeatureTable.SCHEMAS).rows();
+        boolean hasSchemas = plan.targetImage.table(FeatureTable.SCHEMAS).rows().entrySet().stream()
                 .anyMatch(row -> !row.getValue().equals(schemas.get(row.getKey())));
-        if ((stage != Stage.TOPICS && hasSchemas) || (stage == Stage.NONE && plan.own.nextProducerId() > 0)) {
-            throw OwnCluster.refusal(
+        if ((stage != Stage.TOPICS && hasSchemas) || (stage == Stage.NONE && plan.targetImage.nextProducerId() > 0)) {
+            throw BackupContext.rejection(
                     "Clients have used this cluster, which has assigned ids to producers or schemas. Start its nodes with empty data folders, and keep clients away until it is restored.");
         }
-        List<TopicImage> topics = OwnCluster.topics(plan.own);
+        List<TopicImage> topics = BackupContext.topics(plan.targetImage);
         if (stage == Stage.NONE && !topics.isEmpty()) {
-            throw OwnCluster.refusal("Restoring everything needs an empty cluster, but this one has the topic "
+            throw BackupContext.rejection("Restoring everything needs an empty cluster, but this one has the topic "
                     + topics.getFirst().name() + ". For single topics, add --topic.");
         }
     }

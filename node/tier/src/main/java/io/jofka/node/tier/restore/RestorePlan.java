@@ -26,7 +26,7 @@ import io.jofka.node.metadata.config.NodeConfigKeys;
 import io.jofka.node.registry.machine.RestoredSubjects;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.body.BodyFields;
-import io.jofka.node.tier.backup.OwnCluster;
+import io.jofka.node.tier.backup.BackupContext;
 import io.jofka.node.tier.backup.SavedImages;
 import io.jofka.node.tier.format.Manifests;
 import io.jofka.node.tier.proto.SavedLog;
@@ -48,7 +48,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What a restore would do with a backup. Changes nothing; blocks, and throws problems. */
+/** Plans the topics and metadata records that restore a backup. Changes nothing; blocks, and throws problems. */
 final class RestorePlan {
     /** Prefix of the rows, by the id of a restored topic, with the key of its backup and its name there. */
     static final String ORIGIN = "topic/";
@@ -58,8 +58,8 @@ final class RestorePlan {
     private static final long MAX_GAP = 1L << 40;
 
     final SourceBackup source;
-    final MetadataImage lost;
-    final MetadataImage own;
+    final MetadataImage sourceImage;
+    final MetadataImage targetImage;
     final BackupRestoreSpec spec;
     final List<String> patterns;
 
@@ -70,18 +70,18 @@ final class RestorePlan {
     final List<String> damage = Collections.synchronizedList(new ArrayList<>());
     final List<String> notes = new ArrayList<>();
     final Set<String> missingKeys = new HashSet<>();
-    private final OwnCluster cluster;
+    private final BackupContext cluster;
     private final Map<String, String> oldDefaults = new TreeMap<>();
 
-    RestorePlan(OwnCluster cluster, MetadataImage own, SourceBackup source, BackupRestoreSpec spec, long gap) {
+    RestorePlan(BackupContext cluster, MetadataImage own, SourceBackup source, BackupRestoreSpec spec, long gap) {
         this.cluster = cluster;
-        this.own = own;
+        this.targetImage = own;
         this.source = source;
         this.spec = spec;
         this.patterns = Objects.requireNonNullElse(spec.topics(), List.of());
         this.gap = gap;
 
-        this.lost = SavedImages.unpack(source.backup().getMetadata().getRecords());
+        this.sourceImage = SavedImages.unpack(source.backup().getMetadata().getRecords());
         if (gap < 0 || gap > MAX_GAP) {
             throw BodyFields.invalid("/offsetGap", "The gap must be between 0 and " + MAX_GAP + " offsets.");
         }
@@ -89,7 +89,7 @@ final class RestorePlan {
         damage.addAll(source.backup().getDamageList());
     }
 
-    boolean isWhole() {
+    boolean isFullRestore() {
         return patterns.isEmpty();
     }
 
@@ -104,9 +104,9 @@ final class RestorePlan {
 
     /** The offset of the first new record. A repeated restore keeps the gap of its first attempt. */
     long nextOffset(TopicPlan topic, SavedLog log) {
-        return own.topic(topic.id()).isEmpty()
+        return targetImage.topic(topic.id()).isEmpty()
                 ? log.getEndOffset() + gap
-                : OffsetGaps.of(own, new TopicPartition(topic.id(), log.getPartition())).stream()
+                : OffsetGaps.of(targetImage, new TopicPartition(topic.id(), log.getPartition())).stream()
                         .filter(one -> one.start() == log.getEndOffset())
                         .mapToLong(OffsetGaps.Gap::end)
                         .findFirst()
@@ -114,10 +114,11 @@ final class RestorePlan {
     }
 
     /** Throws a problem for damage that the operator has not accepted. */
-    void read(SourceBackup.Piece piece, Consumer<BatchReader> sink) {
+    void read(SourceBackup.BackupObject piece, Consumer<BatchReader> sink) {
         if (!source.read(piece, sink)) {
             if (!Boolean.TRUE.equals(spec.acceptLoss())) {
-                throw OwnCluster.refusal(piece.damage() + " Repair the store, or restore the rest with --accept-loss.");
+                throw BackupContext.rejection(
+                        piece.damage() + " Repair the store, or restore the rest with --accept-loss.");
             }
             damage.add(piece.damage());
         }
@@ -126,22 +127,22 @@ final class RestorePlan {
     void findTopics(List<PeerSettings> nodes) {
         nodes.forEach(this::findOldDefaults);
         List<SavedLog> logs = source.backup().getLogsList().stream()
-                .filter(log -> isWhole() || OwnCluster.matches(patterns, log.getTopic()))
+                .filter(log -> isFullRestore() || BackupContext.matches(patterns, log.getTopic()))
                 .map(log -> isForLaterRecords() ? laterRecords(log) : log)
                 .toList();
         Map<String, List<SavedLog>> byTopic =
                 logs.stream().collect(Collectors.groupingBy(SavedLog::getTopic, TreeMap::new, Collectors.toList()));
-        if (spec.newName() != null && (isWhole() || byTopic.size() != 1)) {
+        if (spec.newName() != null && (isFullRestore() || byTopic.size() != 1)) {
             throw BodyFields.invalid("/newName", "Another name needs exactly one topic.");
         }
         byTopic.forEach(
-                (name, ofTopic) -> topics.put(name, plan(lost.topic(name).orElseThrow(), ofTopic)));
-        for (SourceBackup.Piece piece : source.missing(
+                (name, ofTopic) -> topics.put(name, plan(sourceImage.topic(name).orElseThrow(), ofTopic)));
+        for (SourceBackup.BackupObject piece : source.missing(
                 Stream.concat(logs.stream(), keys().stream()).toList(), Boolean.TRUE.equals(spec.acceptLoss()))) {
             missingKeys.add(piece.key());
             damage.add(piece.damage());
         }
-        unfinished().stream()
+        unfinishedTopics().stream()
                 .mapToLong(topic -> nextOffset(topic, topic.logs().getFirst())
                         - topic.logs().getFirst().getEndOffset())
                 .filter(size -> size > 0)
@@ -156,21 +157,24 @@ final class RestorePlan {
         return Boolean.TRUE.equals(spec.laterRecords());
     }
 
-    /** They fit no saved offsets and no other topic, so they get a topic of their own. */
+    /** The records uploaded after the backup. They are not consistent with it, so they need a separate topic. */
     private SavedLog laterRecords(SavedLog saved) {
         if (spec.newName() == null) {
             throw BodyFields.invalid("/laterRecords", "Later records need one topic and another name for it.");
         }
         RemoteLog pointer = TierTables.log(
-                        lost,
+                        sourceImage,
                         new TopicPartition(
-                                lost.topic(saved.getTopic()).orElseThrow().id(), saved.getPartition()))
-                .orElseThrow(() -> OwnCluster.refusal(
+                                sourceImage
+                                        .topic(saved.getTopic())
+                                        .orElseThrow()
+                                        .id(),
+                                saved.getPartition()))
+                .orElseThrow(() -> BackupContext.rejection(
                         "Topic " + saved.getTopic() + " was not tiered, so the store has no later records."));
         ManifestChoice.Choice newest =
-                ManifestChoice.of(source.folder().store(), pointer).join();
-        newest.damage()
-                .forEach(sentence -> damage.add(saved.getTopic() + "-" + saved.getPartition() + ": " + sentence));
+                ManifestChoice.of(source.directory().store(), pointer).join();
+        newest.damage().forEach(message -> damage.add(saved.getTopic() + "-" + saved.getPartition() + ": " + message));
         long start = Math.max(saved.getEndOffset(), newest.log().logStart());
         return saved.toBuilder()
                 .clearChunks()
@@ -183,34 +187,35 @@ final class RestorePlan {
     private TopicPlan plan(TopicImage saved, List<SavedLog> logs) {
         String name = Objects.requireNonNullElse(spec.newName(), saved.name());
         String origin = source.listed().key() + " " + saved.name();
-        Optional<TopicImage> existing = own.topic(name);
+        Optional<TopicImage> existing = targetImage.topic(name);
         if (existing.isEmpty()) {
             var probe = new TopicAdmin.TopicSpec(name, logs.size(), 1, Map.of(), Map.of());
             var _ = valueOrThrow(cluster.platform()
                     .metadata()
                     .topics()
-                    .createTopics(List.of(probe), true, OwnCluster.TIMEOUT_MS)
+                    .createTopics(List.of(probe), true, BackupContext.TIMEOUT_MS)
                     .join()
                     .outcomes()
                     .getFirst());
-        } else if (!OwnCluster.text(
-                        own, TierTables.RESTORE, ORIGIN + existing.get().id())
+        } else if (!BackupContext.rowText(
+                        targetImage, TierTables.RESTORE, ORIGIN + existing.get().id())
                 .equals(Optional.of(origin))) {
-            throw OwnCluster.refusal(
+            throw BackupContext.rejection(
                     "Topic " + name + " exists. Delete it, or restore it alone under another name with --as.");
         }
         if (name.startsWith("__") && !name.equals(saved.name())) {
             throw BodyFields.invalid("/newName", "The name must not begin with two underscores.");
         }
         int replicas = saved.partitions().getFirst().target().size();
-        long brokers = own.nodes().stream().filter(NodeImage::takesReplicas).count();
+        long brokers =
+                targetImage.nodes().stream().filter(NodeImage::takesReplicas).count();
         if (replicas > brokers) {
             notes.add("Topic " + name + " had " + replicas + " replicas; the brokers suffice for " + brokers + ".");
         }
-        boolean isTiered = TierTables.activation(lost, saved.id()).isPresent()
-                && TierTables.generation(own).isPresent()
+        boolean isTiered = TierTables.activation(sourceImage, saved.id()).isPresent()
+                && TierTables.generation(targetImage).isPresent()
                 && !isForLaterRecords();
-        // a new id makes the cursors and receipts of the lost future fail
+        // a new topic id invalidates old cursors and receipts, which may refer to records that the backup lacks
         UUID id =
                 existing.map(TopicImage::id).orElseGet(cluster.platform().node().random()::nextUuid);
         return new TopicPlan(saved, name, id, origin, configs(saved, isTiered), logs, isTiered);
@@ -226,7 +231,7 @@ final class RestorePlan {
             }
             configs.put(key, value);
         });
-        if (!isTiered && TierTables.activation(lost, saved.id()).isPresent()) {
+        if (!isTiered && TierTables.activation(sourceImage, saved.id()).isPresent()) {
             configs.keySet().removeIf(key -> key.startsWith("remote."));
             notes.add(
                     isForLaterRecords()
@@ -240,10 +245,10 @@ final class RestorePlan {
     /** For single topics: what the registry lacks of their subjects. */
     List<MetadataRecord> schemas() {
         var subjects = new RestoredSubjects(
-                cluster.image().table(FeatureTable.SCHEMAS),
-                lost.table(FeatureTable.SCHEMAS),
+                cluster.latestImage().table(FeatureTable.SCHEMAS),
+                sourceImage.table(FeatureTable.SCHEMAS),
                 why -> new ProblemException(Fault.PRECONDITION_FAILED, why));
-        unfinished()
+        unfinishedTopics()
                 .forEach(topic -> subjects.addTopic(
                         topic.saved().name(), topic.name(), topic.configs().getOrDefault("schema.subjects", "topic")));
         return subjects.rows().entrySet().stream()
@@ -252,10 +257,11 @@ final class RestorePlan {
     }
 
     /** The topics that no earlier attempt has finished, in the order of their creation, by which stream processing detects a replaced input. */
-    List<TopicPlan> unfinished() {
+    List<TopicPlan> unfinishedTopics() {
         return topics.values().stream()
-                .filter(topic -> own.topic(topic.id()).isEmpty()
-                        || own.table(TierTables.RESTORING)
+                .filter(topic -> targetImage.topic(topic.id()).isEmpty()
+                        || targetImage
+                                .table(TierTables.RESTORING)
                                 .rows()
                                 .containsKey(topic.id().toString()))
                 .sorted(Comparator.comparingLong(topic -> topic.saved().createdIndex()))
@@ -264,26 +270,26 @@ final class RestorePlan {
 
     /** Starts at zero, so the controller rejects it once this cluster has assigned an id. */
     MetadataRecord producerIds() {
-        return new MetadataRecord.ProducerIdBlock(-1, 0, lost.nextProducerId() + RecoveryMargins.PRODUCER_IDS);
+        return new MetadataRecord.ProducerIdBlock(-1, 0, sourceImage.nextProducerId() + RecoveryMargins.PRODUCER_IDS);
     }
 
     /** Settings, schemas, ACLs and quotas. Denials come first, so that no step grants too much. */
     List<MetadataRecord> settings() {
-        lost.allNodeConfigs().keySet().stream()
+        sourceImage.allNodeConfigs().keySet().stream()
                 .filter(key -> isTiedToNodes(key) && !key.startsWith(BalanceState.NAME))
                 .forEach(key -> notes.add(
                         "The settings of " + NamedConfigs.owner(key) + " are not restored: the nodes are new."));
-        lost.topics().stream()
-                .filter(topic -> !BalanceState.pins(lost, topic.id()).isEmpty())
+        sourceImage.topics().stream()
+                .filter(topic -> !BalanceState.pins(sourceImage, topic.id()).isEmpty())
                 .forEach(topic ->
                         notes.add("The pins of topic " + topic.name() + " are not restored: the nodes are new."));
-        return ImageRecords.of(lost).stream()
+        return ImageRecords.of(sourceImage).stream()
                 .filter(record -> switch (record) {
                     case MetadataRecord.NodeConfig config -> !isTiedToNodes(config.node());
-                    case MetadataRecord.UserSeed _ -> own.users().seed().isEmpty();
+                    case MetadataRecord.UserSeed _ -> targetImage.users().seed().isEmpty();
                     case MetadataRecord.Acl _ -> true;
                     case MetadataRecord.Quota quota ->
-                        !own.access().quotas().of(quota.entity()).containsKey(quota.key());
+                        !targetImage.access().quotas().of(quota.entity()).containsKey(quota.key());
                     case MetadataRecord.TableChange change -> change.table().equals(FeatureTable.SCHEMAS);
                     default -> false;
                 })
@@ -297,7 +303,7 @@ final class RestorePlan {
     private MetadataRecord withoutOwnKeys(MetadataRecord.NodeConfig config) {
         Map<String, Optional<String>> entries = new HashMap<>(config.entries());
         entries.remove(NodeConfigKeys.RECOVERY_MODE);
-        entries.keySet().removeAll(own.nodeConfigs(config.node()).keySet());
+        entries.keySet().removeAll(targetImage.nodeConfigs(config.node()).keySet());
         return new MetadataRecord.NodeConfig(config.node(), entries);
     }
 
@@ -310,11 +316,11 @@ final class RestorePlan {
 
     /** Other defaults in the settings of the new nodes must not expire or reject records, or fill the disks. */
     private void findOldDefaults(PeerSettings node) {
-        for (ConfigKey key : OwnCluster.KEPT_DEFAULTS) {
+        for (ConfigKey key : BackupContext.KEPT_DEFAULTS) {
             String now = node.topicDefaults().getOrDefault(key.name(), key.defaultValue());
-            boolean staysSet = !isWhole()
-                    || own.allNodeConfigs().values().stream().anyMatch(set -> set.containsKey(key.nodeKey()));
-            String after = staysSet ? now : lost.nodeConfigs("").getOrDefault(key.nodeKey(), now);
+            boolean staysSet = !isFullRestore()
+                    || targetImage.allNodeConfigs().values().stream().anyMatch(set -> set.containsKey(key.nodeKey()));
+            String after = staysSet ? now : sourceImage.nodeConfigs("").getOrDefault(key.nodeKey(), now);
             String before = source.backup().getMetadata().getTopicDefaultsOrDefault(key.name(), after);
             if (!before.equals(after) && oldDefaults.put(key.name(), before) == null) {
                 notes.add("Topics keep the old default " + key.name() + "=" + before + "; that of node " + node.node()

@@ -11,9 +11,9 @@ import io.jofka.node.metadata.TierTables;
 import io.jofka.node.metadata.codec.RecordCodec;
 import io.jofka.node.rest.CallerAccess;
 import io.jofka.node.rest.ProblemException;
+import io.jofka.node.tier.backup.BackupContext;
 import io.jofka.node.tier.backup.BackupStore;
 import io.jofka.node.tier.backup.Backups;
-import io.jofka.node.tier.backup.OwnCluster;
 import io.jofka.node.tier.backup.SavedImages;
 import io.jofka.node.tier.proto.Lineage;
 import io.jofka.node.tier.proto.Lineage.Stage;
@@ -33,9 +33,9 @@ final class RestoreRun {
 
     private static final int STEP_BYTES = 1 << 20;
     private static final int THREADS = 4;
-    private static final int SHOWN = 5;
+    private static final int MAX_LISTED_DAMAGE = 5;
 
-    private final OwnCluster cluster;
+    private final BackupContext cluster;
     private final ObjectStore store;
     private final RestorePlan plan;
     private final Stage stage;
@@ -44,41 +44,41 @@ final class RestoreRun {
     private long percent;
 
     /** @param store of this cluster */
-    RestoreRun(OwnCluster cluster, ObjectStore store, RestorePlan plan) {
+    RestoreRun(BackupContext cluster, ObjectStore store, RestorePlan plan) {
         this.cluster = cluster;
         this.store = store;
         this.plan = plan;
-        this.stage = SavedImages.lineage(plan.own).getStage();
-        this.revision = plan.own.table(TierTables.RESTORE).revision();
+        this.stage = SavedImages.lineage(plan.targetImage).getStage();
+        this.revision = plan.targetImage.table(TierTables.RESTORE).revision();
     }
 
     RestoreReport run(boolean isDryRun) {
         RestoreChecks checks = new RestoreChecks(plan, PeerSettings.collect(cluster));
         checks.requireProtection();
-        boolean wasRestored = plan.isWhole() && stage == Stage.RESTORED;
-        if (plan.isWhole() && !wasRestored) {
+        boolean wasRestored = plan.isFullRestore() && stage == Stage.RESTORED;
+        if (plan.isFullRestore() && !wasRestored) {
             checks.requireUnused(stage);
         }
         plan.findTopics(checks.nodes());
         ProgressRestore progress = new ProgressRestore(cluster, plan);
-        if (wasRestored && !plan.unfinished().isEmpty()) {
-            throw OwnCluster.refusal("This cluster was restored before. To restore a topic again, add --topic.");
-        } else if (!plan.isWhole() && plan.unfinished().isEmpty()) {
-            throw OwnCluster.refusal(
+        if (wasRestored && !plan.unfinishedTopics().isEmpty()) {
+            throw BackupContext.rejection("This cluster was restored before. To restore a topic again, add --topic.");
+        } else if (!plan.isFullRestore() && plan.unfinishedTopics().isEmpty()) {
+            throw BackupContext.rejection(
                     "These topics were restored from this backup before. To restore one again, delete it, or add --as.");
         } else if (wasRestored) {
             plan.notes.add("This backup was restored before; nothing has changed now.");
             return report(progress);
         }
         progress.check();
-        List<List<MetadataRecord>> settings = plan.isWhole() ? settings(checks) : List.of(plan.schemas());
-        if (plan.unfinished().stream().anyMatch(TopicPlan::isTiered)) {
+        List<List<MetadataRecord>> settings = plan.isFullRestore() ? settings(checks) : List.of(plan.schemas());
+        if (plan.unfinishedTopics().stream().anyMatch(TopicPlan::isTiered)) {
             plan.notes.add(
                     "Tiered records are copied in the background. Keep the source until 'jofka tier adopt' says that it is not needed.");
         }
         if (!isDryRun && !plan.damage.isEmpty() && !Boolean.TRUE.equals(plan.spec.acceptLoss())) {
-            throw OwnCluster.refusal("The backup is damaged. "
-                    + plan.damage.stream().limit(SHOWN).collect(Collectors.joining(" "))
+            throw BackupContext.rejection("The backup is damaged. "
+                    + plan.damage.stream().limit(MAX_LISTED_DAMAGE).collect(Collectors.joining(" "))
                     + " A dry run lists everything. Choose another with --at, or restore the rest with --accept-loss.");
         }
         if (!isDryRun) {
@@ -89,9 +89,9 @@ final class RestoreRun {
 
     private List<List<MetadataRecord>> settings(RestoreChecks checks) {
         RestoredAccess access = new RestoredAccess(
-                plan.lost.access(),
-                plan.own.access(),
-                RestoreChecks.wasEnforced(plan.source.backup().getMetadata(), plan.lost.nodeConfigs("")),
+                plan.sourceImage.access(),
+                plan.targetImage.access(),
+                RestoreChecks.wasEnforced(plan.source.backup().getMetadata(), plan.sourceImage.nodeConfigs("")),
                 CallerAccess.current().caller().login().principal().toString());
         plan.notes.addAll(access.notes(stage != Stage.TOPICS));
         checks.reportAccess();
@@ -101,15 +101,15 @@ final class RestoreRun {
             steps.add(List.of(plan.producerIds(), lineage(Stage.SETTINGS)));
         }
         if (stage != Stage.TOPICS) {
-            steps.addAll(access.around(settings));
+            steps.addAll(access.stepsWithSettings(settings));
             steps.add(List.of(lineage(Stage.TOPICS)));
         }
         return steps;
     }
 
     private MetadataRecord lineage(Stage next) {
-        String generation = plan.source.folder().generation();
-        Lineage lineage = SavedImages.lineage(plan.lost).toBuilder()
+        String generation = plan.source.directory().generation();
+        Lineage lineage = SavedImages.lineage(plan.sourceImage).toBuilder()
                 .setStage(next)
                 .setSource(generation)
                 .putAncestors(generation, plan.source.listed().timeMs())
@@ -122,21 +122,21 @@ final class RestoreRun {
         var _ = valueOrThrow(cluster.platform()
                 .metadata()
                 .cluster()
-                .raiseLevel(plan.lost.metadataLevel(), OwnCluster.TIMEOUT_MS)
+                .raiseLevel(plan.sourceImage.metadataLevel(), BackupContext.TIMEOUT_MS)
                 .join()
                 .outcomes()
                 .getFirst());
         try {
             commit(settings);
-            if (!plan.isWhole() && plan.spec.newName() == null) {
-                commit(List.of(cluster.reservation(plan.lost.nextProducerId())));
+            if (!plan.isFullRestore() && plan.spec.newName() == null) {
+                commit(List.of(cluster.producerIdReservation(plan.sourceImage.nextProducerId())));
             }
             commit(progress.pauses());
             long producer = valueOrThrow(cluster.platform().producerIds().next().join());
-            commit(plan.unfinished().stream()
+            commit(plan.unfinishedTopics().stream()
                     .map(topic -> begin(topic, producer))
                     .toList());
-            List<LogRestore> logs = plan.unfinished().stream()
+            List<LogRestore> logs = plan.unfinishedTopics().stream()
                     .flatMap(topic -> topic.logs().stream().map(log -> new LogRestore(cluster, plan, topic, log)))
                     .toList();
             long totalBytes =
@@ -144,10 +144,11 @@ final class RestoreRun {
             var _ = cluster.inParallel(THREADS, logs, one -> one.run(producer, bytes -> advance(bytes, totalBytes)));
             commit(progress.restoreKeys(revision));
             progress.run();
-            commit(plan.unfinished().stream().map(TopicPlan::completion).toList());
+            commit(plan.unfinishedTopics().stream().map(TopicPlan::completion).toList());
             commit(progress.resumptions());
             MetadataRecord backupIsDue = TopicPlan.row(Backups.TABLE, Backups.FINISHED, Optional.empty());
-            commit(List.of(plan.isWhole() ? List.of(lineage(Stage.RESTORED), backupIsDue) : List.of(backupIsDue)));
+            commit(List.of(
+                    plan.isFullRestore() ? List.of(lineage(Stage.RESTORED), backupIsDue) : List.of(backupIsDue)));
         } catch (ProblemException | CompletionException e) {
             // the next attempt cannot tell which users and ACLs were replaced
             String why = e instanceof ProblemException known
@@ -161,7 +162,7 @@ final class RestoreRun {
 
     private List<MetadataRecord> begin(TopicPlan topic, long producer) {
         List<MetadataRecord> records = new ArrayList<>(List.of(topic.reservation(producer), percent()));
-        if (plan.own.topic(topic.id()).isEmpty()) {
+        if (plan.targetImage.topic(topic.id()).isEmpty()) {
             records.addAll(topic.creation(
                     plan,
                     (key, bytes) ->
@@ -180,16 +181,16 @@ final class RestoreRun {
     }
 
     private MetadataRecord percent() {
-        return TopicPlan.row(TierTables.RESTORE, PERCENT, OwnCluster.value(Long.toString(percent)));
+        return TopicPlan.row(TierTables.RESTORE, PERCENT, BackupContext.rowValue(Long.toString(percent)));
     }
 
     private RestoreReport report(ProgressRestore progress) {
         Instant time = Instant.ofEpochMilli(plan.source.listed().timeMs());
         return new RestoreReport(
-                plan.source.folder().generation(),
+                plan.source.directory().generation(),
                 time,
                 time,
-                plan.isWhole() ? plan.lost.users().names().size() : 0,
+                plan.isFullRestore() ? plan.sourceImage.users().names().size() : 0,
                 progress.groupCount(),
                 plan.topics.values().stream()
                         .flatMap(topic -> topic.logs().stream()
@@ -206,7 +207,7 @@ final class RestoreRun {
                 plan.notes);
     }
 
-    /** Each unit stays within one step. */
+    /** Commits the records in steps of limited size, without splitting an inner list. */
     private void commit(List<List<MetadataRecord>> units) {
         Iterator<List<MetadataRecord>> rest = units.iterator();
         while (rest.hasNext()) {
@@ -222,7 +223,7 @@ final class RestoreRun {
             revision = valueOrThrow(cluster.platform()
                     .metadata()
                     .restoreSteps()
-                    .restore(revision, step, OwnCluster.TIMEOUT_MS)
+                    .restore(revision, step, BackupContext.TIMEOUT_MS)
                     .join()
                     .outcomes()
                     .getFirst());

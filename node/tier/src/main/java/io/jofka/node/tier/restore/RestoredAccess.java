@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  */
 record RestoredAccess(AccessTables lost, AccessTables own, boolean enforced, String caller) {
     /** Revoked passwords go before the settings grant rights, and the old ones return when all ACLs are in place. */
-    List<List<MetadataRecord>> around(List<MetadataRecord> settings) {
+    List<List<MetadataRecord>> stepsWithSettings(List<MetadataRecord> settings) {
         List<String> users = differingUsers().filter(this::isReplaced).toList();
         List<List<MetadataRecord>> units = new ArrayList<>();
         users.forEach(user -> units.add(own.users().credentials(user).keySet().stream()
@@ -86,7 +86,7 @@ record RestoredAccess(AccessTables lost, AccessTables own, boolean enforced, Str
                 .filter(acl -> !lost.acls().contains(acl));
     }
 
-    /** A denial may be what keeps the clients away. */
+    /** Added DENY rules are kept, since they may be blocking clients during the restore. */
     private boolean isDeleted(AclRule added) {
         return enforced && added.permission() == Permission.ALLOW;
     }

@@ -16,9 +16,9 @@ import io.jofka.node.metadata.TierTables;
 import io.jofka.node.metadata.config.NodeConfigKeys;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.body.BodyFields;
+import io.jofka.node.tier.backup.BackupContext;
 import io.jofka.node.tier.backup.BackupStore;
 import io.jofka.node.tier.backup.Backups;
-import io.jofka.node.tier.backup.OwnCluster;
 import io.jofka.node.tier.backup.SavedImages;
 import io.jofka.node.tier.proto.Backup;
 import io.jofka.node.tier.proto.Lineage;
@@ -49,50 +49,51 @@ public final class Restores {
     private static final int MAX_PATTERNS = 1_000;
     private static final int ADOPT_MS = 25_000;
 
-    private final OwnCluster cluster;
+    private final BackupContext cluster;
     private final LeasedStore store;
-    private final Sources sources;
+    private final RestoreSources sources;
 
     /** @param store of this cluster */
-    public Restores(OwnCluster cluster, LeasedStore store, Sources sources) {
+    public Restores(BackupContext cluster, LeasedStore store, RestoreSources sources) {
         this.cluster = cluster;
         this.store = store;
         this.sources = sources;
         PeerSettings.serve(cluster);
     }
 
-    /** Rejects the records of clients until a topic is whole. */
-    public Optional<ProduceOutcome.Refused> refusal(TopicPartition partition, ByteBuffer batches) {
-        ClusterImage image = cluster.current();
+    /** Rejects writes of clients to a topic until its restore has finished. */
+    public Optional<ProduceOutcome.Rejected> rejection(TopicPartition partition, ByteBuffer batches) {
+        ClusterImage image = cluster.currentImage();
         if (image.table(TierTables.RESTORING).rows().isEmpty()) {
             return Optional.empty();
         }
-        return OwnCluster.text(image, TierTables.RESTORING, partition.topicId().toString())
+        return BackupContext.rowText(
+                        image, TierTables.RESTORING, partition.topicId().toString())
                 .filter(producer -> Long.parseLong(producer)
                         != BatchHeader.read(batches, batches.position()).producerId())
-                .map(_ -> new ProduceOutcome.Refused(
+                .map(_ -> new ProduceOutcome.Rejected(
                         Fault.NOT_ENOUGH_REPLICAS,
                         "The topic is being restored. If that was interrupted, repeat the restore."));
     }
 
     public BackupStatus status(Backups backups) {
-        ClusterImage image = cluster.current();
+        ClusterImage image = cluster.currentImage();
         return new BackupStatus(
                 backups.last().orElse(null),
                 backups.intervalMs(),
                 store.problem().or(backups::problem).orElse(null),
                 (int) unfinishedOrigins(image).count(),
-                OwnCluster.text(image, TierTables.RESTORE, RestoreRun.PERCENT)
+                BackupContext.rowText(image, TierTables.RESTORE, RestoreRun.PERCENT)
                         .map(Integer::valueOf)
                         .orElse(0),
-                image.table(OwnCluster.SOURCES).rows().size());
+                image.table(BackupContext.SOURCES).rows().size());
     }
 
     /** For each topic whose restore is unfinished, the key of its backup and its name there. */
     private static Stream<String[]> unfinishedOrigins(ClusterImage image) {
         return image.table(TierTables.RESTORING).rows().keySet().stream()
                 .filter(id -> image.topic(UUID.fromString(id)).isPresent())
-                .flatMap(id -> OwnCluster.text(image, TierTables.RESTORE, RestorePlan.ORIGIN + id).stream())
+                .flatMap(id -> BackupContext.rowText(image, TierTables.RESTORE, RestorePlan.ORIGIN + id).stream())
                 .map(origin -> origin.split(" ", 2));
     }
 
@@ -101,37 +102,37 @@ public final class Restores {
     }
 
     private String ownGeneration() {
-        return TierTables.generation(cluster.current()).orElse("");
+        return TierTables.generation(cluster.currentImage()).orElse("");
     }
 
     public List<BackupInfo> list(@Nullable String url) {
         return sources.generations(sources.url(url)).stream()
-                .flatMap(folder -> cluster
+                .flatMap(directory -> cluster
                         .inParallel(
                                 THREADS,
-                                Sources.backups(folder),
-                                listed -> Sources.read(folder, listed)
-                                        .map(backup -> folder.info(listed, backup, List.of()))
-                                        .orElseGet(() -> folder.info(
+                                RestoreSources.backups(directory),
+                                listed -> RestoreSources.read(directory, listed)
+                                        .map(backup -> directory.info(listed, backup, List.of()))
+                                        .orElseGet(() -> directory.info(
                                                 listed,
                                                 Backup.getDefaultInstance(),
-                                                List.of(Sources.damagedManifest(listed)))))
+                                                List.of(RestoreSources.damagedManifest(listed)))))
                         .stream())
                 .sorted(Comparator.comparing(BackupInfo::createdAt).reversed())
                 .toList();
     }
 
     public List<TierGeneration> generations() {
-        ClusterImage image = cluster.current();
+        ClusterImage image = cluster.currentImage();
         String ofAncestors = SavedImages.isHalfRestored(image)
                 ? "restoring"
-                : image.table(OwnCluster.SOURCES).rows().isEmpty() ? "adopted" : "restored";
+                : image.table(BackupContext.SOURCES).rows().isEmpty() ? "adopted" : "restored";
         return sources.stores().keySet().stream()
                 .limit(1)
                 .flatMap(url -> sources.generations(url).stream()
-                        .flatMap(folder -> Sources.newest(url, folder, _ -> true, _ -> true).stream()))
+                        .flatMap(directory -> RestoreSources.newest(url, directory, _ -> true, _ -> true).stream()))
                 .map(found -> {
-                    String name = found.folder().generation();
+                    String name = found.directory().generation();
                     SavedMetadata saved = found.backup().getMetadata();
                     String role = name.equals(ownGeneration())
                             ? "own"
@@ -151,20 +152,20 @@ public final class Restores {
     /** For the cluster's own backups, it stores the result. The next backup then saves damaged records anew. */
     public BackupInfo verify(BackupChoice choice) {
         SourceBackup source = sources.choose(choice, ownGeneration(), true, _ -> true);
-        List<SourceBackup.Piece> pieces = BackupStore.allLogs(source.backup())
+        List<SourceBackup.BackupObject> pieces = BackupStore.allLogs(source.backup())
                 .flatMap(log -> source.pieces(log).stream())
                 .toList();
-        List<SourceBackup.Piece> damaged = cluster
+        List<SourceBackup.BackupObject> damaged = cluster
                 .inParallel(THREADS, pieces, piece -> Optional.of(piece).filter(_ -> !source.read(piece, _ -> {})))
                 .stream()
                 .flatMap(Optional::stream)
                 .toList();
         BackupStore.Listed listed = source.listed();
-        if (source.folder().generation().equals(ownGeneration())
+        if (source.directory().generation().equals(ownGeneration())
                 && source.url().equals(sources.url(null))
                 && store.isReady()) {
             Set<String> marked = new VerifiedReads(store)
-                    .sizes(source.folder().chunkFolder())
+                    .sizes(source.directory().chunkDirectory())
                     .keySet();
             damaged.forEach(piece -> mark(source.damageMarker(piece)));
             pieces.stream()
@@ -177,11 +178,11 @@ public final class Restores {
         }
         var verified =
                 new BackupStore.Listed(listed.key(), listed.timeMs(), listed.isScheduled(), listed.bytes(), "verified");
-        return source.folder()
+        return source.directory()
                 .info(
                         verified,
                         source.backup(),
-                        damaged.stream().map(SourceBackup.Piece::damage).toList());
+                        damaged.stream().map(SourceBackup.BackupObject::damage).toList());
     }
 
     private void mark(String key) {
@@ -194,7 +195,7 @@ public final class Restores {
     }
 
     public synchronized RestoreReport restore(BackupRestoreSpec spec, boolean isDryRun) {
-        MetadataImage own = cluster.image();
+        MetadataImage own = cluster.latestImage();
         SourceBackup source = source(
                 own,
                 Objects.requireNonNullElse(spec.backup(), new BackupChoice(null, null, null)),
@@ -208,31 +209,31 @@ public final class Restores {
                         spec.offsetGap(), () -> spec.newName() == null ? defaultGap(source, spec) : 0L));
         generations().stream()
                 .filter(other -> other.role().equals("other")
-                        && other.ancestors().contains(source.folder().generation()))
+                        && other.ancestors().contains(source.directory().generation()))
                 .forEach(other ->
                         plan.notes.add("Generation " + other.id() + " was restored from this one, and last saved at "
                                 + other.savedAt() + ". Its records and changes are not included."));
         return new RestoreRun(cluster, store, plan).run(isDryRun);
     }
 
-    /** Also passes the gaps of other restores and recoveries that later backups in the source show. */
+    /** The configured offset gap, enlarged to skip offsets that other restores and recoveries have used since. */
     private long defaultGap(SourceBackup source, BackupRestoreSpec spec) {
         long size = Long.parseLong(
-                cluster.platform().metadata().configs().nodeValue(cluster.current(), NodeConfigKeys.RECOVERY_GAP));
+                cluster.platform().metadata().configs().nodeValue(cluster.currentImage(), NodeConfigKeys.RECOVERY_GAP));
         List<String> patterns = Objects.requireNonNullElse(spec.topics(), List.of());
         Function<SavedLog, String> name = log -> log.getTopic() + "-" + log.getPartition();
         Map<String, Long> ends = source.backup().getLogsList().stream()
-                .filter(log -> patterns.isEmpty() || OwnCluster.matches(patterns, log.getTopic()))
+                .filter(log -> patterns.isEmpty() || BackupContext.matches(patterns, log.getTopic()))
                 .collect(Collectors.toMap(name, SavedLog::getEndOffset));
-        String generation = source.folder().generation();
+        String generation = source.directory().generation();
         long ahead = sources.generations(source.url()).stream()
-                .flatMap(folder -> Sources.newest(
+                .flatMap(directory -> RestoreSources.newest(
                         source.url(),
-                        folder,
+                        directory,
                         listed -> listed.timeMs() > source.listed().timeMs(),
                         backup -> backup.getLogsList().stream().map(name).anyMatch(ends::containsKey))
                         .stream())
-                .filter(later -> later.folder().generation().equals(generation)
+                .filter(later -> later.directory().generation().equals(generation)
                         || later.backup().getMetadata().getAncestorsList().contains(generation))
                 .flatMap(later -> later.backup().getLogsList().stream())
                 .mapToLong(log -> log.getEndOffset() - ends.getOrDefault(name.apply(log), log.getEndOffset()))
@@ -242,7 +243,7 @@ public final class Restores {
 
     private long aheadInDeletedTopics(SourceBackup source, Map<String, Long> ends) {
         MetadataImage lost = SavedImages.unpack(source.backup().getMetadata().getRecords());
-        Map<String, Long> used = TierTables.endsOfDeletedGaps(cluster.current());
+        Map<String, Long> used = TierTables.endsOfDeletedGaps(cluster.currentImage());
         return lost.topics().stream()
                 .mapToLong(topic -> used.getOrDefault(TierTables.firstId(lost, topic.id()), 0L)
                         - ends.getOrDefault(topic.name() + "-0", Long.MAX_VALUE))
@@ -253,17 +254,17 @@ public final class Restores {
     private SourceBackup source(MetadataImage own, BackupChoice choice, List<String> patterns) {
         Lineage lineage = SavedImages.lineage(own);
         if (!patterns.isEmpty() && SavedImages.isHalfRestored(own)) {
-            throw OwnCluster.refusal("The restore of the whole cluster is unfinished. Repeat it without --topic.");
+            throw BackupContext.rejection("The restore of the whole cluster is unfinished. Repeat it without --topic.");
         }
         Optional<String> begun = patterns.isEmpty()
                 ? Optional.of(lineage.getFingerprint()).filter(_ -> lineage.getStage() != Lineage.Stage.NONE)
                 : unfinishedOrigins(own)
-                        .filter(origin -> OwnCluster.matches(patterns, origin[1]))
+                        .filter(origin -> BackupContext.matches(patterns, origin[1]))
                         .map(origin -> origin[0])
                         .findFirst();
         Predicate<Backup> hasTopics = backup -> patterns.stream()
                 .allMatch(pattern -> backup.getLogsList().stream()
-                        .anyMatch(log -> OwnCluster.matches(List.of(pattern), log.getTopic())));
+                        .anyMatch(log -> BackupContext.matches(List.of(pattern), log.getTopic())));
         if (begun.isEmpty()) {
             SourceBackup chosen = sources.choose(choice, ownGeneration(), !patterns.isEmpty(), hasTopics);
             return patterns.isEmpty() ? chosen : new TopicBackupChoice(chosen, patterns).checked(choice.at() != null);
@@ -271,7 +272,7 @@ public final class Restores {
         String key = begun.get();
         String url = sources.url(choice.url());
         String generation = key.split("/", 2)[0];
-        return Sources.newest(
+        return RestoreSources.newest(
                         url,
                         new BackupStore(sources.store(url), generation),
                         listed -> listed.key().equals(key),
@@ -282,7 +283,7 @@ public final class Restores {
                                 .listed()
                                 .key()
                                 .equals(key))
-                .orElseThrow(() -> OwnCluster.refusal(
+                .orElseThrow(() -> BackupContext.rejection(
                         "An earlier restore has used the backup " + key + ", which is gone or is not the chosen one. "
                                 + (patterns.isEmpty()
                                         ? "Another backup needs a new cluster."
@@ -290,26 +291,27 @@ public final class Restores {
     }
 
     /** Waits a while for the tiered objects to be copied. */
-    public boolean requireIndependence() {
-        if (SavedImages.isHalfRestored(cluster.image())
-                || cluster.current().table(TierTables.RESTORE).revision() == 0) {
-            throw OwnCluster.refusal("This cluster has not finished a restore from a store.");
-        } else if (SavedImages.lineage(cluster.current()).getFingerprint().matches("[^/]+")) {
-            throw OwnCluster.refusal(
+    public boolean requireSourceUnneeded() {
+        if (SavedImages.isHalfRestored(cluster.latestImage())
+                || cluster.currentImage().table(TierTables.RESTORE).revision() == 0) {
+            throw BackupContext.rejection("This cluster has not finished a restore from a store.");
+        } else if (SavedImages.lineage(cluster.currentImage()).getFingerprint().matches("[^/]+")) {
+            throw BackupContext.rejection(
                     "An earlier version has restored this cluster, which needs the folders of its source until their records have expired.");
         }
         try {
             return awaitCopies();
         } catch (ProblemException e) {
             // clients would repeat a transient problem until their timeout hides it
-            throw OwnCluster.refusal(
+            throw BackupContext.rejection(
                     e.problem().detail() + " If that number does not fall, 'jofka tier status' says why.");
         }
     }
 
     private boolean awaitCopies() {
-        return cluster.retrying(ADOPT_MS, () -> {
-            int left = cluster.current().table(OwnCluster.SOURCES).rows().size();
+        return cluster.withRetries(ADOPT_MS, () -> {
+            int left =
+                    cluster.currentImage().table(BackupContext.SOURCES).rows().size();
             if (left > 0) {
                 throw new ProblemException(
                         Fault.REMOTE_UNAVAILABLE,

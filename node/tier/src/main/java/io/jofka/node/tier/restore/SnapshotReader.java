@@ -5,8 +5,8 @@ import io.jofka.node.metadata.MetadataImage;
 import io.jofka.node.metadata.TierTables;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.queues.coordinator.QueueBackups;
+import io.jofka.node.tier.backup.BackupContext;
 import io.jofka.node.tier.backup.Cuts;
-import io.jofka.node.tier.backup.OwnCluster;
 import io.jofka.node.tier.backup.SavedImages;
 import io.jofka.node.tier.proto.Backup;
 import io.jofka.node.tier.proto.SavedLog;
@@ -27,15 +27,15 @@ import java.util.stream.IntStream;
 final class SnapshotReader {
     private static final int THREADS = 8;
 
-    private final SnapshotFolder folder;
+    private final SnapshotDirectory directory;
     private final List<String> damage = Collections.synchronizedList(new ArrayList<>());
 
-    SnapshotReader(SnapshotFolder folder) {
-        this.folder = folder;
+    SnapshotReader(SnapshotDirectory directory) {
+        this.directory = directory;
     }
 
     Optional<Backup> read() {
-        return folder.read(SnapshotFolder.METADATA, damage::add).map(saved -> backup(saved.content()));
+        return directory.read(SnapshotDirectory.METADATA, damage::add).map(saved -> backup(saved.content()));
     }
 
     private Backup backup(SavedMetadata metadata) {
@@ -45,19 +45,20 @@ final class SnapshotReader {
                 .addNotes(
                         "An earlier version has written this store. It has only the uploaded records of tiered topics, so transactions and the state of applications may be incomplete. Queues repeat all jobs from their first unfinished one.");
         Set<String> known = new HashSet<>(TierTables.keys(image, TierTables.RETIRED));
-        for (TopicImage topic : OwnCluster.topics(image)) {
-            TierTables.folder(image, topic.id()).ifPresent(known::add);
-            backup.addAllLogs(OwnCluster.mapConcurrently(
+        for (TopicImage topic : BackupContext.topics(image)) {
+            TierTables.directory(image, topic.id()).ifPresent(known::add);
+            backup.addAllLogs(BackupContext.mapConcurrently(
                     THREADS,
                     IntStream.range(0, partitionCount(image, topic)).boxed().toList(),
                     number -> log(image, topic, number)));
         }
-        String root = folder.generation() + "/";
-        folder.store().folders(root).join().stream()
+        String root = directory.generation() + "/";
+        directory.store().directories(root).join().stream()
                 .filter(name -> name.contains(".") && !known.contains(root + name + "/"))
                 .forEach(name -> damage.add("The snapshot has no topic for the folder " + root + name + "."));
-        folder.read(SnapshotFolder.OFFSETS, damage::add)
-                .map(SnapshotFolder.Saved::content)
+        directory
+                .read(SnapshotDirectory.OFFSETS, damage::add)
+                .map(SnapshotDirectory.Saved::content)
                 .ifPresentOrElse(
                         offsets -> {
                             offsets.getGroupsMap()
@@ -75,8 +76,8 @@ final class SnapshotReader {
 
     /** Partitions may have been added after the snapshot. */
     private int partitionCount(MetadataImage image, TopicImage topic) {
-        return TierTables.folder(image, topic.id()).stream()
-                .flatMap(ofTopic -> folder.store().folders(ofTopic).join().stream())
+        return TierTables.directory(image, topic.id()).stream()
+                .flatMap(ofTopic -> directory.store().directories(ofTopic).join().stream())
                 .filter(name -> name.matches("\\d{1,4}"))
                 .mapToInt(name -> Integer.parseInt(name) + 1)
                 .reduce(topic.partitions().size(), Math::max);
@@ -86,8 +87,8 @@ final class SnapshotReader {
         SavedLog.Builder log = SavedLog.newBuilder().setTopic(topic.name()).setPartition(number);
         TierTables.log(image, new TopicPartition(topic.id(), number)).ifPresent(pointer -> {
             ManifestChoice.Choice choice =
-                    ManifestChoice.of(folder.store(), pointer).join();
-            choice.damage().forEach(sentence -> damage.add(topic.name() + "-" + number + ": " + sentence));
+                    ManifestChoice.of(directory.store(), pointer).join();
+            choice.damage().forEach(message -> damage.add(topic.name() + "-" + number + ": " + message));
             log.setStartOffset(choice.log().logStart())
                     .setEndOffset(choice.log().remoteEnd())
                     .setTiered(choice.manifest());

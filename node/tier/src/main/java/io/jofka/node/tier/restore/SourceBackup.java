@@ -25,11 +25,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A backup that is being read. Thread-safe; blocks. */
-record SourceBackup(String url, BackupStore folder, BackupStore.Listed listed, Backup backup) {
+record SourceBackup(String url, BackupStore directory, BackupStore.Listed listed, Backup backup) {
     private static final int REQUEST_BYTES = 4 << 20;
 
     /** @param object null for a chunk */
-    record Piece(
+    record BackupObject(
             SavedLog log,
             String key,
             long baseOffset,
@@ -44,10 +44,10 @@ record SourceBackup(String url, BackupStore folder, BackupStore.Listed listed, B
     }
 
     /** The objects of a partition, in the order of their offsets. */
-    List<Piece> pieces(SavedLog log) {
+    List<BackupObject> pieces(SavedLog log) {
         return Stream.concat(
                         log.getTiered().getObjectsList().stream()
-                                .map(object -> new Piece(
+                                .map(object -> new BackupObject(
                                         log,
                                         ObjectKey.of(log.getTiered(), object),
                                         object.getBaseOffset(),
@@ -56,9 +56,9 @@ record SourceBackup(String url, BackupStore folder, BackupStore.Listed listed, B
                                         0,
                                         object)),
                         log.getChunksList().stream()
-                                .map(chunk -> new Piece(
+                                .map(chunk -> new BackupObject(
                                         log,
-                                        folder.key(chunk),
+                                        directory.key(chunk),
                                         chunk.getBaseOffset(),
                                         chunk.getEndOffset(),
                                         chunk.getBytes(),
@@ -71,15 +71,15 @@ record SourceBackup(String url, BackupStore folder, BackupStore.Listed listed, B
         return (long) object.getBatchBytes() + object.getTrailerBytes() + Integer.BYTES;
     }
 
-    String damageMarker(Piece piece) {
+    String damageMarker(BackupObject piece) {
         DataObject object = piece.object();
-        return object == null ? piece.key() + BackupStore.DAMAGED : folder.damageMarker(object.getRandom());
+        return object == null ? piece.key() + BackupStore.DAMAGED : directory.damageMarker(object.getRandom());
     }
 
     /** @param readsAll otherwise it reads only the objects that the listings lack, or show with another size or as damaged */
-    List<Piece> missing(List<SavedLog> logs, boolean readsAll) {
-        VerifiedReads store = new VerifiedReads(folder.store());
-        Map<String, Long> sizes = store.sizes(folder.chunkFolder());
+    List<BackupObject> missing(List<SavedLog> logs, boolean readsAll) {
+        VerifiedReads store = new VerifiedReads(directory.store());
+        Map<String, Long> sizes = store.sizes(directory.chunkDirectory());
         logs.forEach(log -> log.getTiered().getFoldersList().forEach(tiered -> sizes.putAll(store.sizes(tiered))));
         return logs.stream()
                 .flatMap(log -> pieces(log).stream())
@@ -91,8 +91,8 @@ record SourceBackup(String url, BackupStore folder, BackupStore.Listed listed, B
     }
 
     /** Passes on the committed batches. Returns false if the object is missing or damaged, perhaps after some of them. */
-    boolean read(Piece piece, Consumer<BatchReader> sink) {
-        VerifiedReads store = new VerifiedReads(folder.store());
+    boolean read(BackupObject piece, Consumer<BatchReader> sink) {
+        VerifiedReads store = new VerifiedReads(directory.store());
         DataObject object = piece.object();
         if (object == null) {
             Optional<ByteBuffer> bytes = store.read(

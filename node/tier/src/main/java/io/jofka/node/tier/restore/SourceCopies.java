@@ -6,8 +6,8 @@ import io.jofka.node.common.TopicPartition;
 import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.RemoteLog;
 import io.jofka.node.metadata.TierTables;
+import io.jofka.node.tier.backup.BackupContext;
 import io.jofka.node.tier.backup.Backups;
-import io.jofka.node.tier.backup.OwnCluster;
 import io.jofka.node.tier.format.Frame;
 import io.jofka.node.tier.format.Manifests;
 import io.jofka.node.tier.format.ObjectKey;
@@ -44,10 +44,10 @@ public final class SourceCopies extends ForwardingStore {
     private static final int THREADS = 2;
 
     private final ObjectStore store;
-    private final OwnCluster cluster;
-    private final Sources sources;
+    private final BackupContext cluster;
+    private final RestoreSources sources;
 
-    public SourceCopies(ObjectStore store, OwnCluster cluster, Sources sources) {
+    public SourceCopies(ObjectStore store, BackupContext cluster, RestoreSources sources) {
         super(store);
         this.store = store;
         this.cluster = cluster;
@@ -57,13 +57,14 @@ public final class SourceCopies extends ForwardingStore {
     @Override
     public CompletableFuture<byte[]> get(String key, long from, int length) {
         int name = key.lastIndexOf('/') + 1;
-        List<String> row = OwnCluster.text(cluster.current(), OwnCluster.SOURCES, key.substring(0, name)).stream()
-                .flatMap(String::lines)
-                .toList();
+        List<String> row =
+                BackupContext.rowText(cluster.currentImage(), BackupContext.SOURCES, key.substring(0, name)).stream()
+                        .flatMap(String::lines)
+                        .toList();
         CompletableFuture<byte[]> read = store.get(key, from, length);
-        for (String folder : row.stream().skip(1).toList()) {
+        for (String directory : row.stream().skip(1).toList()) {
             read = read.exceptionallyCompose(failure -> Throwables.getRootCause(failure) instanceof NoSuchFileException
-                    ? sources.store(row.getFirst()).get(folder + key.substring(name), from, length)
+                    ? sources.store(row.getFirst()).get(directory + key.substring(name), from, length)
                     : CompletableFuture.failedFuture(failure));
         }
         return read;
@@ -71,23 +72,23 @@ public final class SourceCopies extends ForwardingStore {
 
     /** Copies the objects of all such partitions. One that fails does not hold up the others. Blocks. */
     public void copyAll(Function<RemoteLog, CompletableFuture<Manifest>> manifests) {
-        ClusterImage image = cluster.current();
-        Set<String> folders = image.table(OwnCluster.SOURCES).rows().keySet();
-        if (folders.isEmpty()) {
+        ClusterImage image = cluster.currentImage();
+        Set<String> directories = image.table(BackupContext.SOURCES).rows().keySet();
+        if (directories.isEmpty()) {
             return;
         }
         Map<String, RemoteLog> logs = new HashMap<>();
         image.topics()
                 .forEach(topic -> topic.partitions()
                         .forEach(one -> TierTables.log(image, new TopicPartition(topic.id(), one.partition()))
-                                .ifPresent(log -> logs.put(log.folder(), log))));
+                                .ifPresent(log -> logs.put(log.directory(), log))));
         List<String> damaged = new ArrayList<>();
-        for (String folder : folders) {
-            RemoteLog log = logs.get(folder);
+        for (String directory : directories) {
+            RemoteLog log = logs.get(directory);
             Manifest manifest = log == null
                     ? Manifest.getDefaultInstance()
                     : Manifests.startingAt(manifests.apply(log).join(), log.logStart());
-            Map<String, Long> sizes = new VerifiedReads(store).sizes(folder);
+            Map<String, Long> sizes = new VerifiedReads(store).sizes(directory);
             List<Boolean> copied = cluster.inParallel(THREADS, manifest.getObjectsList(), object -> {
                 String key = ObjectKey.of(manifest, object);
                 return sizes.getOrDefault(key, -1L) == SourceBackup.size(object) || copy(key, object);
@@ -95,16 +96,16 @@ public final class SourceCopies extends ForwardingStore {
             if (copied.contains(false)) {
                 damaged.add(
                         ObjectKey.of(manifest, manifest.getObjects(copied.indexOf(false)))
-                                        .substring(folder.length()) + " of topic " + manifest.getTopic());
+                                        .substring(directory.length()) + " of topic " + manifest.getTopic());
             } else {
-                cluster.change(OwnCluster.SOURCES, _ -> Map.of(folder, Optional.empty()));
+                cluster.updateTable(BackupContext.SOURCES, _ -> Map.of(directory, Optional.empty()));
             }
         }
         if (!damaged.isEmpty()) {
             throw new UncheckedIOException(new IOException(
                     "The object " + damaged.getFirst() + " is missing or damaged in the source of the restore"));
         }
-        cluster.change(Backups.TABLE, _ -> Map.of(Backups.FINISHED, Optional.empty()));
+        cluster.updateTable(Backups.TABLE, _ -> Map.of(Backups.FINISHED, Optional.empty()));
     }
 
     /** Reads the object twice, since the store needs its checksum first. Returns false if it is missing or damaged. */

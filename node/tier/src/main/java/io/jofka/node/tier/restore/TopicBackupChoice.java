@@ -2,8 +2,8 @@ package io.jofka.node.tier.restore;
 
 import io.jofka.node.metadata.MetadataImage;
 import io.jofka.node.metadata.TierTables;
+import io.jofka.node.tier.backup.BackupContext;
 import io.jofka.node.tier.backup.BackupStore;
-import io.jofka.node.tier.backup.OwnCluster;
 import io.jofka.node.tier.backup.SavedImages;
 import io.jofka.node.tier.proto.Backup;
 import io.jofka.node.tier.proto.SavedLog;
@@ -43,7 +43,7 @@ record TopicBackupChoice(SourceBackup chosen, List<String> patterns) {
         // a client may have created a deleted topic again, and the newest backup then has the empty one
         boolean isCreatedAgain = earlier.stream().anyMatch(one -> names.contains(one.topic.name));
         if (!hasTime && (isCreatedAgain || last.stream().anyMatch(one -> one.timeMs > chosenMs))) {
-            throw OwnCluster.refusal((isCreatedAgain
+            throw BackupContext.rejection((isCreatedAgain
                             ? "A topic was deleted and created again."
                             : "The topics were last saved at different times.")
                     + " Restore each with --topic and the time that you want: " + text(last));
@@ -52,15 +52,15 @@ record TopicBackupChoice(SourceBackup chosen, List<String> patterns) {
         if (!earlier.isEmpty()) {
             noted.addNotes("Not included, because they were deleted before this backup: " + text(earlier));
         }
-        return new SourceBackup(chosen.url(), chosen.folder(), chosen.listed(), noted.build());
+        return new SourceBackup(chosen.url(), chosen.directory(), chosen.listed(), noted.build());
     }
 
     /** The last backup of each matching topic up to a time. */
     private Collection<Saved> lastSaved(long untilMs) {
         Map<Identity, Saved> last = new HashMap<>();
-        for (BackupStore.Listed listed : Sources.backups(chosen.folder())) {
+        for (BackupStore.Listed listed : RestoreSources.backups(chosen.directory())) {
             if (listed.timeMs() <= untilMs) {
-                Sources.read(chosen.folder(), listed)
+                RestoreSources.read(chosen.directory(), listed)
                         .ifPresent(backup -> sizes(backup)
                                 .forEach((topic, bytes) ->
                                         last.putIfAbsent(topic, new Saved(topic, listed.timeMs(), bytes))));
@@ -72,7 +72,7 @@ record TopicBackupChoice(SourceBackup chosen, List<String> patterns) {
     private Map<Identity, Long> sizes(Backup backup) {
         MetadataImage image = SavedImages.unpack(backup.getMetadata().getRecords());
         return backup.getLogsList().stream()
-                .filter(log -> OwnCluster.matches(patterns, log.getTopic()))
+                .filter(log -> BackupContext.matches(patterns, log.getTopic()))
                 .collect(Collectors.groupingBy(
                         log -> new Identity(
                                 log.getTopic(),

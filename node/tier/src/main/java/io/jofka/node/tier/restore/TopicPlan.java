@@ -8,7 +8,7 @@ import io.jofka.node.metadata.PartitionImage;
 import io.jofka.node.metadata.RecoveryMargins;
 import io.jofka.node.metadata.TierTables;
 import io.jofka.node.metadata.TopicImage;
-import io.jofka.node.tier.backup.OwnCluster;
+import io.jofka.node.tier.backup.BackupContext;
 import io.jofka.node.tier.format.Frame;
 import io.jofka.node.tier.format.Manifests;
 import io.jofka.node.tier.format.ObjectKey;
@@ -57,9 +57,9 @@ record TopicPlan(
         List<MetadataRecord> records = new ArrayList<>(List.of(
                 new MetadataRecord.Topic(name, id, false, -1, -1),
                 new MetadataRecord.TopicConfig(id, interim),
-                row(TierTables.RESTORE, RestorePlan.ORIGIN + id, OwnCluster.value(origin))));
+                row(TierTables.RESTORE, RestorePlan.ORIGIN + id, BackupContext.rowValue(origin))));
         if (isTiered) {
-            records.add(row(TierTables.STATE, TierTables.TOPIC + id, OwnCluster.value(activation())));
+            records.add(row(TierTables.STATE, TierTables.TOPIC + id, BackupContext.rowValue(activation())));
         }
         for (SavedLog log : logs) {
             int epoch = RecoveryMargins.EPOCHS
@@ -88,18 +88,18 @@ record TopicPlan(
         return records;
     }
 
-    /** Those that the saved partition had, and the new one. */
+    /** The offset gaps of the saved partition, and the gap that this restore adds. */
     private Stream<OffsetGaps.Gap> gaps(RestorePlan plan, SavedLog log) {
         TopicPartition partition = new TopicPartition(id, log.getPartition());
         return Stream.concat(
-                        OffsetGaps.of(plan.lost, new TopicPartition(saved.id(), log.getPartition())).stream()
+                        OffsetGaps.of(plan.sourceImage, new TopicPartition(saved.id(), log.getPartition())).stream()
                                 .map(old -> new OffsetGaps.Gap(
                                         partition, old.start(), Math.min(old.end(), log.getEndOffset()))),
                         Stream.of(new OffsetGaps.Gap(partition, log.getEndOffset(), plan.nextOffset(this, log))))
                 .filter(gap -> gap.start() < gap.end());
     }
 
-    /** Differs from all that this cluster assigns, which never begin with a zero. */
+    /** The id of the tiering activation. Its leading zero prevents collisions with ids that this cluster assigns. */
     private String activation() {
         return "0" + Long.toUnsignedString(id.getLeastSignificantBits());
     }
@@ -115,37 +115,37 @@ record TopicPlan(
         if (objects.isEmpty()) {
             return List.of();
         }
-        String folder = TierTables.generation(plan.own).orElseThrow() + "/" + id + "." + activation() + "/"
+        String directory = TierTables.generation(plan.targetImage).orElseThrow() + "/" + id + "." + activation() + "/"
                 + log.getPartition() + "/";
         Manifest manifest = Manifest.newBuilder()
                 .setTopic(name)
                 .setLogStart(log.getStartOffset())
                 .setMaxProducerId(old.getMaxProducerId())
-                .addFolders(folder)
+                .addFolders(directory)
                 .addAllObjects(objects)
                 .addAllEpochs(old.getEpochsList().stream()
                         .filter(start -> start.getOffset() < objects.getLast().getEndOffset())
                         .toList())
                 .build();
         long version = objects.stream().mapToLong(DataObject::getVersion).max().orElseThrow() + 1;
-        String key = new ObjectKey(folder, version, epoch - 1, id.getMostSignificantBits(), true).toString();
+        String key = new ObjectKey(directory, version, epoch - 1, id.getMostSignificantBits(), true).toString();
         byte[] framed = Frame.MANIFEST.encode(manifest);
         manifests.accept(key, framed);
         return List.of(
                 row(
                         TierTables.POINTERS,
                         activation() + "/" + log.getPartition(),
-                        Optional.of(Manifests.pointer(folder, version, key, manifest, framed)
+                        Optional.of(Manifests.pointer(directory, version, key, manifest, framed)
                                 .encode())),
                 row(
-                        OwnCluster.SOURCES,
-                        folder,
-                        OwnCluster.value(plan.source.url() + "\n" + String.join("\n", old.getFoldersList()))));
+                        BackupContext.SOURCES,
+                        directory,
+                        BackupContext.rowValue(plan.source.url() + "\n" + String.join("\n", old.getFoldersList()))));
     }
 
     /** Keeps clients and earlier attempts from writing. */
     MetadataRecord reservation(long producer) {
-        return row(TierTables.RESTORING, id.toString(), OwnCluster.value(Long.toString(producer)));
+        return row(TierTables.RESTORING, id.toString(), BackupContext.rowValue(Long.toString(producer)));
     }
 
     List<MetadataRecord> completion() {

@@ -12,9 +12,9 @@ public interface BlockingStore {
 
     byte[] get(String key, long from, int length) throws IOException;
 
-    List<ObjectStore.Entry> list(String folder, String after) throws IOException;
+    List<ObjectStore.Entry> list(String directory, String after) throws IOException;
 
-    List<String> folders(String folder) throws IOException;
+    List<String> directories(String directory) throws IOException;
 
     void delete(String key) throws IOException;
 }

@@ -21,7 +21,7 @@ public record Bucket(
         Storage storage) {
     /** @param sessionToken empty for permanent keys */
     public record Keys(String accessKey, String secretKey, String sessionToken) {
-        String hideIn(String text) {
+        String redact(String text) {
             String hidden = sessionToken.isEmpty() ? text : text.replace(sessionToken, "***");
             return hidden.replace(secretKey, "***").replace(accessKey, "***");
         }

@@ -46,7 +46,7 @@ public final class CheckedStore implements ObjectStore {
     private final TableAdmin tables;
     private final ToLongBiFunction<ObjectStore, String> storedRevision;
     private final CompletableFuture<Boolean> firstCheck = new CompletableFuture<>();
-    private final AtomicBoolean suspect = new AtomicBoolean(true);
+    private final AtomicBoolean needsProbe = new AtomicBoolean(true);
     private volatile Optional<String> problem = Optional.empty();
 
     /** Stays true while the store is merely unreachable. */
@@ -86,7 +86,8 @@ public final class CheckedStore implements ObjectStore {
 
     /** Checks the store if that is due. Blocks; called by one thread. */
     public void check() {
-        if (firstCheck.isDone() && node.clock().nanos() - checkedAt < (suspect.get() ? RETRY_NANOS : RECHECK_NANOS)) {
+        if (firstCheck.isDone()
+                && node.clock().nanos() - checkedAt < (needsProbe.get() ? RETRY_NANOS : RECHECK_NANOS)) {
             return;
         }
         try {
@@ -96,7 +97,7 @@ public final class CheckedStore implements ObjectStore {
                     requireCurrentMetadata(generation());
                 }
             }
-            if (suspect.getAndSet(false)) {
+            if (needsProbe.getAndSet(false)) {
                 verify(generation());
             }
             if (!isReady()) {
@@ -109,7 +110,7 @@ public final class CheckedStore implements ObjectStore {
             if (problem.isEmpty()) {
                 report(System.Logger.Level.WARNING, "tier.unavailable", "cannot use the object store: " + reason);
             }
-            suspect.set(true);
+            needsProbe.set(true);
             problem = Optional.of(reason);
         }
         checkedAt = node.clock().nanos();
@@ -117,9 +118,9 @@ public final class CheckedStore implements ObjectStore {
     }
 
     private void report(System.Logger.Level level, String type, String what) {
-        String sentence = "Node " + node.nodeId() + " " + what;
-        LOGGER.log(level, sentence);
-        node.events().publish(type, sentence, Map.of("node", node.nodeId()));
+        String message = "Node " + node.nodeId() + " " + what;
+        LOGGER.log(level, message);
+        node.events().publish(type, message, Map.of("node", node.nodeId()));
     }
 
     /** Outdated metadata takes newer objects for orphans. The finding is committed, since the revision can catch up. */
@@ -129,10 +130,10 @@ public final class CheckedStore implements ObjectStore {
             throw new IOException("The metadata of this node is out of date");
         }
         for (String revision : TierTables.keys(images.current(), OUTDATED_ROWS)) {
-            requireConsent(generation, revision);
+            requireLossAccepted(generation, revision);
         }
         if (isBehind(stored)) {
-            requireConsent(generation, commitOnce(OUTDATED_ROWS + stored, Long.toString(stored)));
+            requireLossAccepted(generation, commitOnce(OUTDATED_ROWS + stored, Long.toString(stored)));
         }
     }
 
@@ -140,10 +141,10 @@ public final class CheckedStore implements ObjectStore {
         return images.current().table(TierTables.POINTERS).revision() < revision;
     }
 
-    private void requireConsent(String generation, String revision) throws IOException {
-        String folder = generation + "/cluster/";
-        String consent = folder + "accept-loss-" + revision;
-        if (store.list(folder, folder + "accept").join().stream()
+    private void requireLossAccepted(String generation, String revision) throws IOException {
+        String directory = generation + "/cluster/";
+        String consent = directory + "accept-loss-" + revision;
+        if (store.list(directory, directory + "accept").join().stream()
                 .noneMatch(entry -> entry.key().equals(consent))) {
             throw new IOException("The data folders are older than the store. Restore from the store into empty data"
                     + " folders. To have the newer records deleted instead, create the object " + consent);
@@ -152,7 +153,7 @@ public final class CheckedStore implements ObjectStore {
 
     private void verify(String generation) throws IOException, InterruptedException {
         // first, because some stores create a missing bucket with the first object
-        store.folders("").join();
+        store.directories("").join();
         String probe = generation + "/probe-" + node.nodeId();
         byte[] bytes = (probe + " checks that the store returns what was written\n").getBytes(StandardCharsets.UTF_8);
         store.put(probe, Content.of(bytes)).join();
@@ -196,7 +197,7 @@ public final class CheckedStore implements ObjectStore {
                 .map(ByteString::toStringUtf8);
     }
 
-    /** Returns the value of the node that was first. */
+    /** Commits the row unless it exists, and returns its committed value. */
     String commitOnce(String key, String value) throws IOException, InterruptedException {
         while (true) {
             ClusterImage image = images.current();
@@ -205,27 +206,27 @@ public final class CheckedStore implements ObjectStore {
                 return row(key).orElseThrow();
             }
             // an old controller would accept the row without raising the level
-            Optional<String> obstacle = MetadataLevel.obstacle(image, MetadataRecord.Feature.TIERING_LEVEL);
+            Optional<String> obstacle = MetadataLevel.upgradeBlocker(image, MetadataRecord.Feature.TIERING_LEVEL);
             if (obstacle.isPresent()) {
                 throw new IOException(obstacle.get());
             }
-            var answer = tables.change(
+            var response = tables.change(
                             TierTables.STATE,
                             table.revision(),
                             Map.of(key, Optional.of(ByteString.copyFromUtf8(value))),
                             COMMIT_MS)
                     .join();
-            if (answer.outcomes().getFirst() instanceof Outcome.Refused<Long> refused
-                    && refused.fault() != Fault.PRECONDITION_FAILED) {
-                throw new IOException("The " + key + " could not be committed: " + refused.detail());
+            if (response.outcomes().getFirst() instanceof Outcome.Rejected<Long> rejected
+                    && rejected.fault() != Fault.PRECONDITION_FAILED) {
+                throw new IOException("The " + key + " could not be committed: " + rejected.detail());
             }
-            if (!images.await(Math.max(answer.index(), image.index() + 1), COMMIT_MS)) {
+            if (!images.await(Math.max(response.index(), image.index() + 1), COMMIT_MS)) {
                 throw new IOException("The metadata of this node is out of date");
             }
         }
     }
 
-    private <T> CompletableFuture<T> checked(Supplier<CompletableFuture<T>> call) {
+    private <T> CompletableFuture<T> callIfVerified(Supplier<CompletableFuture<T>> call) {
         return firstCheck
                 .thenCompose(_ -> verified
                         ? call.get()
@@ -236,16 +237,16 @@ public final class CheckedStore implements ObjectStore {
                 .exceptionallyCompose(this::failed);
     }
 
-    /** An object that the wrong store lacks is not missing. */
+    /** Reports the failed check while the store is unverified, so that a wrong store does not look like data loss. */
     private <T> CompletableFuture<T> failed(Throwable failure) {
-        suspect.set(true);
+        needsProbe.set(true);
         return CompletableFuture.failedFuture(
                 problem.filter(_ -> !verified).<Throwable>map(IOException::new).orElse(failure));
     }
 
     @Override
     public CompletableFuture<Void> put(String key, Content content) {
-        return checked(() -> store.put(key, content));
+        return callIfVerified(() -> store.put(key, content));
     }
 
     @Override
@@ -254,17 +255,17 @@ public final class CheckedStore implements ObjectStore {
     }
 
     @Override
-    public CompletableFuture<List<Entry>> list(String folder, String after) {
-        return checked(() -> store.list(folder, after));
+    public CompletableFuture<List<Entry>> list(String directory, String after) {
+        return callIfVerified(() -> store.list(directory, after));
     }
 
     @Override
-    public CompletableFuture<List<String>> folders(String folder) {
-        return checked(() -> store.folders(folder));
+    public CompletableFuture<List<String>> directories(String directory) {
+        return callIfVerified(() -> store.directories(directory));
     }
 
     @Override
     public CompletableFuture<Void> delete(String key) {
-        return checked(() -> store.delete(key));
+        return callIfVerified(() -> store.delete(key));
     }
 }

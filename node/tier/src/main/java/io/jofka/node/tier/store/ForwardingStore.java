@@ -22,13 +22,13 @@ public abstract class ForwardingStore implements ObjectStore {
     }
 
     @Override
-    public CompletableFuture<List<Entry>> list(String folder, String after) {
-        return store.list(folder, after);
+    public CompletableFuture<List<Entry>> list(String directory, String after) {
+        return store.list(directory, after);
     }
 
     @Override
-    public CompletableFuture<List<String>> folders(String folder) {
-        return store.folders(folder);
+    public CompletableFuture<List<String>> directories(String directory) {
+        return store.directories(directory);
     }
 
     @Override

@@ -14,14 +14,14 @@ import software.amazon.awssdk.identity.spi.IdentityProviders;
 
 /** Signs requests over HTTP like those over HTTPS, where the signed MD5 covers the body. Otherwise the SDK reads each upload twice. */
 final class HeaderSigning implements AwsV4AuthScheme, AwsV4HttpSigner {
-    private final AwsV4HttpSigner usual = AwsV4HttpSigner.create();
+    private final AwsV4HttpSigner delegate = AwsV4HttpSigner.create();
 
     @Override
     public SignedRequest sign(SignRequest<? extends AwsCredentialsIdentity> request) {
         SdkHttpRequest plain = request.request();
         SdkHttpRequest secure =
                 plain.copy(copy -> copy.protocol("https").port(plain.port() == 80 ? 443 : plain.port()));
-        SignedRequest signed = usual.sign(request.toBuilder().request(secure).build());
+        SignedRequest signed = delegate.sign(request.toBuilder().request(secure).build());
         return signed.toBuilder()
                 .request(plain.copy(copy -> copy.headers(signed.request().headers())))
                 .build();
@@ -29,7 +29,7 @@ final class HeaderSigning implements AwsV4AuthScheme, AwsV4HttpSigner {
 
     @Override
     public CompletableFuture<AsyncSignedRequest> signAsync(AsyncSignRequest<? extends AwsCredentialsIdentity> request) {
-        return usual.signAsync(request);
+        return delegate.signAsync(request);
     }
 
     @Override

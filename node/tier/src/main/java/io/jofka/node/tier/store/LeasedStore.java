@@ -62,7 +62,7 @@ public final class LeasedStore extends ForwardingStore {
         }
         try {
             if (store.isReady()) {
-                requireOriginal();
+                requireNotClone();
                 renewOrWatch(nowNanos);
                 problem = Optional.empty();
             } else if (store.problem().isPresent()) {
@@ -93,7 +93,7 @@ public final class LeasedStore extends ForwardingStore {
                 if (++seenVersions > 2) {
                     store.commitOnce(COPY_ROWS + node.random().nextUuid(), "");
                     seenVersions = 0;
-                    requireOriginal();
+                    requireNotClone();
                 }
             }
             if (nowNanos - seenNanos < LEASE_PERIODS * periodNanos) {
@@ -104,20 +104,20 @@ public final class LeasedStore extends ForwardingStore {
                 .join();
         seenVersions = 0;
         renewedNanos = nowNanos;
-        decide(true);
+        setWritable(true);
     }
 
-    private void decide(boolean mayWrite) {
+    private void setWritable(boolean mayWrite) {
         permission.complete(mayWrite);
         permission = CompletableFuture.completedFuture(mayWrite);
     }
 
-    /** The finding is in the metadata, so that a copy does not take over while the original restarts. */
-    private void requireOriginal() throws IOException {
+    /** Throws if the metadata marks this cluster as a clone, which must not take over while the original restarts. */
+    private void requireNotClone() throws IOException {
         for (String finding : TierTables.keys(images.current(), COPY_ROWS)) {
-            String consent = folder() + "accept-loss-" + finding;
-            if (!new VerifiedReads(store).sizes(folder()).containsKey(consent)) {
-                decide(false);
+            String consent = directory() + "accept-loss-" + finding;
+            if (!new VerifiedReads(store).sizes(directory()).containsKey(consent)) {
+                setWritable(false);
                 throw new IOException(
                         "This cluster is a copy of one that was running with the same store, so it neither writes nor deletes there."
                                 + " For an independent copy, restore a backup. If the original is gone for good, create the object "
@@ -132,19 +132,19 @@ public final class LeasedStore extends ForwardingStore {
                 .join();
     }
 
-    private String folder() {
+    private String directory() {
         return TierTables.generation(images.current()).orElseThrow() + "/cluster/";
     }
 
     private String key() {
-        return folder() + "writer-" + node.nodeId();
+        return directory() + "writer-" + node.nodeId();
     }
 
-    /** Spares the next start the wait. Call it after the last {@link #check}. */
+    /** Deletes the lease, so that the next start need not wait for it to expire. Call it after the last {@link #check}. */
     public void release() {
         if (isReady()) {
             CompletableFuture<Void> deleted = delete(key());
-            decide(false);
+            setWritable(false);
             var _ = deleted.orTimeout(2, TimeUnit.SECONDS)
                     .handle((_, failure) -> failure == null)
                     .join();
@@ -153,7 +153,7 @@ public final class LeasedStore extends ForwardingStore {
 
     @Override
     public CompletableFuture<Void> put(String key, Content content) {
-        return permission.thenCompose(mayWrite -> mayWrite ? store.put(key, content) : refused());
+        return permission.thenCompose(mayWrite -> mayWrite ? store.put(key, content) : rejected());
     }
 
     @Override
@@ -161,10 +161,10 @@ public final class LeasedStore extends ForwardingStore {
         return permission.thenCompose(
                 mayWrite -> mayWrite && node.clock().nanos() - renewedNanos < LEASE_PERIODS * periodNanos
                         ? store.delete(key)
-                        : refused());
+                        : rejected());
     }
 
-    private CompletableFuture<Void> refused() {
+    private CompletableFuture<Void> rejected() {
         return CompletableFuture.failedFuture(new IOException(problem().orElse("The lease of this node has expired")));
     }
 }

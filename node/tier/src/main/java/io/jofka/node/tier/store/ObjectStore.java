@@ -26,13 +26,13 @@ public interface ObjectStore {
     /**
      * One page of the objects below a folder, at any depth and sorted by key; empty at the end. It may lag behind changes.
      *
-     * @param folder ends with a slash, or is empty
+     * @param directory ends with a slash, or is empty
      * @param after the last key of the previous page, or empty
      */
-    CompletableFuture<List<Entry>> list(String folder, String after);
+    CompletableFuture<List<Entry>> list(String directory, String after);
 
     /** The names of the folders directly below a folder, without slashes. */
-    CompletableFuture<List<String>> folders(String folder);
+    CompletableFuture<List<String>> directories(String directory);
 
     /** Succeeds if the object does not exist. */
     CompletableFuture<Void> delete(String key);

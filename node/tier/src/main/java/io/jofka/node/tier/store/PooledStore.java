@@ -69,13 +69,13 @@ public final class PooledStore implements ObjectStore {
     }
 
     @Override
-    public CompletableFuture<List<Entry>> list(String folder, String after) {
-        return call("list", limit, () -> store.get().list(folder, after));
+    public CompletableFuture<List<Entry>> list(String directory, String after) {
+        return call("list", limit, () -> store.get().list(directory, after));
     }
 
     @Override
-    public CompletableFuture<List<String>> folders(String folder) {
-        return call("list", limit, () -> store.get().folders(folder));
+    public CompletableFuture<List<String>> directories(String directory) {
+        return call("list", limit, () -> store.get().directories(directory));
     }
 
     @Override

@@ -52,45 +52,45 @@ public final class S3Store implements BlockingStore {
     private static final String CONNECTIONS = "http.maxConnections";
 
     private final Bucket bucket;
-    private final Duration silence;
+    private final Duration idleTimeout;
     private final int page;
     private final S3Client client;
 
     /** The current keys and those before them, which a running request may still use. */
     private final AtomicReference<List<Bucket.Keys>> usedKeys = new AtomicReference<>(List.of());
 
-    /** @param silence how long a connection may make no progress */
-    public S3Store(Bucket bucket, Duration silence) {
-        this(bucket, silence, PAGE);
+    /** @param idleTimeout how long a connection may make no progress */
+    public S3Store(Bucket bucket, Duration idleTimeout) {
+        this(bucket, idleTimeout, PAGE);
     }
 
-    S3Store(Bucket bucket, Duration silence, int page) {
+    S3Store(Bucket bucket, Duration idleTimeout, int page) {
         this.page = page;
         this.bucket = bucket;
-        this.silence = silence;
-        boolean looksUp = bucket.keys().isEmpty();
+        this.idleTimeout = idleTimeout;
+        boolean usesAwsDefaults = bucket.keys().isEmpty();
         UrlConnectionHttpClient.Builder http = UrlConnectionHttpClient.builder();
         bucket.connection().trust().ifPresent(trust -> http.tlsTrustManagersProvider(() -> new TrustManager[] {trust}));
         S3ClientBuilder builder = S3Client.builder()
-                .httpClient(new Disconnecting(http.connectionTimeout(silence.dividedBy(3))
-                        .socketTimeout(silence)
+                .httpClient(new AbortOnFailureClient(http.connectionTimeout(idleTimeout.dividedBy(3))
+                        .socketTimeout(idleTimeout)
                         .proxyConfiguration(proxy -> bucket.connection()
                                 .proxy()
                                 .ifPresentOrElse(
                                         url -> proxy.endpoint(url)
                                                 .useSystemPropertyValues(false)
                                                 .useEnvironmentVariablesValues(false),
-                                        () -> proxy.useEnvironmentVariablesValues(looksUp)))
+                                        () -> proxy.useEnvironmentVariablesValues(usesAwsDefaults)))
                         .build()))
                 .defaultsMode(DefaultsMode.STANDARD)
                 .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
                 .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
                 .serviceConfiguration(s3 -> s3.chunkedEncodingEnabled(false).expectContinueEnabled(false));
-        String region = bucket.region().isEmpty() && !looksUp ? "us-east-1" : bucket.region();
+        String region = bucket.region().isEmpty() && !usesAwsDefaults ? "us-east-1" : bucket.region();
         if (!region.isEmpty()) {
             builder.region(Region.of(region));
         }
-        if (!looksUp) {
+        if (!usesAwsDefaults) {
             // the SDK takes whatever is not set here from the environment
 
             builder.credentialsProvider(this::credentials)
@@ -144,7 +144,7 @@ public final class S3Store implements BlockingStore {
         Bucket.Storage storage = bucket.storage();
         WatchedUpload upload = new WatchedUpload(content.source());
         upload.run(
-                silence.multipliedBy(2),
+                idleTimeout.multipliedBy(2),
                 () -> call(
                         key,
                         () -> client.putObject(
@@ -186,18 +186,18 @@ public final class S3Store implements BlockingStore {
 
     /** Some stores, such as rclone, list by time. So this reads the whole folder, unless a full page arrives sorted. */
     @Override
-    public List<ObjectStore.Entry> list(String folder, String after) throws IOException {
-        return call(folder, () -> {
+    public List<ObjectStore.Entry> list(String directory, String after) throws IOException {
+        return call(directory, () -> {
             NavigableMap<String, ObjectStore.Entry> lowest = new TreeMap<>();
             String previous = "";
             boolean sorted = true;
             int count = 0;
-            for (Iterator<ObjectStore.Entry> all = objects(folder, "").iterator(); all.hasNext(); ) {
+            for (Iterator<ObjectStore.Entry> all = objects(directory, "").iterator(); all.hasNext(); ) {
                 ObjectStore.Entry entry = all.next();
                 sorted = sorted && entry.key().compareTo(previous) > 0;
                 previous = entry.key();
                 if (sorted && ++count > page) {
-                    return objects(folder, after)
+                    return objects(directory, after)
                             .filter(next -> next.key().compareTo(after) > 0)
                             .limit(page)
                             .toList();
@@ -213,10 +213,10 @@ public final class S3Store implements BlockingStore {
         });
     }
 
-    private Stream<ObjectStore.Entry> objects(String folder, String after) {
+    private Stream<ObjectStore.Entry> objects(String directory, String after) {
         String prefix = bucket.prefix();
         var pages = client.listObjectsV2Paginator(list -> list.bucket(bucket.name())
-                .prefix(prefix + folder)
+                .prefix(prefix + directory)
                 .maxKeys(Math.min(page, 1_000))
                 .startAfter(after.isEmpty() ? null : prefix + after));
         return pages.contents().stream()
@@ -224,10 +224,10 @@ public final class S3Store implements BlockingStore {
     }
 
     @Override
-    public List<String> folders(String folder) throws IOException {
-        String prefix = bucket.prefix() + folder;
+    public List<String> directories(String directory) throws IOException {
+        String prefix = bucket.prefix() + directory;
         return call(
-                folder,
+                directory,
                 () -> client
                         .listObjectsV2Paginator(list ->
                                 list.bucket(bucket.name()).prefix(prefix).delimiter("/"))
@@ -250,7 +250,7 @@ public final class S3Store implements BlockingStore {
         }
     }
 
-    /** Failures have no cause, because a store may repeat a key in its answer. */
+    /** Runs a request. Exceptions omit their cause, because the store's response may contain credentials. */
     private <T> T call(String key, Supplier<T> request) throws IOException {
         try {
             return retryThrottled(request);
@@ -258,11 +258,11 @@ public final class S3Store implements BlockingStore {
             throw new NoSuchFileException(key, null, "not found in " + bucket);
         } catch (RuntimeException e) {
             Throwable root = Throwables.getRootCause(e);
-            String reason = e instanceof S3Exception refusal
-                    ? reason(refusal)
+            String reason = e instanceof S3Exception rejection
+                    ? reason(rejection)
                     : root.getClass().getSimpleName() + (root.getMessage() == null ? "" : ": " + root.getMessage());
             for (Bucket.Keys keys : Objects.requireNonNull(usedKeys.get())) {
-                reason = keys.hideIn(reason);
+                reason = keys.redact(reason);
             }
             if (root instanceof GeneralSecurityException) {
                 reason += ". Check the store's certificate, and jofka.tier.ca";
@@ -278,22 +278,22 @@ public final class S3Store implements BlockingStore {
 
     /** The SDK gives up after three attempts, and sooner when many requests fail. */
     private <T> T retryThrottled(Supplier<T> request) {
-        long deadline = System.nanoTime() + silence.multipliedBy(2).toNanos();
+        long deadline = System.nanoTime() + idleTimeout.multipliedBy(2).toNanos();
         while (true) {
             try {
                 return request.get();
-            } catch (S3Exception refusal) {
-                if (!refusal.isThrottlingException() || System.nanoTime() - deadline > 0) {
-                    throw refusal;
+            } catch (S3Exception rejection) {
+                if (!rejection.isThrottlingException() || System.nanoTime() - deadline > 0) {
+                    throw rejection;
                 }
                 LockSupport.parkNanos(THROTTLE_PAUSE.toNanos());
             }
         }
     }
 
-    private static String reason(S3Exception refusal) {
-        String code = Objects.toString(refusal.awsErrorDetails().errorCode(), "");
-        String message = Objects.toString(refusal.awsErrorDetails().errorMessage(), "")
+    private static String reason(S3Exception rejection) {
+        String code = Objects.toString(rejection.awsErrorDetails().errorCode(), "");
+        String message = Objects.toString(rejection.awsErrorDetails().errorMessage(), "")
                 .strip()
                 .replaceFirst("\\.$", "");
         String advice = switch (code) {
@@ -309,13 +309,13 @@ public final class S3Store implements BlockingStore {
             case "ExpiredToken", "InvalidToken" -> "Check jofka.tier.session-token";
             default -> "";
         };
-        return Stream.of(("HTTP " + refusal.statusCode() + " " + code).strip(), message, advice)
+        return Stream.of(("HTTP " + rejection.statusCode() + " " + code).strip(), message, advice)
                 .filter(part -> !part.isEmpty())
                 .collect(Collectors.joining(". "));
     }
 
     /** The SDK leaves the connection open if the source of an upload fails, and the store would keep waiting. */
-    private record Disconnecting(SdkHttpClient http) implements SdkHttpClient {
+    private record AbortOnFailureClient(SdkHttpClient http) implements SdkHttpClient {
         @Override
         public ExecutableHttpRequest prepareRequest(HttpExecuteRequest request) {
             ExecutableHttpRequest prepared = http.prepareRequest(request);

@@ -12,7 +12,7 @@ import java.util.function.Supplier;
 
 /** Reads that tell missing and damaged objects from an unreachable store: only the latter fails a future. */
 public record VerifiedReads(ObjectStore store) {
-    /** Bytes may also be damaged on their way. */
+    /** A read that fails verification is retried, since the bytes may have been corrupted in transit. */
     private static final int ATTEMPTS = 3;
 
     public interface Decoder<T> {
@@ -45,19 +45,19 @@ public record VerifiedReads(ObjectStore store) {
     }
 
     /** Visits the objects below a folder that come after a key. */
-    public CompletableFuture<Void> list(String folder, String after, Consumer<ObjectStore.Entry> visitor) {
-        return store.list(folder, after).thenCompose(page -> {
+    public CompletableFuture<Void> list(String directory, String after, Consumer<ObjectStore.Entry> visitor) {
+        return store.list(directory, after).thenCompose(page -> {
             page.forEach(visitor);
             return page.isEmpty()
                     ? CompletableFuture.allOf()
-                    : list(folder, page.getLast().key(), visitor);
+                    : list(directory, page.getLast().key(), visitor);
         });
     }
 
     /** The sizes of all objects below a folder, by key. Blocks. */
-    public NavigableMap<String, Long> sizes(String folder) {
+    public NavigableMap<String, Long> sizes(String directory) {
         NavigableMap<String, Long> sizes = new TreeMap<>();
-        list(folder, "", entry -> sizes.put(entry.key(), entry.bytes())).join();
+        list(directory, "", entry -> sizes.put(entry.key(), entry.bytes())).join();
         return sizes;
     }
 }

@@ -26,13 +26,13 @@ final class WatchedUpload {
     }
 
     /** Runs a request that reads from {@link #open}. */
-    void run(Duration silence, Callable<?> request) throws IOException {
+    void run(Duration idleTimeout, Callable<?> request) throws IOException {
         FutureTask<?> task = new FutureTask<>(request);
         Thread sender = Thread.ofVirtual().name("jofka-store-put").start(task);
         try {
-            while (!sender.join(silence)) {
+            while (!sender.join(idleTimeout)) {
                 if (!takeProgress()) {
-                    throw new IOException("An upload made no progress for " + silence.toMillis() + " ms");
+                    throw new IOException("An upload made no progress for " + idleTimeout.toMillis() + " ms");
                 }
             }
             task.get();

@@ -15,15 +15,15 @@ import java.util.List;
 final class ObjectStream extends InputStream {
     private final Log log;
     private final ObjectSummary.Finished object;
-    private final Pace pace;
+    private final UploadThrottle throttle;
     private ByteBuffer reusable = ByteBuffer.allocate(0);
     private ByteBuffer current = reusable;
     private int next;
 
-    ObjectStream(Log log, ObjectSummary.Finished object, Pace pace) {
+    ObjectStream(Log log, ObjectSummary.Finished object, UploadThrottle throttle) {
         this.log = log;
         this.object = object;
-        this.pace = pace;
+        this.throttle = throttle;
     }
 
     @Override
@@ -53,7 +53,7 @@ final class ObjectStream extends InputStream {
     }
 
     private ByteBuffer load(Block block) throws IOException {
-        pace.beforeSending(block.getBytes());
+        throttle.beforeSending(block.getBytes());
         if (reusable.capacity() < block.getBytes()) {
             reusable = ByteBuffer.allocate(block.getBytes());
         }

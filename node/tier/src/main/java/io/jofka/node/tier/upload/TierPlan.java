@@ -46,7 +46,7 @@ record TierPlan(
         static final Pending NONE = new Pending(List.of(), Long.MAX_VALUE, Long.MAX_VALUE);
 
         long bytes() {
-            return total(pieces);
+            return totalBytes(pieces);
         }
     }
 
@@ -65,9 +65,9 @@ record TierPlan(
             return offsets.logStartOffset();
         }
         return log.hasRecords()
-                ? retained(List.of(
+                ? firstRetainedOffset(List.of(
                         new Piece(log.remoteEnd(), 0, log.manifest().summary().newestMs(), true)))
-                : retained(List.of());
+                : firstRetainedOffset(List.of());
     }
 
     /** Whether {@link #logStart(Manifest)} may be higher. */
@@ -78,18 +78,18 @@ record TierPlan(
     }
 
     long logStart(Manifest manifest) {
-        return retained(manifest.getObjectsList().stream()
+        return firstRetainedOffset(manifest.getObjectsList().stream()
                 .filter(object -> object.getEndOffset() > log.logStart())
                 .map(object ->
                         new Piece(object.getEndOffset(), object.getBatchBytes(), Manifests.newestMs(object), true))
                 .toList());
     }
 
-    private long retained(List<Piece> remote) {
+    private long firstRetainedOffset(List<Piece> remote) {
         List<Piece> pieces = new ArrayList<>(remote);
         pieces.addAll(pending.pieces());
         long start = log.logStart();
-        long newerBytes = total(pieces);
+        long newerBytes = totalBytes(pieces);
         for (Piece piece : pieces) {
             newerBytes -= piece.bytes();
             if (piece.endOffset() > offsets.highWatermark() || !hasExpired(piece.newestMs(), newerBytes)) {
@@ -184,7 +184,7 @@ record TierPlan(
         return new Range(objects.size(), log.remoteEnd(), uploadEnd(), maxBytes);
     }
 
-    static long total(List<Piece> pieces) {
+    static long totalBytes(List<Piece> pieces) {
         long bytes = 0;
         for (Piece piece : pieces) {
             bytes += piece.bytes();

@@ -27,7 +27,7 @@ final class Upload {
     private final UploadContext context;
     private final TieredLeader leader;
     private final TierPlan plan;
-    private final Sweep sweep;
+    private final ObjectSweeper sweep;
     private final RemoteLog log;
     private final List<String> written = new ArrayList<>();
     private long firstOffset = Long.MAX_VALUE;
@@ -35,7 +35,7 @@ final class Upload {
     /** @param replaced the keys that are no longer needed once the pointer is committed */
     record Stored(RemoteLog log, List<String> replaced) {}
 
-    Upload(UploadContext context, TieredLeader leader, TierPlan plan, Sweep sweep) {
+    Upload(UploadContext context, TieredLeader leader, TierPlan plan, ObjectSweeper sweep) {
         this.context = context;
         this.leader = leader;
         this.plan = plan;
@@ -49,7 +49,7 @@ final class Upload {
     }
 
     /** Whether the leadership has ended or the records were deleted. What was read from the log may then be wrong. */
-    boolean isOvertaken() {
+    boolean isObsolete() {
         return leader.log().logStartOffset() > firstOffset || !leader.isLeading();
     }
 
@@ -122,14 +122,14 @@ final class Upload {
                                     "the local log does not have offset " + summary.endOffset());
                             long bytes =
                                     (long) summary.batchBytes() + object.tail().size();
-                            require(!isOvertaken(), "the log has changed");
+                            require(!isObsolete(), "the log has changed");
                             return put(
                                             key,
                                             new ObjectStore.Content(
                                                     bytes,
                                                     object.md5(),
-                                                    () -> new ObjectStream(leader.log(), object, context.pace)))
-                                    .thenApply(_ -> Manifests.with(manifest, range.index(), log.folder(), object));
+                                                    () -> new ObjectStream(leader.log(), object, context.throttle)))
+                                    .thenApply(_ -> Manifests.with(manifest, range.index(), log.directory(), object));
                         },
                         context.executor);
     }
@@ -138,7 +138,7 @@ final class Upload {
     private CompletableFuture<ProducerState> producers(Manifest manifest, TierPlan.Range range) {
         ProducerState fresh = new ProducerState(context.settings.maxProducers());
         if (range.from() > 0) {
-            fresh.batchesAreGone();
+            fresh.markIncomplete();
         }
         if (range.index() == 0) {
             return CompletableFuture.completedFuture(fresh);
@@ -150,7 +150,7 @@ final class Upload {
                         trailer -> {
                             // the next attempt repairs the object if it can, and otherwise does without it
                             require(
-                                    trailer.isPresent() || !sweep.foundDamage(key, previous),
+                                    trailer.isPresent() || !sweep.recordDamage(key, previous),
                                     "object " + key + " is missing or damaged");
                             ProducerState state = trailer.flatMap(found -> ProducerSnapshot.decode(
                                             found.getProducers().toByteArray(),
@@ -165,22 +165,22 @@ final class Upload {
 
     /** Reads one block per task. */
     private CompletableFuture<ObjectSummary> scan(ObjectSummary summary, TierPlan.Range range) {
-        int room = range.maxBytes() - summary.batchBytes();
-        if (room <= 0 || isOvertaken()) {
+        int remainingBytes = range.maxBytes() - summary.batchBytes();
+        if (remainingBytes <= 0 || isObsolete()) {
             return CompletableFuture.completedFuture(summary);
         }
         long startNanos = context.node.clock().nanos();
         try (LogSlice slice = leader.log()
                 .load(
                         summary.endOffset(),
-                        Math.min(room, context.settings.blockBytes()),
+                        Math.min(remainingBytes, context.settings.blockBytes()),
                         range.to(),
-                        summary.batchBytes() == 0 ? Integer.MAX_VALUE : room)) {
+                        summary.batchBytes() == 0 ? Integer.MAX_VALUE : remainingBytes)) {
             if (slice.isEmpty()) {
                 return CompletableFuture.completedFuture(summary);
             }
             summary.add(slice.toBuffer());
-            context.pace.afterScanning(slice.sizeBytes(), startNanos);
+            context.throttle.afterScanning(slice.sizeBytes(), startNanos);
         }
         return CompletableFuture.allOf().thenComposeAsync(_ -> scan(summary, range), context.executor);
     }
@@ -193,12 +193,12 @@ final class Upload {
                         before.getObjectsList().stream()
                                 .filter(object -> !kept.contains(object))
                                 .map(object -> ObjectKey.of(before, object)))
-                .filter(key -> key.startsWith(log.folder()))
+                .filter(key -> key.startsWith(log.directory()))
                 .toList();
         ObjectKey key = newKey(true);
         byte[] framed = Frame.MANIFEST.encode(after);
         Stored stored =
-                new Stored(Manifests.pointer(log.folder(), key.version(), key.toString(), after, framed), replaced);
+                new Stored(Manifests.pointer(log.directory(), key.version(), key.toString(), after, framed), replaced);
         return put(key, ObjectStore.Content.of(framed)).thenApply(_ -> stored);
     }
 
@@ -211,7 +211,7 @@ final class Upload {
 
     private ObjectKey newKey(boolean manifest) {
         return new ObjectKey(
-                log.folder(),
+                log.directory(),
                 log.manifest().version() + 1,
                 plan.offsets().leaderEpoch(),
                 context.node.random().nextLong(),

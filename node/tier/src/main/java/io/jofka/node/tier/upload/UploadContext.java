@@ -29,7 +29,7 @@ final class UploadContext {
     final ObjectStore store;
     final NodeContext node;
     final Executor executor;
-    final Pace pace;
+    final UploadThrottle throttle;
     long uploadedBytes;
     long errors;
 
@@ -43,14 +43,14 @@ final class UploadContext {
             Function<RemoteLog, CompletableFuture<Manifest>> manifests,
             NodeContext node,
             Executor executor,
-            Pace pace,
+            UploadThrottle throttle,
             Runnable tick) {
         this.settings = settings;
         this.store = store;
         this.manifests = manifests;
         this.node = node;
         this.executor = executor;
-        this.pace = pace;
+        this.throttle = throttle;
         this.tick = tick;
     }
 
@@ -102,19 +102,19 @@ final class UploadContext {
 
     /** Visits the objects of a folder that follow a key, one page after the other. */
     CompletableFuture<Void> list(
-            String folder, String after, Function<List<ObjectStore.Entry>, CompletableFuture<?>> visit) {
-        return store.list(folder, after)
+            String directory, String after, Function<List<ObjectStore.Entry>, CompletableFuture<?>> visit) {
+        return store.list(directory, after)
                 .thenComposeAsync(
                         page -> page.isEmpty()
                                 ? CompletableFuture.allOf()
                                 : visit.apply(page)
-                                        .thenCompose(
-                                                _ -> list(folder, page.getLast().key(), visit)),
+                                        .thenCompose(_ ->
+                                                list(directory, page.getLast().key(), visit)),
                         executor);
     }
 
     /** Reports a failure and returns its description. */
-    String failed(String action, Throwable failure) {
+    String reportFailure(String action, Throwable failure) {
         Throwable cause = cause(failure);
         boolean expected = cause instanceof IOException || cause instanceof StorageFailure;
         String problem = "Cannot " + action + ": " + (expected ? cause.getMessage() : cause)
@@ -160,7 +160,7 @@ final class UploadContext {
             return problem;
         }
 
-        void waitMs(long delayMs) {
+        void deferByMs(long delayMs) {
             notBeforeMs = nowMs() + delayMs;
         }
 
@@ -181,8 +181,8 @@ final class UploadContext {
                                     clearProblem();
                                     tick.run();
                                 } else {
-                                    problem = Optional.of(failed(action, failure));
-                                    waitMs(settings.retryMs(failures++));
+                                    problem = Optional.of(reportFailure(action, failure));
+                                    deferByMs(settings.retryMs(failures++));
                                 }
                             },
                             executor);

@@ -43,13 +43,13 @@ public final class Uploader {
 
     private final Cluster cluster;
     private final UploadContext context;
-    private final Garbage garbage;
-    private final UploadContext.Job committing;
+    private final DeletionQueue deletions;
+    private final UploadContext.Job commitJob;
     private final AtomicBoolean queued = new AtomicBoolean();
     private final List<UploadContext.Job> uploads = new ArrayList<>();
     private final List<UploadContext.Job> expiries = new ArrayList<>();
     private final List<UploadContext.Job> sweeps = new ArrayList<>();
-    private Map<TopicPartition, LedPartition> partitions = Map.of();
+    private Map<TopicPartition, PartitionUploader> partitions = Map.of();
     private long imageIndex = -1;
     private volatile Status status = new Status(0, 0, 0, 0, 0, 0, 0, Optional.empty());
 
@@ -91,10 +91,10 @@ public final class Uploader {
             Executor executor,
             LongConsumer pause) {
         this.cluster = cluster;
-        Pace pace = new Pace(node.clock(), settings.bytesPerSecond(), pause);
-        context = new UploadContext(settings, store, manifests, node, executor, pace, this::tick);
-        garbage = new Garbage(context, cluster.tables());
-        committing = context.new Job("commit uploads");
+        UploadThrottle throttle = new UploadThrottle(node.clock(), settings.bytesPerSecond(), pause);
+        context = new UploadContext(settings, store, manifests, node, executor, throttle, this::tick);
+        deletions = new DeletionQueue(context, cluster.tables());
+        commitJob = context.new Job("commit uploads");
     }
 
     /** Starts whatever is due. Call it about twice a second; it does not block. */
@@ -111,22 +111,27 @@ public final class Uploader {
     private void step() {
         try {
             updatePartitions();
-            context.pace.setBacklog(partitions.values().stream()
-                    .map(LedPartition::plan)
+            context.throttle.setBacklog(partitions.values().stream()
+                    .map(PartitionUploader::plan)
                     .filter(TierPlan::isUploadDue)
-                    .mapToLong(plan -> TierPlan.total(plan.eligible()))
+                    .mapToLong(plan -> TierPlan.totalBytes(plan.eligible()))
                     .sum());
             commit();
-            start(expiries, EXPIRIES, LedPartition::isExpiryDue, led -> led.expiring, LedPartition::startExpiry);
+            start(
+                    expiries,
+                    EXPIRIES,
+                    PartitionUploader::isExpiryDue,
+                    led -> led.expiryJob,
+                    PartitionUploader::startExpiry);
             start(
                     uploads,
                     UPLOADS,
-                    led -> led.isUploadDue() && context.pace.allowsUpload(),
-                    led -> led.uploading,
-                    LedPartition::startUpload);
+                    led -> led.isUploadDue() && context.throttle.allowsUpload(),
+                    led -> led.uploadJob,
+                    PartitionUploader::startUpload);
             start(sweeps, SWEEPS, led -> led.sweep.isDue(), led -> led.sweep.job, led -> led.sweep.start(led.epoch));
-            garbage.deleteDueObjects();
-            garbage.emptyRetiredFolders(cluster.images());
+            deletions.deleteDueObjects();
+            deletions.emptyRetiredDirectories(cluster.images());
             status = measure();
         } finally {
             queued.set(false);
@@ -135,7 +140,7 @@ public final class Uploader {
 
     private void updatePartitions() {
         ClusterImage image = cluster.images().get();
-        Map<TopicPartition, LedPartition> current = new LinkedHashMap<>();
+        Map<TopicPartition, PartitionUploader> current = new LinkedHashMap<>();
         for (TieredLeader leader : cluster.leaders().get()) {
             try {
                 update(leader, image)
@@ -143,7 +148,7 @@ public final class Uploader {
                         .ifPresent(led -> current.put(leader.partition(), led));
             } catch (RuntimeException failure) {
                 if (leader.isLeading()) {
-                    var _ = context.failed("read " + leader.partition(), failure);
+                    var _ = context.reportFailure("read " + leader.partition(), failure);
                 }
             }
         }
@@ -152,10 +157,10 @@ public final class Uploader {
     }
 
     /** Empty while the image and the replica disagree about the leadership. */
-    private Optional<LedPartition> update(TieredLeader leader, ClusterImage image) {
+    private Optional<PartitionUploader> update(TieredLeader leader, ClusterImage image) {
         TopicPartition id = leader.partition();
         PartitionOffsets offsets = leader.offsets();
-        LedPartition led = partitions.get(id);
+        PartitionUploader led = partitions.get(id);
         Optional<RemoteLog> log = led != null && image.index() == imageIndex
                 ? Optional.of(led.plan().log())
                 : TierTables.log(image, id);
@@ -168,10 +173,10 @@ public final class Uploader {
         if (led == null
                 || led.epoch != offsets.leaderEpoch()
                 || !led.leader.isLeading()
-                || !led.plan().log().folder().equals(log.get().folder())) {
-            led = new LedPartition(
+                || !led.plan().log().directory().equals(log.get().directory())) {
+            led = new PartitionUploader(
                     context,
-                    garbage,
+                    deletions,
                     leader,
                     image.topic(id.topicId()).orElseThrow().name(),
                     log.get(),
@@ -182,19 +187,19 @@ public final class Uploader {
     }
 
     private void commit() {
-        if (!committing.isReady()) {
+        if (!commitJob.isReady()) {
             return;
         }
         List<RemoteCommit> commits = new ArrayList<>();
-        for (LedPartition led : partitions.values()) {
+        for (PartitionUploader led : partitions.values()) {
             if (commits.size() < COMMITS_PER_COMMAND) {
                 led.addCommits(commits);
             }
         }
         if (commits.isEmpty()) {
-            committing.clearProblem();
+            commitJob.clearProblem();
         } else {
-            committing.run(() -> cluster.commits()
+            commitJob.run(() -> cluster.commits()
                     .commit(commits)
                     .thenAccept(outcomes -> outcomes.forEach(Uploader::requireDecided)));
         }
@@ -202,10 +207,10 @@ public final class Uploader {
 
     /** A commit that was fenced is no error: the next image explains it. */
     private static void requireDecided(Outcome<Long> outcome) {
-        if (outcome instanceof Outcome.Refused<Long> refused
-                && refused.fault() != Fault.NOT_LEADER
-                && refused.fault() != Fault.PRECONDITION_FAILED) {
-            throw new CompletionException(new IOException(refused.detail()));
+        if (outcome instanceof Outcome.Rejected<Long> rejected
+                && rejected.fault() != Fault.NOT_LEADER
+                && rejected.fault() != Fault.PRECONDITION_FAILED) {
+            throw new CompletionException(new IOException(rejected.detail()));
         }
     }
 
@@ -213,9 +218,9 @@ public final class Uploader {
     private void start(
             List<UploadContext.Job> running,
             int slots,
-            Predicate<LedPartition> due,
-            Function<LedPartition, UploadContext.Job> job,
-            Consumer<LedPartition> start) {
+            Predicate<PartitionUploader> due,
+            Function<PartitionUploader, UploadContext.Job> job,
+            Consumer<PartitionUploader> start) {
         running.removeIf(one -> !one.isRunning());
         if (running.size() < slots) {
             partitions.values().stream()
@@ -234,21 +239,22 @@ public final class Uploader {
         long oldestMs = 0;
         long remoteBytes = 0;
         int damaged = 0;
-        Optional<String> problem = committing.problem();
-        for (LedPartition led : partitions.values()) {
+        Optional<String> problem = commitJob.problem();
+        for (PartitionUploader led : partitions.values()) {
             TierPlan plan = led.plan();
             List<TierPlan.Piece> eligible = plan.eligible();
-            pendingBytes += TierPlan.total(eligible);
+            pendingBytes += TierPlan.totalBytes(eligible);
             oldestMs = Math.max(
                     oldestMs,
                     eligible.isEmpty() ? 0 : plan.nowMs() - plan.pending().sinceMs());
             remoteBytes += plan.log().manifest().dataBytes();
             damaged += led.sweep.damaged().size();
-            problem =
-                    problem.or(led.uploading::problem).or(led.expiring::problem).or(led.sweep::problem);
+            problem = problem.or(led.uploadJob::problem)
+                    .or(led.expiryJob::problem)
+                    .or(led.sweep::problem);
         }
         problem = problem.or(
-                () -> garbage.jobs().flatMap(job -> job.problem().stream()).findFirst());
+                () -> deletions.jobs().flatMap(job -> job.problem().stream()).findFirst());
         return new Status(
                 partitions.size(),
                 pendingBytes,

@@ -147,7 +147,7 @@ final class TierHistory {
     }
 
     private void checkSuccessor(RemoteLog previous, Optional<RemoteLog> next) {
-        if (next.isEmpty() || !next.get().folder().equals(previous.folder())) {
+        if (next.isEmpty() || !next.get().directory().equals(previous.directory())) {
             deleting(previous.remoteEnd());
             tier.reachedIf(previous.hasRecords(), TierPath.TURNED_OFF);
         } else if (next.get().remoteEnd() < previous.remoteEnd() || next.get().logStart() < previous.logStart()) {

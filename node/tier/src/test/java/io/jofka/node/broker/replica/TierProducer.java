@@ -100,11 +100,11 @@ final class TierProducer {
             if (world.random.nextInt(12) < (dormant ? 1 : 11)) {
                 nextBatch();
             }
-        } else if (outcome instanceof ProduceOutcome.Refused refused
+        } else if (outcome instanceof ProduceOutcome.Rejected rejected
                 && isCurrent
-                && !RETRIABLE.contains(refused.fault())) {
-            if (refused.fault() != Fault.SEQUENCE_GAP || !history.hadUncleanElection()) {
-                throw history.violation("I5 node " + from.node().id + " rejects a correct producer: " + refused);
+                && !RETRIABLE.contains(rejected.fault())) {
+            if (rejected.fault() != Fault.SEQUENCE_GAP || !history.hadUncleanElection()) {
+                throw history.violation("I5 node " + from.node().id + " rejects a correct producer: " + rejected);
             }
             id++;
             sequence = 0;

@@ -91,16 +91,16 @@ final class TierReader {
             case FetchOutcome.Diverged diverged ->
                 throw history.violation(
                         "I5 a reader at " + position + " after epoch " + lastEpoch + " gets " + diverged);
-            case FetchOutcome.Refused refused -> {
+            case FetchOutcome.Rejected rejected -> {
                 tier.reachedIf(
-                        refused.fault() == Fault.REMOTE_UNAVAILABLE && !refused.isLoading(),
+                        rejected.fault() == Fault.REMOTE_UNAVAILABLE && !rejected.isLoading(),
                         TierPath.REMOTE_READ_FAILED);
-                if (refused.fault() == Fault.OFFSET_OUT_OF_RANGE && isCurrent) {
+                if (rejected.fault() == Fault.OFFSET_OUT_OF_RANGE && isCurrent) {
                     if (position >= history.removable()) {
                         throw history.violation(
-                                "I5 a reader at " + position + " after epoch " + lastEpoch + " gets " + refused);
+                                "I5 a reader at " + position + " after epoch " + lastEpoch + " gets " + rejected);
                     }
-                    position = refused.offsets().logStartOffset();
+                    position = rejected.offsets().logStartOffset();
                 }
             }
         }

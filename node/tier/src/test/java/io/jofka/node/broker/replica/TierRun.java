@@ -96,10 +96,10 @@ final class TierRun {
             world.after(i * MS, producer::begin);
         }
         world.admissions = (broker, partition, producer) -> {
-            var answer = Objects.requireNonNull(transactional.get(producer.producerId()))
+            var response = Objects.requireNonNull(transactional.get(producer.producerId()))
                     .admit(partition.partition(), producer);
             return CompletableFuture.supplyAsync(
-                    () -> answer, task -> broker.schedule(world.random.nextLong(40 * MS), task));
+                    () -> response, task -> broker.schedule(world.random.nextLong(40 * MS), task));
         };
     }
 

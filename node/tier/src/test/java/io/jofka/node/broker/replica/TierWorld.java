@@ -89,13 +89,13 @@ final class TierWorld implements ReplicaFeature {
                 broker.node().id,
                 new FastClock(broker),
                 new SimulatedSeed(world.random.nextLong()),
-                (_, sentence, _) -> trace(() -> sentence),
+                (_, message, _) -> trace(() -> message),
                 new CompositeMeterRegistry());
         UnreliableStore store = new UnreliableStore(this, broker);
         UnreliableCommits commits = new UnreliableCommits(this, broker);
         Executor executor = task -> broker.schedule(MS / 5, task);
         StoreReads reads = new StoreReads(store, node, executor, any(32 << 10, 16 << 20, 16 << 20));
-        context.tiering(new NonBlockingLookups(reads), commits);
+        context.setRemoteStorage(new NonBlockingLookups(reads), commits);
         Uploader uploader = new Uploader(
                 settings,
                 new Uploader.Cluster(
@@ -200,7 +200,7 @@ final class TierWorld implements ReplicaFeature {
         history.pointer().ifPresent(committed -> {
             RemoteLog known = world.random.nextBoolean()
                     ? committed
-                    : new RemoteLog(committed.folder(), 0, 0, RemoteLog.ManifestRef.NONE);
+                    : new RemoteLog(committed.directory(), 0, 0, RemoteLog.ManifestRef.NONE);
             ManifestChoice.Choice choice =
                     ManifestChoice.of(objects.store, known).join();
             RemoteLog restored = choice.log();

@@ -5,7 +5,7 @@ import io.jofka.api.fault.Fault;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.controller.RemoteCommits;
 import io.jofka.node.controller.TableAdmin;
-import io.jofka.node.controller.TopicAdmin.Answer;
+import io.jofka.node.controller.TopicAdmin.AdminResult;
 import io.jofka.node.metadata.MetadataCommand.ChangeTable;
 import io.jofka.node.metadata.MetadataCommand.CommitRemote;
 import io.jofka.node.metadata.MetadataCommand.RemoteCommit;
@@ -70,7 +70,7 @@ record UnreliableCommits(TierWorld tier, ReplicaBroker broker) implements Remote
     }
 
     @Override
-    public CompletableFuture<Answer<Long>> change(
+    public CompletableFuture<AdminResult<Long>> change(
             String table, long revision, Map<String, Optional<ByteString>> rows, int timeoutMs) {
         CompletableFuture<Outcome<Long>> response = expiring(unknown());
         tier.world.send(
@@ -78,11 +78,11 @@ record UnreliableCommits(TierWorld tier, ReplicaBroker broker) implements Remote
                 ReplicaWorld.CONTROLLER,
                 () -> tier.world.controller.order(
                         new ChangeTable(table, revision, rows), outcome -> respond(response, outcome)));
-        return response.thenApply(outcome -> new Answer<>(broker.current().index(), List.of(outcome)));
+        return response.thenApply(outcome -> new AdminResult<>(broker.current().index(), List.of(outcome)));
     }
 
     private static Outcome<Long> unknown() {
-        return Outcome.refused(Fault.OUTCOME_UNKNOWN, "No response in time");
+        return Outcome.rejected(Fault.OUTCOME_UNKNOWN, "No response in time");
     }
 
     private <T> CompletableFuture<T> expiring(T afterTimeout) {

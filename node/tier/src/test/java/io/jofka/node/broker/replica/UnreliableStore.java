@@ -40,10 +40,10 @@ record UnreliableStore(TierWorld tier, ReplicaBroker broker) implements ObjectSt
 
     /** A listing that lags lacks some objects. */
     @Override
-    public CompletableFuture<List<Entry>> list(String folder, String after) {
+    public CompletableFuture<List<Entry>> list(String directory, String after) {
         return call(() -> tier.objects
                 .store
-                .list(folder, after)
+                .list(directory, after)
                 .thenApply(entries -> tier.callFails()
                         ? entries.stream()
                                 .filter(entry -> tier.objects.ageNanos(entry.key()) > MAX_LATE)
@@ -52,8 +52,8 @@ record UnreliableStore(TierWorld tier, ReplicaBroker broker) implements ObjectSt
     }
 
     @Override
-    public CompletableFuture<List<String>> folders(String folder) {
-        return call(() -> tier.objects.store.folders(folder));
+    public CompletableFuture<List<String>> directories(String directory) {
+        return call(() -> tier.objects.store.directories(directory));
     }
 
     private byte[] damage(byte[] bytes) {

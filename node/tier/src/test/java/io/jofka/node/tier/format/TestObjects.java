@@ -21,14 +21,14 @@ public final class TestObjects {
     private final ProducerState producers = new ProducerState(1_000);
     private RemoteLog log;
 
-    public TestObjects(String folder) {
-        log = new RemoteLog(folder, 0, 0, RemoteLog.ManifestRef.NONE);
+    public TestObjects(String directory) {
+        log = new RemoteLog(directory, 0, 0, RemoteLog.ManifestRef.NONE);
     }
 
     /** Adds a data object and a manifest, and returns the pointer. Each block holds whole batches. */
     public RemoteLog append(List<ByteBuffer> blocks, List<AbortedTransaction> aborted) {
         long version = log.manifest().version() + 1;
-        ObjectKey key = new ObjectKey(log.folder(), version, 0, version, false);
+        ObjectKey key = new ObjectKey(log.directory(), version, 0, version, false);
         ObjectSummary summary = new ObjectSummary(key, log.remoteEnd(), producers, 0);
         ByteString batches = ByteString.EMPTY;
         for (ByteBuffer block : blocks) {
@@ -37,11 +37,11 @@ public final class TestObjects {
         }
         ObjectSummary.Finished object = summary.finish(aborted);
         objects.put(key.toString(), batches.concat(object.tail()).toByteArray());
-        manifest = Manifests.with(manifest, manifest.getObjectsCount(), log.folder(), object);
-        String manifestKey = new ObjectKey(log.folder(), version, 0, version, true).toString();
+        manifest = Manifests.with(manifest, manifest.getObjectsCount(), log.directory(), object);
+        String manifestKey = new ObjectKey(log.directory(), version, 0, version, true).toString();
         byte[] framed = Frame.MANIFEST.encode(manifest);
         objects.put(manifestKey, framed);
-        log = Manifests.pointer(log.folder(), version, manifestKey, manifest, framed);
+        log = Manifests.pointer(log.directory(), version, manifestKey, manifest, framed);
         return log;
     }
 }

@@ -72,7 +72,7 @@ class StoreReadsTest {
         store.objects().putAll(objects.objects);
     }
 
-    private void answer() {
+    private void respond() {
         List<Runnable> due = List.copyOf(waiting);
         assertThat("a reader waits for nothing", due.size(), greaterThan(0));
         waiting.clear();
@@ -82,7 +82,7 @@ class StoreReadsTest {
 
     private <T> CompletableFuture<T> finish(CompletableFuture<T> future) {
         while (!future.isDone()) {
-            answer();
+            respond();
         }
         return future;
     }
@@ -117,7 +117,7 @@ class StoreReadsTest {
         StoreReads reads = reads(MIB);
         for (int i = 0; i < 3; i++) {
             assertThat(reads.read(log, 2, MIB, true).cancel(true), is(true));
-            answer();
+            respond();
         }
         assertThat(reads.read(log, 2, MIB, true).resultNow().slice().nextOffset(), is(4L));
         assertThat(store.calls(), hasSize(3));
@@ -176,7 +176,7 @@ class StoreReadsTest {
             if (IntStream.range(0, readers).allMatch(i -> next[i] >= (i + 1) * share)) {
                 return round;
             }
-            answer();
+            respond();
         }
         throw new AssertionError("The readers do not finish");
     }
@@ -250,7 +250,7 @@ class StoreReadsTest {
         }
         store.objects().putAll(objects.objects);
         long end = records.get(random.nextInt(records.size() / 2) * 2).offset() + (random.nextBoolean() ? 2 : 0);
-        RemoteLog part = new RemoteLog(log.folder(), random.nextLong(end + 1), end, log.manifest());
+        RemoteLog part = new RemoteLog(log.directory(), random.nextLong(end + 1), end, log.manifest());
         records.removeIf(one -> one.offset() < part.logStart() || one.offset() >= end);
         StoreReads reads = reads(1 << random.nextInt(12, 22));
         List<TimestampedOffset> read = new ArrayList<>();

@@ -29,15 +29,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ManifestChoiceTest {
-    private static final String FOLDER = "old/t.1/0/";
-    private static final RemoteLog NOTHING = new RemoteLog(FOLDER, 0, 0, RemoteLog.ManifestRef.NONE);
+    private static final String DIRECTORY = "old/t.1/0/";
+    private static final RemoteLog NOTHING = new RemoteLog(DIRECTORY, 0, 0, RemoteLog.ManifestRef.NONE);
 
     private final SimulatedStore store = new SimulatedStore();
     private final List<RemoteLog> pointers = new ArrayList<>(List.of(NOTHING));
 
     /** Version n has n objects of one record each. */
     ManifestChoiceTest() {
-        TestObjects log = new TestObjects(FOLDER);
+        TestObjects log = new TestObjects(DIRECTORY);
         for (int offset = 0; offset < 4; offset++) {
             pointers.add(log.append(List.of(batch(offset)), List.of()));
         }
@@ -50,7 +50,7 @@ class ManifestChoiceTest {
     }
 
     private static String key(int version, boolean manifest) {
-        return new ObjectKey(FOLDER, version, 0, version, manifest).toString();
+        return new ObjectKey(DIRECTORY, version, 0, version, manifest).toString();
     }
 
     private ManifestChoice.Choice choose(RemoteLog known) {
@@ -124,9 +124,9 @@ class ManifestChoiceTest {
         store.objects().clear();
         store.objects().put(key.toString(), framed);
         assertThat(
-                choose(Manifests.pointer(key.folder(), 5, key.toString(), old, framed))
+                choose(Manifests.pointer(key.directory(), 5, key.toString(), old, framed))
                         .damage(),
-                contains(containsString(FOLDER)));
+                contains(containsString(DIRECTORY)));
     }
 
     @Test
@@ -141,7 +141,7 @@ class ManifestChoiceTest {
 
     @Test
     void evenAnOrphanTellsOfALaterLeaderEpoch() {
-        store.objects().put(new ObjectKey(FOLDER, 5, 70_000, 1, false).toString(), new byte[1]);
+        store.objects().put(new ObjectKey(DIRECTORY, 5, 70_000, 1, false).toString(), new byte[1]);
         assertThat(choose(NOTHING).leaderEpoch(), is(70_000));
     }
 

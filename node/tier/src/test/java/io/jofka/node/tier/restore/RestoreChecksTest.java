@@ -24,9 +24,9 @@ class RestoreChecksTest {
     void offsetMetadataThatWouldBeRejectedNamesTheSetting() {
         List<SavedProgress> offsets =
                 List.of(SavedProgress.newBuilder().setMetadata("12345").build());
-        RestoreChecks.requireRoomForMetadata(offsets, 5);
+        RestoreChecks.requireMetadataFits(offsets, 5);
         assertThat(
-                assertThrows(ProblemException.class, () -> RestoreChecks.requireRoomForMetadata(offsets, 4))
+                assertThrows(ProblemException.class, () -> RestoreChecks.requireMetadataFits(offsets, 4))
                         .problem()
                         .detail(),
                 containsString("offset.metadata.max.bytes=5"));

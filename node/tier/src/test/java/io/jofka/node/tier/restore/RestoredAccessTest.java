@@ -43,7 +43,7 @@ class RestoredAccessTest {
     void aRevokedPasswordNeverHasRestoredRightsAndOnlyAddedDenialsStay() {
         var access = new RestoredAccess(lost, with(own, acl("*", Permission.DENY)), true, "User:admin");
         assertThat(
-                access.around(List.of(new MetadataRecord.Acl(ANN))).stream()
+                access.stepsWithSettings(List.of(new MetadataRecord.Acl(ANN))).stream()
                         .flatMap(List::stream)
                         .toList(),
                 contains(
@@ -70,7 +70,9 @@ class RestoredAccessTest {
 
     @Test
     void anOpenClusterCanBeRestoredIntoASecuredOne() {
-        assertThat(new RestoredAccess(AccessTables.EMPTY, own, false, "User:admin").around(List.of()), is(List.of()));
+        assertThat(
+                new RestoredAccess(AccessTables.EMPTY, own, false, "User:admin").stepsWithSettings(List.of()),
+                is(List.of()));
     }
 
     @Test

@@ -140,10 +140,10 @@ class BackupSim {
         }
 
         private List<Long> kept() {
-            String folder = site.cluster.generation() + "/backups/";
-            return world.store.objects().subMap(folder, folder + Character.MAX_VALUE).keySet().stream()
+            String directory = site.cluster.generation() + "/backups/";
+            return world.store.objects().subMap(directory, directory + Character.MAX_VALUE).keySet().stream()
                     .filter(key -> key.endsWith(".metadata"))
-                    .map(key -> Long.valueOf(key.substring(folder.length(), key.lastIndexOf('-'))))
+                    .map(key -> Long.valueOf(key.substring(directory.length(), key.lastIndexOf('-'))))
                     .toList();
         }
 

@@ -29,7 +29,7 @@ import io.jofka.node.metadata.decide.MachineFixture;
 import io.jofka.node.server.Platform;
 import io.jofka.node.server.TestPlatform;
 import io.jofka.node.sim.SimulatedSeed;
-import io.jofka.node.tier.backup.OwnCluster;
+import io.jofka.node.tier.backup.BackupContext;
 import io.jofka.node.tier.format.Frame;
 import io.jofka.node.tier.format.Manifests;
 import io.jofka.node.tier.proto.Manifest;
@@ -69,7 +69,7 @@ final class BackupSite implements MetadataImages, Network {
 
     final MachineFixture metadata = new MachineFixture();
     final ModelProgress progress;
-    final OwnCluster cluster;
+    final BackupContext cluster;
     final LeasedStore store;
     /** What the leaders answer instead of their current ends. */
     final Map<TopicPartition, PartitionOffsets> staleEnds = new HashMap<>();
@@ -102,14 +102,14 @@ final class BackupSite implements MetadataImages, Network {
                 COMMON.data(),
                 COMMON.traffic(),
                 COMMON.stats());
-        this.cluster = new OwnCluster(platform, progress.groups(), progress, progress, 1);
+        this.cluster = new BackupContext(platform, progress.groups(), progress, progress, 1);
         this.checked = new CheckedStore(
                 bucket,
                 false,
                 node,
                 this,
                 (table, revision, rows, _) ->
-                        answer(metadata.run(new MetadataCommand.ChangeTable(table, revision, rows))),
+                        response(metadata.run(new MetadataCommand.ChangeTable(table, revision, rows))),
                 (_, _) -> 0);
         this.store = new LeasedStore(checked, node, this, LEASE_PERIOD_MS);
     }
@@ -131,7 +131,7 @@ final class BackupSite implements MetadataImages, Network {
                         TopicAdmin.class,
                         Map.of(
                                 "createTopics",
-                                _ -> answer(new Outcome.Ok<>(new CreatedTopic("", new UUID(0, 0), 1, 1, Map.of()))))),
+                                _ -> response(new Outcome.Ok<>(new CreatedTopic("", new UUID(0, 0), 1, 1, Map.of()))))),
                 TestMetadata.partial(
                         ClusterAdmin.class,
                         Map.of(
@@ -145,31 +145,31 @@ final class BackupSite implements MetadataImages, Network {
                 rest.history());
     }
 
-    private <T> CompletableFuture<TopicAdmin.Answer<T>> command(MetadataCommand<Outcome<T>> command) {
-        return answer(call(() -> metadata.run(command), Outcome.refused(Fault.OUTCOME_UNKNOWN, "No answer.")));
+    private <T> CompletableFuture<TopicAdmin.AdminResult<T>> command(MetadataCommand<Outcome<T>> command) {
+        return response(call(() -> metadata.run(command), Outcome.rejected(Fault.OUTCOME_UNKNOWN, "No answer.")));
     }
 
-    private <T> CompletableFuture<TopicAdmin.Answer<T>> answer(Outcome<T> outcome) {
+    private <T> CompletableFuture<TopicAdmin.AdminResult<T>> response(Outcome<T> outcome) {
         return CompletableFuture.completedFuture(
-                new TopicAdmin.Answer<>(current().index(), List.of(outcome)));
+                new TopicAdmin.AdminResult<>(current().index(), List.of(outcome)));
     }
 
     /** The request or its answer may be lost. */
     private <T> T call(Supplier<T> request, T lost) {
         world.interleave();
-        T answer = world.fails() ? lost : request.get();
-        return world.fails() ? lost : answer;
+        T response = world.fails() ? lost : request.get();
+        return world.fails() ? lost : response;
     }
 
     @Override
     public CompletableFuture<byte[]> call(int node, Network.Call call, byte[] request, int timeoutMs) {
-        CompletableFuture<byte[]> answer = call(
+        CompletableFuture<byte[]> response = call(
                 () -> Objects.requireNonNull(handlers.get(call)).handle(1, request),
-                CompletableFuture.failedFuture(new Network.Unanswered("lost")));
-        while (!answer.isDone()) {
+                CompletableFuture.failedFuture(new Network.NoResponse("lost")));
+        while (!response.isDone()) {
             world.act(1);
         }
-        return answer;
+        return response;
     }
 
     private PartitionServices partitions() {
@@ -183,7 +183,8 @@ final class BackupSite implements MetadataImages, Network {
                                         from.offset(),
                                         request.isolation() == FetchService.Isolation.READ_COMMITTED,
                                         1 + world.random.nextInt(60)),
-                        new FetchService.FetchOutcome.Refused(Fault.NOT_LEADER, "It moves.", PartitionOffsets.UNKNOWN)))
+                        new FetchService.FetchOutcome.Rejected(
+                                Fault.NOT_LEADER, "It moves.", PartitionOffsets.UNKNOWN)))
                 .toList();
         OffsetService offsets = TestMetadata.partial(
                 OffsetService.class,
@@ -211,8 +212,8 @@ final class BackupSite implements MetadataImages, Network {
                                                 .toList())));
     }
 
-    private ReplicaDescriptions.Led led(TopicPartition id) {
-        return new ReplicaDescriptions.Led(
+    private ReplicaDescriptions.LeaderDescription led(TopicPartition id) {
+        return new ReplicaDescriptions.LeaderDescription(
                 staleEnds.getOrDefault(id, log(id).offsets()),
                 100L * log(id).batches.size(),
                 "",

@@ -120,7 +120,7 @@ final class ModelLog {
 
     FetchService.FetchOutcome fetch(long offset, boolean isCommitted, int maxOffsets) {
         if (offset < start) {
-            return new FetchService.FetchOutcome.Refused(Fault.OFFSET_OUT_OF_RANGE, "deleted", offsets());
+            return new FetchService.FetchOutcome.Rejected(Fault.OFFSET_OUT_OF_RANGE, "deleted", offsets());
         }
         long next = Math.max(offset, Math.min(offset + maxOffsets, isCommitted ? stable() : end));
         return new FetchService.FetchOutcome.Data(

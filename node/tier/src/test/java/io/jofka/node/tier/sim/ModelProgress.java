@@ -7,14 +7,14 @@ import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.controller.TestMetadata;
 import io.jofka.node.groups.coordinator.ConsumerGroups;
-import io.jofka.node.groups.message.GroupAnswer;
 import io.jofka.node.groups.message.GroupRequest;
+import io.jofka.node.groups.message.GroupResponse;
 import io.jofka.node.groups.message.GroupState;
 import io.jofka.node.groups.message.GroupType;
 import io.jofka.node.queues.coordinator.QueueRef;
 import io.jofka.node.queues.coordinator.QueueStates;
 import io.jofka.node.rest.ProblemException;
-import io.jofka.node.tier.backup.OwnCluster;
+import io.jofka.node.tier.backup.BackupContext;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +27,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** The groups, the one queue and the restored idempotency keys of a cluster. All groups read the same partition. */
-final class ModelProgress implements QueueStates, OwnCluster.IdempotencyKeys {
+final class ModelProgress implements QueueStates, BackupContext.IdempotencyKeys {
     final Map<String, GroupRequest.NewOffset> offsets = new TreeMap<>();
     final NavigableSet<Long> openJobs = new TreeSet<>();
     /** By the offsets of their records: whether they were settled. */
@@ -55,31 +55,31 @@ final class ModelProgress implements QueueStates, OwnCluster.IdempotencyKeys {
                 ConsumerGroups.class,
                 Map.of(
                         "list",
-                                _ -> call(() -> new GroupAnswer.Listing(offsets.keySet().stream()
+                                _ -> call(() -> new GroupResponse.Listing(offsets.keySet().stream()
                                         .map(name ->
-                                                new GroupAnswer.Listed(name, GroupType.CLASSIC, GroupState.EMPTY, ""))
+                                                new GroupResponse.Listed(name, GroupType.CLASSIC, GroupState.EMPTY, ""))
                                         .toList())),
-                        "ask", arguments -> call(() -> answer(arguments[0]))));
+                        "ask", arguments -> call(() -> response(arguments[0]))));
     }
 
-    private GroupAnswer answer(Object request) {
+    private GroupResponse response(Object request) {
         if (request instanceof GroupRequest.CommitOffsets commit) {
             offsets.put(commit.group(), commit.offsets().getFirst());
-            return new GroupAnswer.Committed(List.of(Optional.empty()));
+            return new GroupResponse.Committed(List.of(Optional.empty()));
         }
         GroupRequest.FetchOffsets fetch = (GroupRequest.FetchOffsets) request;
-        return new GroupAnswer.Offsets(Stream.ofNullable(offsets.get(fetch.group()))
+        return new GroupResponse.Offsets(Stream.ofNullable(offsets.get(fetch.group()))
                 .filter(_ -> fetch.partitions().isEmpty())
-                .map(one -> new GroupAnswer.CommittedOffset(one, 0))
+                .map(one -> new GroupResponse.CommittedOffset(one, 0))
                 .toList());
     }
 
-    private CompletableFuture<Outcome<GroupAnswer>> call(Supplier<GroupAnswer> answer) {
+    private CompletableFuture<Outcome<GroupResponse>> call(Supplier<GroupResponse> response) {
         world.interleave();
         return CompletableFuture.completedFuture(
                 world.fails()
-                        ? Outcome.refused(Fault.COORDINATOR_NOT_AVAILABLE, "It moves.")
-                        : new Outcome.Ok<>(answer.get()));
+                        ? Outcome.rejected(Fault.COORDINATOR_NOT_AVAILABLE, "It moves.")
+                        : new Outcome.Ok<>(response.get()));
     }
 
     @Override

@@ -24,7 +24,7 @@ final class ModelTiering {
         this.world = world;
         this.site = site;
         this.id = site.id(BackupWorkload.TIERED);
-        this.built = new TestObjects(pointer().folder());
+        this.built = new TestObjects(pointer().directory());
         this.store = world.bug == BackupBug.TIERING_IGNORES_BACKUPS
                 ? site.store
                 : new RetainingStore(site.store, site.cluster, Runnable::run);
@@ -66,7 +66,7 @@ final class ModelTiering {
         return () -> {
             for (String key : List.copyOf(world.store
                     .objects()
-                    .subMap(pointer.folder(), pointer.folder() + Character.MAX_VALUE)
+                    .subMap(pointer.directory(), pointer.directory() + Character.MAX_VALUE)
                     .keySet())) {
                 if (!needed.contains(key)) {
                     var _ = through.delete(key);

@@ -21,9 +21,9 @@ import io.jofka.node.tier.format.Frame;
 import io.jofka.node.tier.format.ObjectKey;
 import io.jofka.node.tier.proto.DataObject;
 import io.jofka.node.tier.proto.Trailer;
+import io.jofka.node.tier.restore.RestoreSources;
 import io.jofka.node.tier.restore.Restores;
 import io.jofka.node.tier.restore.SourceCopies;
-import io.jofka.node.tier.restore.Sources;
 import io.jofka.node.tier.store.ForwardingStore;
 import io.jofka.node.tier.store.ObjectStore;
 import io.jofka.node.tier.store.VerifiedReads;
@@ -88,7 +88,7 @@ final class RestoreDrill {
         if (world.oneIn(2)) {
             site.connectToStore();
         }
-        Sources sources = new Sources(new LinkedHashMap<>(Map.of("s3://bucket", bucket)));
+        RestoreSources sources = new RestoreSources(new LinkedHashMap<>(Map.of("s3://bucket", bucket)));
         Restores restores = new Restores(site.cluster, site.store, sources);
         BackupChoice choice = new BackupChoice(null, old.cluster.generation(), time.toString());
         if (world.bug == BackupBug.RESTORE_MARKS_ITS_SOURCE) {
@@ -104,7 +104,7 @@ final class RestoreDrill {
     }
 
     /** The new cluster takes the generation of its source for its own. */
-    private void verifyAsOwn(Sources sources, BackupChoice choice) {
+    private void verifyAsOwn(RestoreSources sources, BackupChoice choice) {
         BackupSite confused = new BackupSite(world, bucket);
         confused.metadata.nodes(1);
         confused.setRow(TierTables.STATE, TierTables.GENERATION, ByteString.copyFromUtf8(old.cluster.generation()));

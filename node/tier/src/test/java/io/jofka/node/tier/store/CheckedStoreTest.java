@@ -55,14 +55,14 @@ final class CheckedStoreTest implements MetadataImages, TableAdmin {
     }
 
     @Override
-    public CompletableFuture<TopicAdmin.Answer<Long>> change(
+    public CompletableFuture<TopicAdmin.AdminResult<Long>> change(
             String table, long revision, Map<String, Optional<ByteString>> rows, int timeoutMs) {
         if (!beforeCommit.isEmpty()) {
             beforeCommit.removeFirst().run();
         }
         Outcome<Long> outcome = cluster.run(new MetadataCommand.ChangeTable(table, revision, rows));
         return CompletableFuture.completedFuture(
-                new TopicAdmin.Answer<>(current().index(), List.of(outcome)));
+                new TopicAdmin.AdminResult<>(current().index(), List.of(outcome)));
     }
 
     private CheckedStore node(int id, ObjectStore store) {
@@ -143,7 +143,7 @@ final class CheckedStoreTest implements MetadataImages, TableAdmin {
                 loser.put("a", BYTES),
                 loser.get("a", 0, 1),
                 loser.list("", ""),
-                loser.folders(""),
+                loser.directories(""),
                 loser.delete("a"))) {
             assertThat(failure(call), containsString("mounted and shared"));
         }

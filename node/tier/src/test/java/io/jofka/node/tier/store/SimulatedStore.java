@@ -106,11 +106,11 @@ public final class SimulatedStore implements ObjectStore {
     }
 
     @Override
-    public CompletableFuture<List<Entry>> list(String folder, String after) {
+    public CompletableFuture<List<Entry>> list(String directory, String after) {
         return call(
                 Operation.LIST,
-                folder,
-                () -> below(folder).entrySet().stream()
+                directory,
+                () -> below(directory).entrySet().stream()
                         .filter(object -> object.getKey().compareTo(after) > 0)
                         .limit(PAGE)
                         .map(object -> new Entry(object.getKey(), object.getValue().length))
@@ -118,13 +118,13 @@ public final class SimulatedStore implements ObjectStore {
     }
 
     @Override
-    public CompletableFuture<List<String>> folders(String folder) {
+    public CompletableFuture<List<String>> directories(String directory) {
         return call(
                 Operation.LIST,
-                folder,
-                () -> below(folder).keySet().stream()
-                        .filter(key -> key.indexOf('/', folder.length()) >= 0)
-                        .map(key -> key.substring(folder.length(), key.indexOf('/', folder.length())))
+                directory,
+                () -> below(directory).keySet().stream()
+                        .filter(key -> key.indexOf('/', directory.length()) >= 0)
+                        .map(key -> key.substring(directory.length(), key.indexOf('/', directory.length())))
                         .distinct()
                         .toList());
     }
@@ -137,8 +137,8 @@ public final class SimulatedStore implements ObjectStore {
         });
     }
 
-    private NavigableMap<String, byte[]> below(String folder) {
-        return objects.subMap(folder, true, folder + Character.MAX_VALUE, false);
+    private NavigableMap<String, byte[]> below(String directory) {
+        return objects.subMap(directory, true, directory + Character.MAX_VALUE, false);
     }
 
     private <T> CompletableFuture<T> call(Operation operation, String key, Effect<T> effect) {

@@ -50,17 +50,17 @@ final class StoreContractTest {
     private static String address = "";
 
     @TempDir
-    static Path folder;
+    static Path directory;
 
     private final String kind;
     private final ObjectStore store;
 
     StoreContractTest(String kind) throws IOException {
         this.kind = kind;
-        Path own = Files.createTempDirectory(folder, "own");
+        Path own = Files.createTempDirectory(directory, "own");
         store = pooled(
                 kind.equals("folder")
-                        ? new FolderStore(own, PAGE)
+                        ? new DirectoryStore(own, PAGE)
                         : s3("records", "x=y/" + own.getFileName() + "/", "testkey", "testsecret"));
     }
 
@@ -90,13 +90,13 @@ final class StoreContractTest {
         try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             address = "127.0.0.1:" + free.getLocalPort();
         }
-        Files.createDirectories(folder.resolve(kind + "/records"));
+        Files.createDirectories(directory.resolve(kind + "/records"));
         String command = kind.equals("minio")
                 ? "minio server ./minio --certs-dir certs --address "
                 : "rclone serve s3 rclone --config /dev/null --auth-key testkey,testsecret --addr ";
-        Path log = folder.resolve(kind + ".log");
+        Path log = directory.resolve(kind + ".log");
         ProcessBuilder server = new ProcessBuilder((command + address).split(" "))
-                .directory(folder.toFile())
+                .directory(directory.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile());
         server.environment()
@@ -119,7 +119,7 @@ final class StoreContractTest {
         }
         ObjectStore store = pooled(s3("records", "", "testkey", "testsecret"));
         long deadline = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
-        while (store.folders("").handle((_, failure) -> failure != null).join()) {
+        while (store.directories("").handle((_, failure) -> failure != null).join()) {
             assertThat(Files.readString(log), System.nanoTime() - deadline < 0, is(true));
         }
     }
@@ -168,7 +168,7 @@ final class StoreContractTest {
         store.delete("a/b/c").join();
         assertThat(failure(store.get("a/b/c", 0, 1)), instanceOf(NoSuchFileException.class));
         assertThat(keys("a/", ""), empty());
-        assertThat(store.folders("").join(), empty());
+        assertThat(store.directories("").join(), empty());
     }
 
     @Test
@@ -195,8 +195,8 @@ final class StoreContractTest {
         all.reversed().forEach(key -> store.put(key, SMALL).join());
         assertThat(keys("", ""), is(all));
         assertThat(keys("t.1/1/", ""), contains("t.1/1/a", "t.1/1/b"));
-        assertThat(store.folders("").join(), containsInAnyOrder("t", "t.1", "t.10"));
-        assertThat(store.folders("t.1/").join(), containsInAnyOrder("0", "1", "10"));
+        assertThat(store.directories("").join(), containsInAnyOrder("t", "t.1", "t.10"));
+        assertThat(store.directories("t.1/").join(), containsInAnyOrder("0", "1", "10"));
         for (int i = all.size() - 1; i >= 0; i--) {
             assertThat(keys("", all.get(i)), is(all.subList(i + 1, all.size())));
         }
@@ -222,7 +222,7 @@ final class StoreContractTest {
     @Test
     void wrongSettingsAreNamedAndDoNotLookLikeMissingObjects() {
         Map<String, BlockingStore> wrong = kind.equals("folder")
-                ? Map.of("Mount or create it", new FolderStore(folder.resolve("unmounted")))
+                ? Map.of("Mount or create it", new DirectoryStore(directory.resolve("unmounted")))
                 : Map.of(
                         "Create the bucket",
                         s3("other", "", "testkey", "testsecret"),
@@ -231,7 +231,7 @@ final class StoreContractTest {
                         "jofka.tier.secret-key",
                         s3("records", "", "testkey", "wrongsecret"));
         wrong.forEach((advice, other) -> {
-            assertThat(failure(pooled(other).folders("")).getMessage(), containsString(advice));
+            assertThat(failure(pooled(other).directories("")).getMessage(), containsString(advice));
             assertThat(failure(pooled(other).get("a", 0, 1)).getMessage(), containsString(advice));
         });
     }

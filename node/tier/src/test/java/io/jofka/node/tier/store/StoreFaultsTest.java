@@ -168,7 +168,7 @@ final class StoreFaultsTest {
     }
 
     @Test
-    void aCallThatHangsFailsWithoutAnInterrupt(@TempDir Path folder) {
+    void aCallThatHangsFailsWithoutAnInterrupt(@TempDir Path directory) {
         CompletableFuture<Boolean> begun = new CompletableFuture<>();
         CompletableFuture<Boolean> release = new CompletableFuture<>();
         CompletableFuture<Boolean> interrupted = new CompletableFuture<>();
@@ -177,7 +177,7 @@ final class StoreFaultsTest {
                     begun.complete(true);
                     release.join();
                     interrupted.complete(Thread.interrupted());
-                    return new FolderStore(folder);
+                    return new DirectoryStore(directory);
                 },
                 Duration.ofMillis(10),
                 new SimpleMeterRegistry());
@@ -193,11 +193,11 @@ final class StoreFaultsTest {
     }
 
     @Test
-    void aFolderDropsAbandonedUploadsAndKeepsKeysInside(@TempDir Path folder) throws IOException {
-        Path uploads = Files.createDirectories(folder.resolve("store/.uploads"));
+    void aFolderDropsAbandonedUploadsAndKeepsKeysInside(@TempDir Path directory) throws IOException {
+        Path uploads = Files.createDirectories(directory.resolve("store/.uploads"));
         Path old = Files.setLastModifiedTime(Files.createFile(uploads.resolve("old")), FileTime.fromMillis(0));
         Path running = Files.createFile(uploads.resolve("running"));
-        FolderStore store = new FolderStore(folder.resolve("store"));
+        DirectoryStore store = new DirectoryStore(directory.resolve("store"));
         store.put("a", Content.of(new byte[1]));
         assertThat(List.of(Files.exists(old), Files.exists(running)), contains(false, true));
         assertThat(
@@ -206,7 +206,7 @@ final class StoreFaultsTest {
 
     @Test
     void otherUsersCannotReadTheObjectsInAFolder(@TempDir Path root) throws IOException {
-        new FolderStore(root).put("a/b", ObjectStore.Content.of(new byte[1]));
+        new DirectoryStore(root).put("a/b", ObjectStore.Content.of(new byte[1]));
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(root.resolve("a/b"))), endsWith("---"));
     }
 

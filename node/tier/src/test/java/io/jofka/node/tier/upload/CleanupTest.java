@@ -36,7 +36,7 @@ class CleanupTest {
         tier.uploadSegments(3);
         tier.deleteRecords(8);
         tier.pass(MINUTE);
-        String foreign = tier.pointer().folder() + "notes.txt";
+        String foreign = tier.pointer().directory() + "notes.txt";
         tier.store.objects().put(foreign, new byte[1]);
         tier.restart();
         tier.pass(20 * MINUTE);
@@ -63,7 +63,7 @@ class CleanupTest {
     @Test
     void theObjectsOfALaterLeaderAreNotOrphans() {
         tier.uploadSegments(1);
-        String later = new ObjectKey(tier.pointer().folder(), 2, tier.epoch() + 1, 5, false).toString();
+        String later = new ObjectKey(tier.pointer().directory(), 2, tier.epoch() + 1, 5, false).toString();
         tier.store.objects().put(later, new byte[1]);
         tier.pass(50 * MINUTE);
         assertThat(tier.unnamed(), contains(later));
@@ -71,10 +71,10 @@ class CleanupTest {
 
     @Test
     void anUncommittedUploadIsDeletedEvenIfNoOtherFollows() {
-        tier.controllerAnswers = false;
+        tier.controllerResponses = false;
         tier.uploadSegments(1);
         tier.configure("remote.log.copy.disable=true");
-        tier.controllerAnswers = true;
+        tier.controllerResponses = true;
         tier.restart();
         tier.pass(HOUR);
         assertThat(
@@ -110,8 +110,8 @@ class CleanupTest {
         tier.append(batch);
         tier.log.advanceStart(1);
         tier.store.objects().putAll(old.objects);
-        tier.commit(
-                new RemoteCommit(tier.partition, 0, new RemoteLog(tier.pointer().folder(), 0, 1, restored.manifest())));
+        tier.commit(new RemoteCommit(
+                tier.partition, 0, new RemoteLog(tier.pointer().directory(), 0, 1, restored.manifest())));
         tier.produce(1);
         tier.pass(2 * HOUR);
         assertThat(tier.ranges(), is("0-1 1-2"));

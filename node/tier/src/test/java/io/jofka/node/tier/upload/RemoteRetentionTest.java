@@ -18,11 +18,11 @@ class RemoteRetentionTest {
     @Test
     void objectsAreDeletedOnlyAfterTheLogStartAndAManifestWithoutThemAreCommitted() {
         tier.uploadSegments(3);
-        tier.controllerAnswers = false;
+        tier.controllerResponses = false;
         tier.configure("retention.bytes=5000");
         tier.pass(10 * MINUTE);
         assertThat(tier.ranges(), is("0-4 4-8 8-12"));
-        tier.controllerAnswers = true;
+        tier.controllerResponses = true;
         tier.store.fail(call -> call.operation() == Operation.PUT);
         tier.pass(10 * MINUTE);
         assertThat(tier.pointer().logStart(), is(8L));

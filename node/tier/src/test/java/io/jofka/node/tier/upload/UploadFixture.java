@@ -75,7 +75,7 @@ final class UploadFixture {
     TopicSettings topic = TopicSettings.of(Map.of("retention.ms", "-1"));
     long stable = Long.MAX_VALUE;
     long pausedNanos;
-    boolean controllerAnswers = true;
+    boolean controllerResponses = true;
     Optional<ClusterImage> staleImage = Optional.empty();
     Uploader uploader;
 
@@ -94,8 +94,9 @@ final class UploadFixture {
 
     void restart() {
         tasks.clear();
-        TableAdmin tables = (table, revision, rows, _) -> CompletableFuture.completedFuture(new TopicAdmin.Answer<>(
-                0, List.of(cluster.run(new MetadataCommand.ChangeTable(table, revision, rows)))));
+        TableAdmin tables =
+                (table, revision, rows, _) -> CompletableFuture.completedFuture(new TopicAdmin.AdminResult<>(
+                        0, List.of(cluster.run(new MetadataCommand.ChangeTable(table, revision, rows)))));
         var parts = new Uploader.Cluster(
                 () -> staleImage.orElse(cluster.image),
                 () -> epoch() < 0 ? List.of() : List.of(new Leader(this, epoch())),
@@ -115,11 +116,11 @@ final class UploadFixture {
     }
 
     private CompletableFuture<List<Outcome<Long>>> submit(List<RemoteCommit> commits) {
-        if (controllerAnswers) {
+        if (controllerResponses) {
             return CompletableFuture.completedFuture(cluster.run(new MetadataCommand.CommitRemote(commits)));
         }
         unanswered.addAll(commits);
-        return CompletableFuture.completedFuture(List.of(Outcome.refused(Fault.OUTCOME_UNKNOWN, "no answer")));
+        return CompletableFuture.completedFuture(List.of(Outcome.rejected(Fault.OUTCOME_UNKNOWN, "no answer")));
     }
 
     void commit(RemoteCommit commit) {
@@ -168,7 +169,7 @@ final class UploadFixture {
     }
 
     void deleteRecords(long offset) {
-        commit(RemoteCommit.start(partition, epoch(), pointer().folder(), offset));
+        commit(RemoteCommit.start(partition, epoch(), pointer().directory(), offset));
         log.advanceStart(offset);
     }
 

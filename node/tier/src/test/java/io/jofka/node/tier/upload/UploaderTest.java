@@ -205,7 +205,7 @@ class UploaderTest {
     @Test
     void aCommitWithoutAnAnswerIsRepeatedAndNothingIsDeleted() {
         tier.uploadSegments(1);
-        tier.controllerAnswers = false;
+        tier.controllerResponses = false;
         tier.uploadSegments(2);
         tier.pass(2 * DAY);
         assertThat(Set.copyOf(tier.unanswered), hasSize(1));
@@ -217,12 +217,12 @@ class UploaderTest {
 
     @Test
     void aCommitMayLandAfterARestartInTheSameEpoch() {
-        tier.controllerAnswers = false;
+        tier.controllerResponses = false;
         tier.uploadSegments(1);
         tier.restart();
         tier.pass(30 * MINUTE);
         tier.commit(tier.unanswered.getFirst());
-        tier.controllerAnswers = true;
+        tier.controllerResponses = true;
         tier.pass(2 * HOUR);
         assertThat(tier.ranges(), is("0-4 4-5"));
         assertThat(tier.unnamed(), empty());

@@ -7,7 +7,7 @@ import io.jofka.node.server.Platform;
 import io.jofka.node.shard.PartitionSet;
 import io.jofka.node.transactions.machine.ProducerEpoch;
 import io.jofka.node.transactions.machine.TransactionAction;
-import io.jofka.node.transactions.machine.TransactionAnswer;
+import io.jofka.node.transactions.machine.TransactionResponse;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -38,7 +38,7 @@ public final class SimulatedGate {
                         Map.of(
                                 "list",
                                 _ -> CompletableFuture.completedFuture(
-                                        new Outcome.Ok<>(new TransactionAnswer.Listing(List.of()))))));
+                                        new Outcome.Ok<>(new TransactionResponse.Listing(List.of()))))));
     }
 
     /** The transaction has offsets of the group with the name of its id. */

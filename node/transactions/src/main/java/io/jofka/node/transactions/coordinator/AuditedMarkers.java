@@ -11,10 +11,10 @@ import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.coordinator.ShardLocation;
 import io.jofka.node.security.AuditedOffsets;
 import io.jofka.node.security.ChangeAudit;
-import io.jofka.node.transactions.machine.TransactionAnswer;
-import io.jofka.node.transactions.machine.TransactionAnswer.Listing;
 import io.jofka.node.transactions.machine.TransactionFilter;
 import io.jofka.node.transactions.machine.TransactionRequest;
+import io.jofka.node.transactions.machine.TransactionResponse;
+import io.jofka.node.transactions.machine.TransactionResponse.Listing;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -44,19 +44,20 @@ public final class AuditedMarkers implements TransactionalProducers {
     private static Optional<Fault> fault(ProduceOutcome outcome) {
         return switch (outcome) {
             case ProduceOutcome.Appended _ -> Optional.empty();
-            case ProduceOutcome.Refused refused -> Optional.of(refused.fault());
+            case ProduceOutcome.Rejected rejected -> Optional.of(rejected.fault());
             case ProduceOutcome.Unknown unknown -> Optional.of(unknown.fault());
         };
     }
 
     @Override
-    public <A extends TransactionAnswer> CompletableFuture<Outcome<A>> ask(
+    public <A extends TransactionResponse> CompletableFuture<Outcome<A>> ask(
             TransactionRequest<A> request, int timeoutMs) {
         return service.ask(request, timeoutMs);
     }
 
     @Override
-    public CompletableFuture<TransactionAdmission.Answer> admit(String group, TransactionAdmission.Producer producer) {
+    public CompletableFuture<TransactionAdmission.Response> admit(
+            String group, TransactionAdmission.Producer producer) {
         return service.admit(group, producer);
     }
 

@@ -4,10 +4,10 @@ import io.jofka.node.broker.TransactionAdmission;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.controller.ClientChange;
 import io.jofka.node.security.ChangeAudit;
-import io.jofka.node.transactions.machine.TransactionAnswer;
-import io.jofka.node.transactions.machine.TransactionAnswer.Listing;
 import io.jofka.node.transactions.machine.TransactionFilter;
 import io.jofka.node.transactions.machine.TransactionRequest;
+import io.jofka.node.transactions.machine.TransactionResponse;
+import io.jofka.node.transactions.machine.TransactionResponse.Listing;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -23,17 +23,17 @@ public final class AuditedTransactions implements ClusterTransactions {
     }
 
     @Override
-    public <A extends TransactionAnswer> CompletableFuture<Outcome<A>> ask(
+    public <A extends TransactionResponse> CompletableFuture<Outcome<A>> ask(
             TransactionRequest<A> request, int timeoutMs) {
-        CompletableFuture<Outcome<A>> answer = service.ask(request, timeoutMs);
+        CompletableFuture<Outcome<A>> response = service.ask(request, timeoutMs);
         return request instanceof TransactionRequest.Abort abort && !abort.dryRun()
                 ? audit.report(
                         "abortTransaction",
                         "transactional id " + abort.transactionalId(),
                         "",
-                        answer,
+                        response,
                         ChangeAudit::fault)
-                : answer;
+                : response;
     }
 
     @Override
@@ -42,7 +42,8 @@ public final class AuditedTransactions implements ClusterTransactions {
     }
 
     @Override
-    public CompletableFuture<TransactionAdmission.Answer> admit(String group, TransactionAdmission.Producer producer) {
+    public CompletableFuture<TransactionAdmission.Response> admit(
+            String group, TransactionAdmission.Producer producer) {
         return service.admit(group, producer);
     }
 

@@ -2,10 +2,10 @@ package io.jofka.node.transactions.coordinator;
 
 import io.jofka.node.broker.TransactionAdmission;
 import io.jofka.node.common.Outcome;
-import io.jofka.node.transactions.machine.TransactionAnswer;
-import io.jofka.node.transactions.machine.TransactionAnswer.Listing;
 import io.jofka.node.transactions.machine.TransactionFilter;
 import io.jofka.node.transactions.machine.TransactionRequest;
+import io.jofka.node.transactions.machine.TransactionResponse;
+import io.jofka.node.transactions.machine.TransactionResponse.Listing;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 
@@ -16,13 +16,13 @@ import java.util.concurrent.CompletableFuture;
  */
 public interface ClusterTransactions {
     /** The answer to a commit waits until readers see the transaction, unless its markers take several seconds. */
-    <A extends TransactionAnswer> CompletableFuture<Outcome<A>> ask(TransactionRequest<A> request, int timeoutMs);
+    <A extends TransactionResponse> CompletableFuture<Outcome<A>> ask(TransactionRequest<A> request, int timeoutMs);
 
     /** Lists the transactional ids of all coordinators; rejected if one of them does not answer in time. */
     CompletableFuture<Outcome<Listing>> list(TransactionFilter filter, int timeoutMs);
 
     /** Adds a group to the open transaction, or asks whether it is part of it. */
-    CompletableFuture<TransactionAdmission.Answer> admit(String group, TransactionAdmission.Producer producer);
+    CompletableFuture<TransactionAdmission.Response> admit(String group, TransactionAdmission.Producer producer);
 
     /** The node that currently coordinates the transactional id, as far as this node knows. */
     OptionalInt coordinator(String transactionalId);

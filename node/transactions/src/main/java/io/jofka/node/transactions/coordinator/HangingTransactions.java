@@ -9,7 +9,7 @@ import io.jofka.node.common.EventSink;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.transactions.machine.Participant;
-import io.jofka.node.transactions.machine.TransactionAnswer.Found;
+import io.jofka.node.transactions.machine.TransactionResponse.Found;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -23,13 +23,13 @@ import java.util.stream.Collectors;
 /**
  * Transactions that are open in partitions of this node although no coordinator knows them: nobody will end them, and
  * readers of committed records wait behind them for ever. That happens if the coordinators have lost what they stored.
- * People decide about them. Thread-safe.
+ * An operator must end them. Thread-safe.
  */
 final class HangingTransactions {
     static final int PERIOD_S = 60;
     private static final int TIMEOUT_MS = 10_000;
     /** Maximum transactions that the coordinators are asked about at once; the others have their turn later. */
-    private static final int MAX_ASKED = 1_000;
+    private static final int MAX_PER_CHECK = 1_000;
 
     /** See {@link TransactionSearch#find}. */
     @FunctionalInterface
@@ -56,15 +56,16 @@ final class HangingTransactions {
         this.idleMs = idleMs;
     }
 
-    /** The number that the last round has found. */
+    /** The number of hanging transactions that the last check found. */
     int count() {
         return reported.size();
     }
 
-    /** Reports those that were not reported before. */
-    CompletableFuture<Void> look() {
+    /** Searches for hanging transactions and publishes an event for each new one. */
+    CompletableFuture<Void> detect() {
         return open.idleFor(idleMs)
-                .thenCompose(idle -> unknown(idle.stream().limit(MAX_ASKED).toList()))
+                .thenCompose(
+                        idle -> findUnknown(idle.stream().limit(MAX_PER_CHECK).toList()))
                 // a coordinator that has just ended one no longer knows it, but then its marker is written
                 .thenCompose(unknown -> unknown.isEmpty()
                         ? CompletableFuture.completedFuture(Set.<Key>of())
@@ -85,13 +86,13 @@ final class HangingTransactions {
     }
 
     /** Those that no coordinator knows; if some do not answer, those that are already reported. */
-    private CompletableFuture<Set<Key>> unknown(List<OpenTransaction> idle) {
+    private CompletableFuture<Set<Key>> findUnknown(List<OpenTransaction> idle) {
         if (idle.isEmpty()) {
             return CompletableFuture.completedFuture(Set.of());
         }
         return search.find(idle.stream().map(HangingTransactions::participant).toList(), TIMEOUT_MS)
                 .thenApply(outcome -> switch (outcome) {
-                    case Outcome.Refused<Found> _ -> reported;
+                    case Outcome.Rejected<Found> _ -> reported;
                     case Outcome.Ok<Found>(Found found) ->
                         idle.stream()
                                 .filter(one -> !found.known().contains(participant(one)))
@@ -124,23 +125,23 @@ final class HangingTransactions {
         }
     }
 
-    /** Ends one that this node leads; rejected while a coordinator knows it, which would tear it apart. */
+    /** Ends a transaction in a partition led here. Rejected if a coordinator knows it, to preserve atomicity. */
     CompletableFuture<ProduceOutcome> end(TopicPartition partition, Marker marker, int timeoutMs) {
         return open.find(partition, marker.producerId()).thenCompose(found -> {
             if (found.isEmpty()) {
-                // as after a repeated request
+                // no transaction is open: treat the request as a duplicate
                 return CompletableFuture.completedFuture(new ProduceOutcome.Appended(-1, -1, -1, -1, true));
             }
             OpenTransaction seen = found.get();
-            Optional<ProduceOutcome> mistake = mistake(seen, marker);
+            Optional<ProduceOutcome> mistake = checkEpochs(seen, marker);
             return mistake.isPresent()
                     ? CompletableFuture.completedFuture(mistake.get())
                     : search.find(List.of(participant(seen)), timeoutMs).thenCompose(outcome -> switch (outcome) {
-                        case Outcome.Refused<Found>(Fault fault, String detail, String _) -> refused(fault, detail);
+                        case Outcome.Rejected<Found>(Fault fault, String detail, String _) -> rejected(fault, detail);
                         case Outcome.Ok<Found>(Found known) ->
                             known.known().isEmpty()
-                                    ? open.end(seen, sameCoordinator(seen, marker), timeoutMs)
-                                    : refused(
+                                    ? open.end(seen, withCoordinatorEpoch(seen, marker), timeoutMs)
+                                    : rejected(
                                             Fault.INVALID_TXN_STATE,
                                             "The coordinator of the transaction knows it and will end it.");
                     });
@@ -148,7 +149,7 @@ final class HangingTransactions {
     }
 
     /** A higher epoch would fence the coordinators that write later markers. */
-    private static Marker sameCoordinator(OpenTransaction seen, Marker marker) {
+    private static Marker withCoordinatorEpoch(OpenTransaction seen, Marker marker) {
         return new Marker(
                 marker.producerId(),
                 marker.producerEpoch(),
@@ -157,18 +158,18 @@ final class HangingTransactions {
                 Math.max(0, seen.coordinatorEpoch()));
     }
 
-    private static CompletableFuture<ProduceOutcome> refused(Fault fault, String detail) {
-        return CompletableFuture.completedFuture(new ProduceOutcome.Refused(fault, detail));
+    private static CompletableFuture<ProduceOutcome> rejected(Fault fault, String detail) {
+        return CompletableFuture.completedFuture(new ProduceOutcome.Rejected(fault, detail));
     }
 
-    private static Optional<ProduceOutcome> mistake(OpenTransaction seen, Marker marker) {
+    private static Optional<ProduceOutcome> checkEpochs(OpenTransaction seen, Marker marker) {
         if (marker.producerEpoch() != seen.producerEpoch()) {
-            return Optional.of(new ProduceOutcome.Refused(
+            return Optional.of(new ProduceOutcome.Rejected(
                     Fault.FENCED_PRODUCER,
                     "The open transaction has the producer epoch " + seen.producerEpoch() + "."));
         }
         return marker.coordinatorEpoch() < seen.coordinatorEpoch()
-                ? Optional.of(new ProduceOutcome.Refused(
+                ? Optional.of(new ProduceOutcome.Rejected(
                         Fault.NOT_COORDINATOR,
                         "The partition has a marker with the coordinator epoch " + seen.coordinatorEpoch() + "."))
                 : Optional.empty();

@@ -7,8 +7,8 @@ import io.jofka.node.broker.TransactionMarkers.Marker;
 import io.jofka.node.common.EventSink;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
-import io.jofka.node.transactions.machine.TransactionAnswer.Completed;
-import io.jofka.node.transactions.machine.TransactionAnswer.Found;
+import io.jofka.node.transactions.machine.TransactionResponse.Completed;
+import io.jofka.node.transactions.machine.TransactionResponse.Found;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
 final class LostMarkers {
     static final int PERIOD_S = 2;
     private static final int TIMEOUT_MS = 10_000;
-    private static final int MAX_ASKED = 1_000;
+    private static final int MAX_PER_CHECK = 1_000;
 
     private record Key(TopicPartition partition, long producerId, long firstOffset) {
         Key(OpenTransaction one) {
@@ -45,12 +45,12 @@ final class LostMarkers {
     }
 
     /** Asks the coordinators about each transaction that a new leader has found open, until they answer. */
-    CompletableFuture<Void> look() {
+    CompletableFuture<Void> repair() {
         return open.inherited().thenCompose(inherited -> {
             checked.retainAll(inherited.stream().map(Key::new).collect(Collectors.toSet()));
             List<OpenTransaction> asked = inherited.stream()
                     .filter(one -> !checked.contains(new Key(one)))
-                    .limit(MAX_ASKED)
+                    .limit(MAX_PER_CHECK)
                     .toList();
             return asked.isEmpty()
                     ? CompletableFuture.allOf()

@@ -21,12 +21,12 @@ final class MarkerGate implements TransactionKind.Markers {
     private static final int WATCH_MS = 120_000;
     private static final int MAX_WATCHES = 16;
 
-    private record Ending(WriteMarkers decided, ShardLog<?> log, Runnable done) {}
+    private record MarkerTask(WriteMarkers decided, ShardLog<?> log, Runnable done) {}
 
     private final TransactionKind.Markers writer;
-    private final MarkerWriter.Pause pause;
-    private final Map<Long, Ending> running = new HashMap<>();
-    private final List<Ending> held = new ArrayList<>();
+    private final MarkerWriter.DelayedRunner pause;
+    private final Map<Long, MarkerTask> running = new HashMap<>();
+    private final List<MarkerTask> held = new ArrayList<>();
     /** By backup: the groups whose offsets transactions have changed. */
     private final Map<Long, Set<String>> watches = new HashMap<>();
 
@@ -34,14 +34,14 @@ final class MarkerGate implements TransactionKind.Markers {
     private OptionalLong holder = OptionalLong.empty();
     private long started;
 
-    MarkerGate(TransactionKind.Markers writer, MarkerWriter.Pause pause) {
+    MarkerGate(TransactionKind.Markers writer, MarkerWriter.DelayedRunner pause) {
         this.writer = writer;
         this.pause = pause;
     }
 
     @Override
     public synchronized void write(WriteMarkers decided, ShardLog<?> log, Runnable done) {
-        Ending ending = new Ending(decided, log, done);
+        MarkerTask ending = new MarkerTask(decided, log, done);
         if (decided.cause() == TransactionAction.Cause.EARLIER_DECISION) {
             // another coordinator may have written some of its markers
             holder.ifPresent(this::release);
@@ -53,7 +53,7 @@ final class MarkerGate implements TransactionKind.Markers {
         }
     }
 
-    private void start(Ending ending) {
+    private void start(MarkerTask ending) {
         long number = started++;
         running.put(number, ending);
         watches.values().forEach(groups -> groups.addAll(ending.decided().groups()));
@@ -108,7 +108,7 @@ final class MarkerGate implements TransactionKind.Markers {
         }
         holder = OptionalLong.empty();
         drained.complete(false);
-        List<Ending> waiting = List.copyOf(held);
+        List<MarkerTask> waiting = List.copyOf(held);
         held.clear();
         waiting.forEach(this::start);
         return true;

@@ -38,7 +38,7 @@ public final class MarkerHolds {
         this.platform = platform;
         this.gate = gate;
         this.transactions = transactions;
-        platform.net().serve(CALL, (_, request) -> answer(request));
+        platform.net().serve(CALL, (_, request) -> handleRequest(request));
     }
 
     /**
@@ -47,7 +47,7 @@ public final class MarkerHolds {
      * @param prepare reads what it can before the hold
      * @param read gets the groups whose offsets transactions have changed since {@code prepare} began
      */
-    public <T> T during(ClusterImage image, int leaseMs, Runnable prepare, Function<Set<String>, T> read) {
+    public <T> T readWhileHeld(ClusterImage image, int leaseMs, Runnable prepare, Function<Set<String>, T> read) {
         // a coordinator answers once it has begun to finish the transactions of its predecessor
         var _ = valueOrThrow(transactions.list(NONE, TIMEOUT_MS).join());
         List<Integer> nodes = image.topic(TransactionKind.TOPIC).stream()
@@ -77,16 +77,16 @@ public final class MarkerHolds {
                 .array();
         return nodes.stream()
                 .map(node -> node == platform.nodeId()
-                        ? answer(request)
+                        ? handleRequest(request)
                         : platform.net().call(node, CALL, request, TIMEOUT_MS))
                 .toList();
     }
 
     /** Returns the groups of all answers. */
-    private static Set<String> require(List<CompletableFuture<byte[]>> answers) {
+    private static Set<String> require(List<CompletableFuture<byte[]>> responses) {
         Set<String> groups = new HashSet<>();
-        for (CompletableFuture<byte[]> answer : answers) {
-            String text = new String(answer.exceptionally(_ -> new byte[0]).join(), StandardCharsets.UTF_8);
+        for (CompletableFuture<byte[]> response : responses) {
+            String text = new String(response.exceptionally(_ -> new byte[0]).join(), StandardCharsets.UTF_8);
             if (text.isEmpty()) {
                 throw new ProblemException(
                         Fault.COORDINATOR_NOT_AVAILABLE,
@@ -98,7 +98,7 @@ public final class MarkerHolds {
     }
 
     /** Empty after a failure; otherwise a line, followed by one for each group. */
-    private CompletableFuture<byte[]> answer(byte[] request) {
+    private CompletableFuture<byte[]> handleRequest(byte[] request) {
         ByteBuffer in = ByteBuffer.wrap(request);
         byte step = in.get();
         long backup = in.getLong();

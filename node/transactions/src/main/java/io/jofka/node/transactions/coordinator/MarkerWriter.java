@@ -28,10 +28,10 @@ record MarkerWriter(
         ConsumerGroups groups,
         MetadataImages images,
         TransactionMetrics metrics,
-        MarkerWriter.Pause pause)
+        MarkerWriter.DelayedRunner pause)
         implements TransactionKind.Markers {
-    private static final int FIRST_PAUSE_MS = 20;
-    private static final int LONGEST_PAUSE_MS = 1_000;
+    private static final int INITIAL_BACKOFF_MS = 20;
+    private static final int MAX_BACKOFF_MS = 1_000;
     private static final int TIMEOUT_MS = 5_000;
     /**
      * Attempts after which a partition that is not in the metadata counts as deleted; before, this node may not know it
@@ -41,10 +41,10 @@ record MarkerWriter(
 
     /** Runs something on another thread after a pause. */
     @FunctionalInterface
-    interface Pause {
+    interface DelayedRunner {
         void thenRun(int ms, Runnable next);
 
-        static Pause on(Executor threads) {
+        static DelayedRunner on(Executor threads) {
             return (ms, next) -> (ms == 0
                             ? threads
                             : CompletableFuture.delayedExecutor(ms, TimeUnit.MILLISECONDS, threads))
@@ -53,7 +53,8 @@ record MarkerWriter(
     }
 
     /** One transaction, until the last partition and group know its outcome. */
-    private record Ending(WriteMarkers decided, Marker marker, ShardLog<?> log, AtomicInteger missing, Runnable done) {
+    private record PendingMarkers(
+            WriteMarkers decided, Marker marker, ShardLog<?> log, AtomicInteger missing, Runnable done) {
         void written() {
             if (missing.decrementAndGet() == 0) {
                 done.run();
@@ -64,11 +65,11 @@ record MarkerWriter(
     /** @param log of the shard that decided the transaction */
     @Override
     public void write(WriteMarkers decided, ShardLog<?> log, Runnable done) {
-        Runnable known = metrics.decided(decided);
+        Runnable known = metrics.recordDecision(decided);
         Marker marker = new Marker(
                 decided.producer().id(), decided.producer().epoch(), decided.number(), decided.commit(), log.epoch());
         // one more, so that a transaction without partitions ends too
-        Ending ending = new Ending(
+        PendingMarkers ending = new PendingMarkers(
                 decided,
                 marker,
                 log,
@@ -82,23 +83,23 @@ record MarkerWriter(
         ending.written();
     }
 
-    private void end(Ending ending, String group, int attempt) {
+    private void end(PendingMarkers ending, String group, int attempt) {
         if (ending.log().isOver()) {
             return;
         }
         WriteMarkers decided = ending.decided();
         EndTransaction end = new EndTransaction(group, decided.producer().id(), decided.number(), decided.commit());
-        // an answer that cannot be read also means: again
+        // retry after any failure, including an unreadable response
         var _ = groups.ask(end, TIMEOUT_MS).whenComplete((outcome, _) -> {
             if (outcome instanceof Outcome.Ok<?>) {
                 ending.written();
             } else {
-                later(attempt, () -> end(ending, group, attempt + 1));
+                retryWithBackoff(attempt, () -> end(ending, group, attempt + 1));
             }
         });
     }
 
-    private void write(Ending ending, TopicPartition partition, int attempt) {
+    private void write(PendingMarkers ending, TopicPartition partition, int attempt) {
         if (ending.log().isOver()) {
             return;
         }
@@ -107,7 +108,7 @@ record MarkerWriter(
             if (attempt >= ATTEMPTS_WITHOUT_PARTITION && images.contact() == MetadataImages.ControllerContact.CURRENT) {
                 ending.written();
             } else {
-                repeat(ending, partition, attempt);
+                retryMarker(ending, partition, attempt);
             }
             return;
         }
@@ -118,17 +119,17 @@ record MarkerWriter(
                         metrics.markers.increment();
                         ending.written();
                     } else {
-                        repeat(ending, partition, attempt);
+                        retryMarker(ending, partition, attempt);
                     }
                 });
     }
 
-    private void repeat(Ending ending, TopicPartition partition, int attempt) {
+    private void retryMarker(PendingMarkers ending, TopicPartition partition, int attempt) {
         metrics.repeatedMarkers.increment();
-        later(attempt, () -> write(ending, partition, attempt + 1));
+        retryWithBackoff(attempt, () -> write(ending, partition, attempt + 1));
     }
 
-    private void later(int attempt, Runnable next) {
-        pause.thenRun(Math.min(LONGEST_PAUSE_MS, FIRST_PAUSE_MS << Math.min(attempt, 10)), next);
+    private void retryWithBackoff(int attempt, Runnable next) {
+        pause.thenRun(Math.min(MAX_BACKOFF_MS, INITIAL_BACKOFF_MS << Math.min(attempt, 10)), next);
     }
 }

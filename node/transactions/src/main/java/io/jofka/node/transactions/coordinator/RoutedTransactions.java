@@ -5,12 +5,12 @@ import io.jofka.node.common.Clock;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.coordinator.ShardRouter;
 import io.jofka.node.coordinator.ShardedTopic;
-import io.jofka.node.transactions.machine.TransactionAnswer;
-import io.jofka.node.transactions.machine.TransactionAnswer.Listing;
 import io.jofka.node.transactions.machine.TransactionFilter;
 import io.jofka.node.transactions.machine.TransactionRequest;
 import io.jofka.node.transactions.machine.TransactionRequest.Describe;
 import io.jofka.node.transactions.machine.TransactionRequest.End;
+import io.jofka.node.transactions.machine.TransactionResponse;
+import io.jofka.node.transactions.machine.TransactionResponse.Listing;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -29,7 +29,7 @@ record RoutedTransactions(
 
     @Override
     @SuppressWarnings("unchecked") // a machine returns the answer type of the request
-    public <A extends TransactionAnswer> CompletableFuture<Outcome<A>> ask(
+    public <A extends TransactionResponse> CompletableFuture<Outcome<A>> ask(
             TransactionRequest<A> request, int timeoutMs) {
         long began = clock.nanos();
         return router.ask(request, timeoutMs)
@@ -56,7 +56,8 @@ record RoutedTransactions(
     }
 
     @Override
-    public CompletableFuture<TransactionAdmission.Answer> admit(String group, TransactionAdmission.Producer producer) {
+    public CompletableFuture<TransactionAdmission.Response> admit(
+            String group, TransactionAdmission.Producer producer) {
         return here.admit(group, producer);
     }
 

@@ -3,8 +3,8 @@ package io.jofka.node.transactions.coordinator;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.broker.ProduceOutcome;
 import io.jofka.node.broker.TransactionAdmission;
-import io.jofka.node.broker.TransactionAdmission.Answer;
 import io.jofka.node.broker.TransactionAdmission.Producer;
+import io.jofka.node.broker.TransactionAdmission.Response;
 import io.jofka.node.broker.TransactionMarkers;
 import io.jofka.node.broker.TransactionMarkers.Marker;
 import io.jofka.node.common.CallFailure;
@@ -15,13 +15,13 @@ import io.jofka.node.shard.BytesIn;
 import io.jofka.node.shard.BytesOut;
 import io.jofka.node.shard.UnreadableData;
 import io.jofka.node.transactions.machine.Participant;
-import io.jofka.node.transactions.machine.TransactionAnswer.Completed;
-import io.jofka.node.transactions.machine.TransactionAnswer.Found;
-import io.jofka.node.transactions.machine.TransactionAnswer.Listing;
 import io.jofka.node.transactions.machine.TransactionCodec;
 import io.jofka.node.transactions.machine.TransactionFilter;
 import io.jofka.node.transactions.machine.TransactionRequest;
 import io.jofka.node.transactions.machine.TransactionRequest.FindOpen;
+import io.jofka.node.transactions.machine.TransactionResponse.Completed;
+import io.jofka.node.transactions.machine.TransactionResponse.Found;
+import io.jofka.node.transactions.machine.TransactionResponse.Listing;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -42,14 +42,14 @@ record TransactionCalls(Network net) {
     private static final int LIST = 5;
     private static final int FIND_OPEN = 6;
     private static final int ADMIT_MS = 2_000;
-    private static final int LONGEST_MS = 60_000;
+    private static final int MAX_TIMEOUT_MS = 60_000;
     private static final int GRACE_MS = 500;
     private static final int FIND_MS = 10_000;
 
     /** Asks the coordinator of a transaction whether it includes a group. */
     @FunctionalInterface
     interface GroupAdmission {
-        CompletableFuture<Answer> admit(String group, Producer producer);
+        CompletableFuture<Response> admit(String group, Producer producer);
     }
 
     /** Asks the coordinators of some shards which transactions they know. */
@@ -83,15 +83,15 @@ record TransactionCalls(Network net) {
                                                 in.number(),
                                                 in.flag(),
                                                 in.integer()),
-                                        Math.clamp(in.integer(), 1, LONGEST_MS))
+                                        Math.clamp(in.integer(), 1, MAX_TIMEOUT_MS))
                                 .thenApply(TransactionCalls::bytes);
                     case ASK ->
                         producers
-                                .ask(TransactionCodec.request(in), Math.clamp(in.integer(), 1, LONGEST_MS))
+                                .ask(TransactionCodec.request(in), Math.clamp(in.integer(), 1, MAX_TIMEOUT_MS))
                                 .thenApply(TransactionCodec::bytes);
                     case LIST ->
                         producers
-                                .listHere(TransactionCodec.filter(in), Math.clamp(in.integer(), 1, LONGEST_MS))
+                                .listHere(TransactionCodec.filter(in), Math.clamp(in.integer(), 1, MAX_TIMEOUT_MS))
                                 .thenApply(TransactionCodec::bytes);
                     case FIND_OPEN ->
                         search.find(
@@ -112,7 +112,7 @@ record TransactionCalls(Network net) {
         byte[] bytes = TransactionCodec.write(new BytesOut().raw(VERSION).raw(ASK), request)
                 .number(timeoutMs)
                 .toArray();
-        return outcome(coordinator, bytes, timeoutMs, answer -> TransactionCodec.outcome(request, answer));
+        return outcome(coordinator, bytes, timeoutMs, response -> TransactionCodec.outcome(request, response));
     }
 
     /** Lists the transactional ids that a node coordinates. */
@@ -130,11 +130,11 @@ record TransactionCalls(Network net) {
                         coordinator(node),
                         bytes,
                         reader,
-                        detail -> reader.apply(refused(Fault.OUTCOME_UNKNOWN, detail)));
+                        detail -> reader.apply(rejected(Fault.OUTCOME_UNKNOWN, detail)));
             }
             CallFailure why = CallFailure.of(coordinator(node), failure);
-            return reader.apply(
-                    refused(why.nothingDone() ? Fault.COORDINATOR_NOT_AVAILABLE : Fault.OUTCOME_UNKNOWN, why.detail()));
+            return reader.apply(rejected(
+                    why.notExecuted() ? Fault.COORDINATOR_NOT_AVAILABLE : Fault.OUTCOME_UNKNOWN, why.detail()));
         });
     }
 
@@ -143,9 +143,10 @@ record TransactionCalls(Network net) {
     }
 
     /** Newer versions of Jofka may answer with something that this one does not know. */
-    private static <O> O read(String node, byte[] answer, Function<byte[], O> reader, Function<String, O> unreadable) {
+    private static <O> O read(
+            String node, byte[] response, Function<byte[], O> reader, Function<String, O> unreadable) {
         try {
-            return reader.apply(answer);
+            return reader.apply(response);
         } catch (UnreadableData newer) {
             return unreadable.apply(CallFailure.unreadable(node, newer));
         }
@@ -163,23 +164,23 @@ record TransactionCalls(Network net) {
                 .toArray();
     }
 
-    CompletableFuture<Answer> admit(int coordinator, TopicPartition partition, Producer producer) {
+    CompletableFuture<Response> admit(int coordinator, TopicPartition partition, Producer producer) {
         return admit(coordinator, bytes(new BytesOut().raw(VERSION).raw(ADMIT).partition(partition), producer));
     }
 
-    CompletableFuture<Answer> admitGroup(int coordinator, String group, Producer producer) {
+    CompletableFuture<Response> admitGroup(int coordinator, String group, Producer producer) {
         return admit(
                 coordinator, bytes(new BytesOut().raw(VERSION).raw(ADMIT_GROUP).text(group), producer));
     }
 
-    private CompletableFuture<Answer> admit(int coordinator, byte[] request) {
+    private CompletableFuture<Response> admit(int coordinator, byte[] request) {
         return call(
                 coordinator,
                 coordinator(coordinator),
                 request,
                 ADMIT_MS,
-                TransactionCalls::answer,
-                detail -> new Answer.Refused(Fault.COORDINATOR_NOT_AVAILABLE, detail));
+                TransactionCalls::decodeAdmission,
+                detail -> new Response.Rejected(Fault.COORDINATOR_NOT_AVAILABLE, detail));
     }
 
     /** @param failed makes the result if no readable answer arrives, from a text that begins with {@code name} */
@@ -196,22 +197,22 @@ record TransactionCalls(Network net) {
                         : failed.apply(CallFailure.of(name, failure).detail()));
     }
 
-    private static Answer answer(byte[] bytes) {
+    private static Response decodeAdmission(byte[] bytes) {
         BytesIn in = new BytesIn(bytes);
         return in.flag()
-                ? new Answer.Admitted(in.number())
-                : new Answer.Refused(fault(in, Fault.COORDINATOR_NOT_AVAILABLE), in.text());
+                ? new Response.Admitted(in.number())
+                : new Response.Rejected(fault(in, Fault.COORDINATOR_NOT_AVAILABLE), in.text());
     }
 
-    private static byte[] bytes(Answer answer) {
-        return switch (answer) {
-            case Answer.Admitted(long number) ->
+    private static byte[] bytes(Response response) {
+        return switch (response) {
+            case Response.Admitted(long number) ->
                 new BytesOut().flag(true).number(number).toArray();
-            case Answer.Refused(Fault fault, String detail) -> refused(fault, detail);
+            case Response.Rejected(Fault fault, String detail) -> rejected(fault, detail);
         };
     }
 
-    private static byte[] refused(Fault fault, String detail) {
+    private static byte[] rejected(Fault fault, String detail) {
         return new BytesOut().flag(false).text(fault.name()).text(detail).toArray();
     }
 
@@ -219,7 +220,7 @@ record TransactionCalls(Network net) {
         return Fault.named(in.text()).orElse(unknown);
     }
 
-    CompletableFuture<ProduceOutcome> mark(
+    CompletableFuture<ProduceOutcome> writeMarker(
             int leader, TopicPartition partition, int leaderEpoch, Marker marker, int timeoutMs) {
         byte[] request = new BytesOut()
                 .raw(VERSION)
@@ -234,10 +235,16 @@ record TransactionCalls(Network net) {
                 .number(timeoutMs)
                 .toArray();
         Function<String, ProduceOutcome> unknown = detail -> new ProduceOutcome.Unknown(Fault.OUTCOME_UNKNOWN, detail);
-        return call(leader, "The leader, node " + leader + ",", request, timeoutMs, TransactionCalls::marked, unknown);
+        return call(
+                leader,
+                "The leader, node " + leader + ",",
+                request,
+                timeoutMs,
+                TransactionCalls::decodeMarkerOutcome,
+                unknown);
     }
 
-    private static ProduceOutcome marked(byte[] bytes) {
+    private static ProduceOutcome decodeMarkerOutcome(byte[] bytes) {
         BytesIn in = new BytesIn(bytes);
         return in.flag()
                 ? new ProduceOutcome.Appended(in.number(), in.number(), -1, 0, false)
@@ -252,8 +259,8 @@ record TransactionCalls(Network net) {
                         .number(done.baseOffset())
                         .number(done.lastOffset())
                         .toArray();
-            case ProduceOutcome.Refused refusal -> refused(refusal.fault(), refusal.detail());
-            case ProduceOutcome.Unknown(Fault fault, String detail) -> refused(fault, detail);
+            case ProduceOutcome.Rejected rejection -> rejected(rejection.fault(), rejection.detail());
+            case ProduceOutcome.Unknown(Fault fault, String detail) -> rejected(fault, detail);
         };
     }
 
@@ -283,17 +290,17 @@ record TransactionCalls(Network net) {
                 .list(request.participants(), TransactionCalls::write)
                 .toArray();
         Function<String, Outcome<Found>> unavailable =
-                detail -> new Outcome.Refused<>(Fault.COORDINATOR_NOT_AVAILABLE, detail);
+                detail -> new Outcome.Rejected<>(Fault.COORDINATOR_NOT_AVAILABLE, detail);
         return call(coordinator, "Node " + coordinator, bytes, timeoutMs, TransactionCalls::found, unavailable);
     }
 
-    private static Outcome<Found> found(byte[] answer) {
-        BytesIn in = new BytesIn(answer);
+    private static Outcome<Found> found(byte[] response) {
+        BytesIn in = new BytesIn(response);
         return in.flag()
                 ? new Outcome.Ok<>(new Found(
                         in.list(TransactionCalls::participant),
                         in.hasMore() ? in.list(TransactionCalls::completed) : List.of()))
-                : new Outcome.Refused<>(fault(in, Fault.COORDINATOR_NOT_AVAILABLE), in.text());
+                : new Outcome.Rejected<>(fault(in, Fault.COORDINATOR_NOT_AVAILABLE), in.text());
     }
 
     private static byte[] bytes(Outcome<Found> outcome) {
@@ -304,7 +311,7 @@ record TransactionCalls(Network net) {
                         .list(found.known(), TransactionCalls::write)
                         .list(found.completed(), TransactionCalls::writeCompleted)
                         .toArray();
-            case Outcome.Refused<Found>(Fault fault, String detail, String _) -> refused(fault, detail);
+            case Outcome.Rejected<Found>(Fault fault, String detail, String _) -> rejected(fault, detail);
         };
     }
 }

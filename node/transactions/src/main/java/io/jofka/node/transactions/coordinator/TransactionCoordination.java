@@ -20,10 +20,6 @@ import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.server.FeatureContext;
 import io.jofka.node.shard.PartitionSet;
 import io.jofka.node.transactions.machine.ProducerEpoch;
-import io.jofka.node.transactions.machine.TransactionAnswer;
-import io.jofka.node.transactions.machine.TransactionAnswer.Found;
-import io.jofka.node.transactions.machine.TransactionAnswer.Listing;
-import io.jofka.node.transactions.machine.TransactionAnswer.Open;
 import io.jofka.node.transactions.machine.TransactionFilter;
 import io.jofka.node.transactions.machine.TransactionRecord;
 import io.jofka.node.transactions.machine.TransactionRequest;
@@ -31,6 +27,10 @@ import io.jofka.node.transactions.machine.TransactionRequest.Add;
 import io.jofka.node.transactions.machine.TransactionRequest.FindOpen;
 import io.jofka.node.transactions.machine.TransactionRequest.ListIds;
 import io.jofka.node.transactions.machine.TransactionRequest.Verify;
+import io.jofka.node.transactions.machine.TransactionResponse;
+import io.jofka.node.transactions.machine.TransactionResponse.Found;
+import io.jofka.node.transactions.machine.TransactionResponse.Listing;
+import io.jofka.node.transactions.machine.TransactionResponse.Open;
 import io.jofka.node.transactions.machine.TransactionSettings;
 import java.util.EnumSet;
 import java.util.List;
@@ -48,7 +48,7 @@ import java.util.concurrent.TimeUnit;
 public final class TransactionCoordination implements TransactionalProducers, AutoCloseable {
     private static final int ADMIT_MS = 2_000;
     /** After these, a producer does not repeat its request. */
-    private static final Set<Fault> FINAL = EnumSet.of(
+    private static final Set<Fault> NON_RETRIABLE_FAULTS = EnumSet.of(
             Fault.FENCED_TRANSACTIONAL_ID,
             Fault.INVALID_PRODUCER_ID_MAPPING,
             Fault.INVALID_TXN_STATE,
@@ -85,12 +85,12 @@ public final class TransactionCoordination implements TransactionalProducers, Au
                             .orElse(-1);
                     return leader == self
                             ? leaders.write(partition, leaderEpoch, marker, timeoutMs)
-                            : calls.mark(leader, partition, leaderEpoch, marker, timeoutMs);
+                            : calls.writeMarker(leader, partition, leaderEpoch, marker, timeoutMs);
                 },
                 groups.coordinators(),
                 images,
                 metrics,
-                MarkerWriter.Pause.on(threads));
+                MarkerWriter.DelayedRunner.on(threads));
         MarkerGate gate = new MarkerGate(markers, markers.pause());
         TransactionKind kind =
                 new TransactionKind(settings, groups.config().maxWaiting(), gate, broker.producerIds(), node.clock());
@@ -111,12 +111,13 @@ public final class TransactionCoordination implements TransactionalProducers, Au
                         HangingTransactions.PERIOD_S,
                         threads,
                         () -> CompletableFuture.runAsync(gate::forgetMoved, threads)),
-                new PeriodicCheck(HangingTransactions.PERIOD_S, threads, hanging::look),
-                new PeriodicCheck(LostMarkers.PERIOD_S, threads, lostMarkers::look));
+                new PeriodicCheck(HangingTransactions.PERIOD_S, threads, hanging::detect),
+                new PeriodicCheck(LostMarkers.PERIOD_S, threads, lostMarkers::repair));
         this.holds = new MarkerHolds(context.platform(), gate, ofCluster());
-        metrics.watch(shards.here()::stats, hanging::count);
+        metrics.registerGauges(shards.localCoordinators()::stats, hanging::count);
         calls.serve(this::admitHere, this::admitHere, leaders, this, search::findHere);
-        broker.admitting((partition, producer) -> metrics.timed(metrics.admission, admit(partition, producer)));
+        broker.setTransactionAdmission(
+                (partition, producer) -> metrics.timed(metrics.admission, admit(partition, producer)));
     }
 
     public MarkerHolds holds() {
@@ -131,35 +132,35 @@ public final class TransactionCoordination implements TransactionalProducers, Au
 
     @Override
     @SuppressWarnings("unchecked") // a machine returns the answer type of the request
-    public <A extends TransactionAnswer> CompletableFuture<Outcome<A>> ask(
+    public <A extends TransactionResponse> CompletableFuture<Outcome<A>> ask(
             TransactionRequest<A> request, int timeoutMs) {
         Optional<ShardedTopic.Shard> shard = shards.shard(request.transactionalId());
         if (shard.isEmpty()) {
             return CompletableFuture.completedFuture(
-                    new Outcome.Refused<>(Fault.NOT_COORDINATOR, "This node does not coordinate the transaction."));
+                    new Outcome.Rejected<>(Fault.NOT_COORDINATOR, "This node does not coordinate the transaction."));
         }
-        CompletableFuture<Outcome<A>> answer = shards.here()
+        CompletableFuture<Outcome<A>> response = shards.localCoordinators()
                 .ask(shard.get().id(), request, timeoutMs)
-                .thenApply(outcome -> certain((Outcome<A>) outcome, images.contact()));
-        return request instanceof TransactionRequest.End ? metrics.timed(metrics.decision, answer) : answer;
+                .thenApply(outcome -> retriableIfIsolated((Outcome<A>) outcome, images.contact()));
+        return request instanceof TransactionRequest.End ? metrics.timed(metrics.decision, response) : response;
     }
 
     /**
-     * Nothing is appended for a rejection, so a former coordinator that is cut off could still give one: to the newest
-     * owner, whom it does not know, and who would stop for good.
+     * Makes a fatal rejection retriable while this node may be isolated. Rejections need no append, so a stale
+     * coordinator could reject the newest producer, which would then stop permanently.
      */
-    static <A> Outcome<A> certain(Outcome<A> outcome, MetadataImages.ControllerContact contact) {
+    static <A> Outcome<A> retriableIfIsolated(Outcome<A> outcome, MetadataImages.ControllerContact contact) {
         return contact != MetadataImages.ControllerContact.CURRENT
-                        && outcome instanceof Outcome.Refused<A> refused
-                        && FINAL.contains(refused.fault())
-                ? new Outcome.Refused<>(
+                        && outcome instanceof Outcome.Rejected<A> rejected
+                        && NON_RETRIABLE_FAULTS.contains(rejected.fault())
+                ? new Outcome.Rejected<>(
                         Fault.COORDINATOR_NOT_AVAILABLE, "Another node may coordinate the transaction now.")
                 : outcome;
     }
 
     @Override
     public CompletableFuture<Outcome<Listing>> listHere(TransactionFilter filter, int timeoutMs) {
-        return TransactionListings.merged(shards.here().askAll(new ListIds(), timeoutMs), filter);
+        return TransactionListings.merged(shards.localCoordinators().askAll(new ListIds(), timeoutMs), filter);
     }
 
     /** All transactional ids of the cluster, for edges whose clients connect to any node. */
@@ -169,7 +170,7 @@ public final class TransactionCoordination implements TransactionalProducers, Au
 
     @SuppressWarnings("unchecked") // a machine returns the answer type of the request
     private CompletableFuture<Outcome<Found>> findHere(TopicPartition shard, FindOpen request, int timeoutMs) {
-        return shards.here().ask(shard, request, timeoutMs).thenApply(outcome -> (Outcome<Found>) outcome);
+        return shards.localCoordinators().ask(shard, request, timeoutMs).thenApply(outcome -> (Outcome<Found>) outcome);
     }
 
     @Override
@@ -182,49 +183,50 @@ public final class TransactionCoordination implements TransactionalProducers, Au
         return shards.locate(transactionalId, timeoutMs);
     }
 
-    private static CompletableFuture<TransactionAdmission.Answer> unknown() {
-        return CompletableFuture.completedFuture(new TransactionAdmission.Answer.Refused(
+    private static CompletableFuture<TransactionAdmission.Response> noCoordinator() {
+        return CompletableFuture.completedFuture(new TransactionAdmission.Response.Rejected(
                 Fault.COORDINATOR_NOT_AVAILABLE, "The transaction has no coordinator at the moment."));
     }
 
     @Override
-    public CompletableFuture<TransactionAdmission.Answer> admit(String group, TransactionAdmission.Producer producer) {
+    public CompletableFuture<TransactionAdmission.Response> admit(
+            String group, TransactionAdmission.Producer producer) {
         int coordinator = shards.coordinator(producer.transactionalId());
         return coordinator < 0
-                ? unknown()
+                ? noCoordinator()
                 : coordinator == self ? admitHere(group, producer) : calls.admitGroup(coordinator, group, producer);
     }
 
     /** Asks the coordinator, wherever it is, for a partition that this node leads. */
-    private CompletableFuture<TransactionAdmission.Answer> admit(
+    private CompletableFuture<TransactionAdmission.Response> admit(
             TopicPartition partition, TransactionAdmission.Producer producer) {
         int coordinator = shards.coordinator(producer.transactionalId());
         return coordinator < 0
-                ? unknown()
+                ? noCoordinator()
                 : coordinator == self ? admitHere(partition, producer) : calls.admit(coordinator, partition, producer);
     }
 
-    private CompletableFuture<TransactionAdmission.Answer> admitHere(
+    private CompletableFuture<TransactionAdmission.Response> admitHere(
             TopicPartition partition, TransactionAdmission.Producer producer) {
         return admitHere(PartitionSet.of(List.of(partition)), List.of(), producer);
     }
 
-    private CompletableFuture<TransactionAdmission.Answer> admitHere(
+    private CompletableFuture<TransactionAdmission.Response> admitHere(
             String group, TransactionAdmission.Producer producer) {
         return admitHere(PartitionSet.NONE, List.of(group), producer);
     }
 
-    private CompletableFuture<TransactionAdmission.Answer> admitHere(
+    private CompletableFuture<TransactionAdmission.Response> admitHere(
             PartitionSet partitions, List<String> groups, TransactionAdmission.Producer producer) {
         ProducerEpoch owner = new ProducerEpoch(producer.producerId(), producer.epoch());
         TransactionRequest<Open> request = producer.adds()
                 ? new Add(producer.transactionalId(), owner, partitions, groups)
                 : new Verify(producer.transactionalId(), owner, partitions, groups);
         return ask(request, ADMIT_MS).thenApply(outcome -> switch (outcome) {
-            case Outcome.Ok<Open>(Open(long number)) -> new TransactionAdmission.Answer.Admitted(number);
-            case Outcome.Refused<Open>(Fault fault, String detail, String _) ->
+            case Outcome.Ok<Open>(Open(long number)) -> new TransactionAdmission.Response.Admitted(number);
+            case Outcome.Rejected<Open>(Fault fault, String detail, String _) ->
                 // whatever happened, the request can be repeated
-                new TransactionAdmission.Answer.Refused(
+                new TransactionAdmission.Response.Rejected(
                         fault == Fault.OUTCOME_UNKNOWN ? Fault.COORDINATOR_NOT_AVAILABLE : fault, detail);
         });
     }

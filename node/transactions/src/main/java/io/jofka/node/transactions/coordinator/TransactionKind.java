@@ -33,7 +33,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Transactions of Kafka's protocol. */
+/** Defines the shards of the transaction coordinator: topic, codec, state machine and actions. */
 record TransactionKind(
         TransactionSettings settings,
         int maxWaiting,
@@ -106,7 +106,7 @@ record TransactionKind(
     }
 
     @Override
-    public void carryOut(ShardAction action, ShardLog<TransactionRecord> log, Consumer<TransactionRequest<?>> result) {
+    public void execute(ShardAction action, ShardLog<TransactionRecord> log, Consumer<TransactionRequest<?>> result) {
         switch (action) {
             case WriteMarkers write ->
                 markers.write(
@@ -154,18 +154,18 @@ record TransactionKind(
     }
 
     @Override
-    public boolean creates(TransactionRequest<?> request) {
+    public boolean createsEntry(TransactionRequest<?> request) {
         return request instanceof TransactionRequest.Init;
     }
 
     @Override
     public Optional<Outcome<?>> withoutTopic(TransactionRequest<?> request) {
-        return Optional.of(Outcome.refused(
+        return Optional.of(Outcome.rejected(
                 Fault.TRANSACTIONAL_ID_NOT_FOUND,
                 "The transactional id \"" + request.transactionalId() + "\" does not exist."));
     }
 
-    /** A repeat does no harm. */
+    /** All requests are safe to retry, even after an unknown outcome. */
     @Override
     public RetryRule<Outcome<?>> retries(TransactionRequest<?> request) {
         return new ShardRetries(Set.of(Fault.CONCURRENT_TRANSACTIONS, Fault.OUTCOME_UNKNOWN));

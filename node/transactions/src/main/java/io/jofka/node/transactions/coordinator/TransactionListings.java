@@ -2,9 +2,9 @@ package io.jofka.node.transactions.coordinator;
 
 import io.jofka.api.fault.Fault;
 import io.jofka.node.common.Outcome;
-import io.jofka.node.transactions.machine.TransactionAnswer.Listing;
 import io.jofka.node.transactions.machine.TransactionFilter;
 import io.jofka.node.transactions.machine.TransactionRecord.Head;
+import io.jofka.node.transactions.machine.TransactionResponse.Listing;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -15,14 +15,14 @@ final class TransactionListings {
 
     /** Rejected if one of the answers is. */
     static CompletableFuture<Outcome<Listing>> merged(
-            List<? extends CompletableFuture<? extends Outcome<?>>> answers, TransactionFilter filter) {
-        return CompletableFuture.allOf(answers.toArray(CompletableFuture[]::new))
+            List<? extends CompletableFuture<? extends Outcome<?>>> responses, TransactionFilter filter) {
+        return CompletableFuture.allOf(responses.toArray(CompletableFuture[]::new))
                 .thenApply(_ -> {
                     List<Head> all = new ArrayList<>();
-                    for (CompletableFuture<? extends Outcome<?>> answer : answers) {
-                        Outcome<?> outcome = answer.resultNow();
-                        if (outcome instanceof Outcome.Refused<?>(Fault fault, String detail, String _)) {
-                            return new Outcome.Refused<>(fault, detail);
+                    for (CompletableFuture<? extends Outcome<?>> response : responses) {
+                        Outcome<?> outcome = response.resultNow();
+                        if (outcome instanceof Outcome.Rejected<?>(Fault fault, String detail, String _)) {
+                            return new Outcome.Rejected<>(fault, detail);
                         }
                         if (outcome instanceof Outcome.Ok<?>(Listing(List<Head> heads))) {
                             heads.stream().filter(filter::matches).forEach(all::add);

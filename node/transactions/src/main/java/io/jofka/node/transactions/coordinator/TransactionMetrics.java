@@ -63,7 +63,7 @@ final class TransactionMetrics {
      * @param shards what the coordinators on this node hold
      * @param hanging number of open transactions that no coordinator knows
      */
-    void watch(Supplier<Stream<ShardStats>> shards, IntSupplier hanging) {
+    void registerGauges(Supplier<Stream<ShardStats>> shards, IntSupplier hanging) {
         gauge(
                 "ids",
                 "Transactional ids that this node coordinates",
@@ -85,13 +85,13 @@ final class TransactionMetrics {
                 hanging::getAsInt);
     }
 
-    <T> CompletableFuture<T> timed(Timer timer, CompletableFuture<T> answer) {
+    <T> CompletableFuture<T> timed(Timer timer, CompletableFuture<T> response) {
         long since = clock.nanos();
-        return answer.whenComplete((_, _) -> timer.record(clock.nanos() - since, TimeUnit.NANOSECONDS));
+        return response.whenComplete((_, _) -> timer.record(clock.nanos() - since, TimeUnit.NANOSECONDS));
     }
 
     /** Counts a transaction whose outcome was decided here; run the result when all know the outcome. */
-    Runnable decided(WriteMarkers decided) {
+    Runnable recordDecision(WriteMarkers decided) {
         switch (decided.cause()) {
             case EARLIER_DECISION -> {
                 return () -> {};

@@ -6,10 +6,10 @@ import io.jofka.node.broker.TransactionMarkers.Marker;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.coordinator.ShardLocation;
-import io.jofka.node.transactions.machine.TransactionAnswer;
-import io.jofka.node.transactions.machine.TransactionAnswer.Listing;
 import io.jofka.node.transactions.machine.TransactionFilter;
 import io.jofka.node.transactions.machine.TransactionRequest;
+import io.jofka.node.transactions.machine.TransactionResponse;
+import io.jofka.node.transactions.machine.TransactionResponse.Listing;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -18,14 +18,14 @@ import java.util.concurrent.CompletableFuture;
  */
 public interface TransactionalProducers {
     /** Asks the coordinator, if it is this node; {@code NOT_COORDINATOR} otherwise. */
-    <A extends TransactionAnswer> CompletableFuture<Outcome<A>> ask(TransactionRequest<A> request, int timeoutMs);
+    <A extends TransactionResponse> CompletableFuture<Outcome<A>> ask(TransactionRequest<A> request, int timeoutMs);
 
     /**
      * Asks the coordinator, wherever it is, whether the open transaction includes a group.
      *
      * @param producer whether the group is to be added, see {@link TransactionAdmission.Producer#adds}
      */
-    CompletableFuture<TransactionAdmission.Answer> admit(String group, TransactionAdmission.Producer producer);
+    CompletableFuture<TransactionAdmission.Response> admit(String group, TransactionAdmission.Producer producer);
 
     /** The transactional ids that this node coordinates: Kafka's tools ask every node. */
     CompletableFuture<Outcome<Listing>> listHere(TransactionFilter filter, int timeoutMs);

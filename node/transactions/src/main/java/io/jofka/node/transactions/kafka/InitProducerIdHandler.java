@@ -11,8 +11,8 @@ import io.jofka.node.kafka.handler.KafkaErrors;
 import io.jofka.node.kafka.handler.TransactionErrors;
 import io.jofka.node.transactions.coordinator.TransactionalProducers;
 import io.jofka.node.transactions.machine.ProducerEpoch;
-import io.jofka.node.transactions.machine.TransactionAnswer.Owner;
 import io.jofka.node.transactions.machine.TransactionRequest.Init;
+import io.jofka.node.transactions.machine.TransactionResponse.Owner;
 import java.util.Optional;
 import org.apache.kafka.common.message.InitProducerIdRequestData;
 import org.apache.kafka.common.message.InitProducerIdResponseData;
@@ -29,12 +29,12 @@ record InitProducerIdHandler(ProducerIds ids, TransactionalProducers transaction
             return transactional(request, call);
         }
         if (!call.client().access().permitsAny(call.api(), ResourceType.TOPIC)) {
-            return refused(Errors.CLUSTER_AUTHORIZATION_FAILED);
+            return rejected(Errors.CLUSTER_AUTHORIZATION_FAILED);
         }
         if (isIncomplete(request)) {
-            return refused(Errors.INVALID_REQUEST);
+            return rejected(Errors.INVALID_REQUEST);
         }
-        return new HandlerReply.Later(ids.next().thenApply(InitProducerIdHandler::answer));
+        return new HandlerReply.Later(ids.next().thenApply(InitProducerIdHandler::response));
     }
 
     /** Whether the request has only one of producer id and epoch. */
@@ -45,7 +45,7 @@ record InitProducerIdHandler(ProducerIds ids, TransactionalProducers transaction
     private HandlerReply transactional(InitProducerIdRequestData request, RequestContext call) {
         boolean starts = request.producerId() == -1 && request.producerEpoch() == -1;
         if (!starts && (request.producerId() < 0 || request.producerEpoch() < 0)) {
-            return refused(Errors.INVALID_REQUEST);
+            return rejected(Errors.INVALID_REQUEST);
         }
         Init init = new Init(
                 request.transactionalId(),
@@ -60,17 +60,17 @@ record InitProducerIdHandler(ProducerIds ids, TransactionalProducers transaction
                         new HandlerReply.Now(new InitProducerIdResponseData()
                                 .setProducerId(owner.id())
                                 .setProducerEpoch(owner.epoch()));
-                    case Outcome.Refused<Owner>(Fault fault, String _, String _) ->
-                        refused(TransactionErrors.of(fault, call.api(), call.version()));
+                    case Outcome.Rejected<Owner>(Fault fault, String _, String _) ->
+                        rejected(TransactionErrors.of(fault, call.api(), call.version()));
                 }));
     }
 
-    private static HandlerReply answer(Outcome<Long> next) {
+    private static HandlerReply response(Outcome<Long> next) {
         return switch (next) {
             case Outcome.Ok<Long>(Long id) ->
                 new HandlerReply.Now(
                         new InitProducerIdResponseData().setProducerId(id).setProducerEpoch((short) 0));
-            case Outcome.Refused<Long>(Fault fault, String detail, String _) -> refused(retriable(fault));
+            case Outcome.Rejected<Long>(Fault fault, String detail, String _) -> rejected(retriable(fault));
         };
     }
 
@@ -82,7 +82,7 @@ record InitProducerIdHandler(ProducerIds ids, TransactionalProducers transaction
         };
     }
 
-    private static HandlerReply refused(Errors error) {
+    private static HandlerReply rejected(Errors error) {
         return new HandlerReply.Now(new InitProducerIdResponseData()
                 .setErrorCode(error.code())
                 .setProducerId(-1)

@@ -21,11 +21,11 @@ import io.jofka.node.kafka.RequestContext;
 import io.jofka.node.kafka.ServedApi;
 import io.jofka.node.kafka.handler.GroupErrors;
 import io.jofka.node.transactions.coordinator.TransactionalProducers;
-import io.jofka.node.transactions.machine.TransactionAnswer.Description;
-import io.jofka.node.transactions.machine.TransactionAnswer.Listing;
 import io.jofka.node.transactions.machine.TransactionFilter;
 import io.jofka.node.transactions.machine.TransactionRecord.Head;
 import io.jofka.node.transactions.machine.TransactionRequest.Describe;
+import io.jofka.node.transactions.machine.TransactionResponse.Description;
+import io.jofka.node.transactions.machine.TransactionResponse.Listing;
 import io.jofka.node.transactions.machine.TransactionState;
 import java.util.List;
 import java.util.Locale;
@@ -52,10 +52,10 @@ record TransactionAdminHandlers(TransactionalProducers transactions, MetadataIma
             TransactionState.COMPLETE_COMMIT, "CompleteCommit",
             TransactionState.COMPLETE_ABORT, "CompleteAbort");
 
-    /** In lower case, with those that Kafka has in addition. */
+    /** Valid state filters in lower case, including the states that only Kafka has. */
     private static final Set<String> KNOWN = Stream.concat(
                     NAMES.values().stream(), Stream.of("Dead", "PrepareEpochFence"))
-            .map(TransactionAdminHandlers::folded)
+            .map(TransactionAdminHandlers::lowerCase)
             .collect(Collectors.toUnmodifiableSet());
 
     List<ServedApi<?>> all() {
@@ -74,12 +74,12 @@ record TransactionAdminHandlers(TransactionalProducers transactions, MetadataIma
                         ""));
     }
 
-    private static String folded(String state) {
+    private static String lowerCase(String state) {
         return state.toLowerCase(Locale.ROOT);
     }
 
     private HandlerReply describe(DescribeTransactionsRequestData request, RequestContext call) {
-        return HandlerReply.together(
+        return HandlerReply.combine(
                 request.transactionalIds().stream()
                         .map(id -> describe(id, call))
                         .toList(),
@@ -94,13 +94,13 @@ record TransactionAdminHandlers(TransactionalProducers transactions, MetadataIma
                     state.setErrorCode(Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED.code()));
         }
         return transactions.ask(new Describe(id), GroupService.TIMEOUT_MS).thenApply(outcome -> switch (outcome) {
-            case Outcome.Ok<Description>(Description found) -> described(state, found, call);
-            case Outcome.Refused<Description>(Fault fault, String _, String _) ->
+            case Outcome.Ok<Description>(Description found) -> fillDescription(state, found, call);
+            case Outcome.Rejected<Description>(Fault fault, String _, String _) ->
                 state.setErrorCode(GroupErrors.of(fault).code());
         });
     }
 
-    private DescribeTransactionsResponseData.TransactionState described(
+    private DescribeTransactionsResponseData.TransactionState fillDescription(
             DescribeTransactionsResponseData.TransactionState state, Description found, RequestContext call) {
         Head head = found.head();
         state.setTransactionState(NAMES.get(head.state()))
@@ -112,12 +112,12 @@ record TransactionAdminHandlers(TransactionalProducers transactions, MetadataIma
             for (TopicPartition partition : found.partitions()) {
                 images.current()
                         .topic(partition.topicId())
-                        .filter(topic -> call.shows(ResourceType.TOPIC, topic.name()))
+                        .filter(topic -> call.isVisible(ResourceType.TOPIC, topic.name()))
                         .ifPresent(topic -> add(state, topic.name(), partition.partition()));
             }
             images.current()
                     .topic(CoordinatorConfig.TOPIC)
-                    .filter(topic -> call.shows(ResourceType.TOPIC, topic.name()))
+                    .filter(topic -> call.isVisible(ResourceType.TOPIC, topic.name()))
                     .ifPresent(topic -> found.groups().stream()
                             .map(group -> CoordinatorConfig.partitionOf(
                                     group, topic.partitions().size()))
@@ -154,13 +154,13 @@ record TransactionAdminHandlers(TransactionalProducers transactions, MetadataIma
                     new ListTransactionsResponseData().setErrorCode(Errors.INVALID_REGULAR_EXPRESSION.code()));
         }
         Set<String> states = request.stateFilters().stream()
-                .map(TransactionAdminHandlers::folded)
+                .map(TransactionAdminHandlers::lowerCase)
                 .collect(Collectors.toSet());
         Set<Long> producers = Set.copyOf(request.producerIdFilters());
         long latestStart = request.durationFilter() < 0 ? Long.MAX_VALUE : clock.wallMs() - request.durationFilter();
         ListTransactionsResponseData response = new ListTransactionsResponseData()
                 .setUnknownStateFilters(request.stateFilters().stream()
-                        .filter(state -> !KNOWN.contains(folded(state)))
+                        .filter(state -> !KNOWN.contains(lowerCase(state)))
                         .toList());
         return new HandlerReply.Later(transactions
                 .listHere(TransactionFilter.ALL, GroupService.TIMEOUT_MS)
@@ -168,7 +168,7 @@ record TransactionAdminHandlers(TransactionalProducers transactions, MetadataIma
                         switch (outcome) {
                             case Outcome.Ok<Listing>(Listing listing) ->
                                 response.setTransactionStates(listing.heads().stream()
-                                        .filter(head -> states.isEmpty() || states.contains(folded(name(head))))
+                                        .filter(head -> states.isEmpty() || states.contains(lowerCase(name(head))))
                                         .filter(head -> producers.isEmpty()
                                                 || producers.contains(
                                                         head.owner().id()))
@@ -176,10 +176,10 @@ record TransactionAdminHandlers(TransactionalProducers transactions, MetadataIma
                                                 request.durationFilter() < 0 || startTimeMs(head) <= latestStart)
                                         .filter(head -> expression.isEmpty() || pattern.matches(head.transactionalId()))
                                         .filter(head ->
-                                                call.shows(ResourceType.TRANSACTIONAL_ID, head.transactionalId()))
-                                        .map(TransactionAdminHandlers::listed)
+                                                call.isVisible(ResourceType.TRANSACTIONAL_ID, head.transactionalId()))
+                                        .map(TransactionAdminHandlers::toListEntry)
                                         .toList());
-                            case Outcome.Refused<Listing>(Fault fault, String _, String _) ->
+                            case Outcome.Rejected<Listing>(Fault fault, String _, String _) ->
                                 response.setErrorCode(GroupErrors.of(fault).code());
                         })));
     }
@@ -188,7 +188,7 @@ record TransactionAdminHandlers(TransactionalProducers transactions, MetadataIma
         return NAMES.getOrDefault(head.state(), "");
     }
 
-    private static ListTransactionsResponseData.TransactionState listed(Head head) {
+    private static ListTransactionsResponseData.TransactionState toListEntry(Head head) {
         return new ListTransactionsResponseData.TransactionState()
                 .setTransactionalId(head.transactionalId())
                 .setProducerId(head.owner().id())

@@ -22,10 +22,10 @@ import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.shard.PartitionSet;
 import io.jofka.node.transactions.coordinator.TransactionalProducers;
 import io.jofka.node.transactions.machine.ProducerEpoch;
-import io.jofka.node.transactions.machine.TransactionAnswer.Owner;
 import io.jofka.node.transactions.machine.TransactionRequest.Add;
 import io.jofka.node.transactions.machine.TransactionRequest.End;
 import io.jofka.node.transactions.machine.TransactionRequest.Verify;
+import io.jofka.node.transactions.machine.TransactionResponse.Owner;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -89,7 +89,7 @@ record TransactionHandlers(TransactionalProducers transactions, MetadataImages i
     }
 
     private static Errors error(Outcome<?> outcome, RequestContext call) {
-        if (!(outcome instanceof Outcome.Refused<?>(Fault fault, String detail, String _))) {
+        if (!(outcome instanceof Outcome.Rejected<?>(Fault fault, String detail, String _))) {
             return Errors.NONE;
         }
         if (fault == Fault.PRECONDITION_FAILED) {
@@ -119,9 +119,9 @@ record TransactionHandlers(TransactionalProducers transactions, MetadataImages i
                                         .setProducerId(next.id())
                                         .setProducerEpoch(next.epoch());
                             case Outcome.Ok<Owner> _ -> new EndTxnResponseData();
-                            case Outcome.Refused<Owner> refused ->
+                            case Outcome.Rejected<Owner> rejected ->
                                 new EndTxnResponseData()
-                                        .setErrorCode(error(refused, call).code());
+                                        .setErrorCode(error(rejected, call).code());
                         })));
     }
 
@@ -148,7 +148,7 @@ record TransactionHandlers(TransactionalProducers transactions, MetadataImages i
                             .setTransactionalId(one.transactionalId())
                             .setTopicResults(topics)));
         }
-        return HandlerReply.together(
+        return HandlerReply.combine(
                 results,
                 all -> new AddPartitionsToTxnResponseData()
                         .setResultsByTransaction(new AddPartitionsToTxnResultCollection(all.iterator())));

@@ -2,16 +2,16 @@ package io.jofka.node.transactions.kafka;
 
 import io.jofka.api.fault.Fault;
 import io.jofka.node.access.ResourceType;
-import io.jofka.node.broker.TransactionAdmission.Answer;
 import io.jofka.node.broker.TransactionAdmission.Producer;
+import io.jofka.node.broker.TransactionAdmission.Response;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.groups.kafka.GroupService;
 import io.jofka.node.groups.kafka.RequestedOffsets;
-import io.jofka.node.groups.message.GroupAnswer.Committed;
 import io.jofka.node.groups.message.GroupRequest.CommitInTransaction;
 import io.jofka.node.groups.message.GroupRequest.CommitOffsets;
 import io.jofka.node.groups.message.GroupRequest.NewOffset;
+import io.jofka.node.groups.message.GroupResponse.Committed;
 import io.jofka.node.kafka.HandlerReply;
 import io.jofka.node.kafka.RequestContext;
 import io.jofka.node.kafka.handler.KafkaErrors;
@@ -37,7 +37,7 @@ import org.apache.kafka.common.protocol.Errors;
 record TxnOffsetCommitHandler(GroupService service, TransactionalProducers transactions, MetadataImages images) {
     /** From here on, the request adds the group to the transaction (KIP-890). */
     private static final short FIRST_VERSION_THAT_ADDS = 5;
-    /** Before, clients do not retry while a coordinator loads. */
+    /** Clients of earlier versions do not retry on COORDINATOR_LOAD_IN_PROGRESS. */
     private static final short FIRST_VERSION_THAT_WAITS = 2;
 
     private static final short FIRST_VERSION_BY_ID = 6;
@@ -50,16 +50,16 @@ record TxnOffsetCommitHandler(GroupService service, TransactionalProducers trans
         TxnOffsetCommitResponseData response = new TxnOffsetCommitResponseData();
         RequestedOffsets offsets = new RequestedOffsets();
         for (TxnOffsetCommitRequestTopic topic : request.topics()) {
-            TxnOffsetCommitResponseTopic answers =
+            TxnOffsetCommitResponseTopic responses =
                     new TxnOffsetCommitResponseTopic().setName(topic.name()).setTopicId(topic.topicId());
             if (!topic.partitions().isEmpty()) {
-                response.topics().add(answers);
+                response.topics().add(responses);
             }
             RequestedOffsets.OfTopic ofTopic = offsets.topic(image, call, byId, topic.name(), topic.topicId());
             for (TxnOffsetCommitRequestPartition partition : topic.partitions()) {
                 TxnOffsetCommitResponsePartition answer =
                         new TxnOffsetCommitResponsePartition().setPartitionIndex(partition.partitionIndex());
-                answers.partitions().add(answer);
+                responses.partitions().add(answer);
                 ofTopic.add(
                         partition.partitionIndex(),
                         partition.committedOffset(),
@@ -87,13 +87,13 @@ record TxnOffsetCommitHandler(GroupService service, TransactionalProducers trans
                 call.version() >= FIRST_VERSION_THAT_ADDS);
         OptionalInt epoch = service.groups().coordinatorEpoch(request.groupId());
         return transactions.admit(request.groupId(), producer).thenCompose(answer -> switch (answer) {
-            case Answer.Admitted(long number) ->
+            case Response.Admitted(long number) ->
                 service.groups()
                         .ask(
                                 new CommitInTransaction(commit, request.producerId(), number, epoch),
                                 GroupService.TIMEOUT_MS);
-            case Answer.Refused(Fault fault, String detail) ->
-                CompletableFuture.completedFuture(new Outcome.Refused<>(fault, detail));
+            case Response.Rejected(Fault fault, String detail) ->
+                CompletableFuture.completedFuture(new Outcome.Rejected<>(fault, detail));
         });
     }
 

@@ -72,12 +72,12 @@ record WriteTxnMarkersHandler(TransactionalProducers transactions, MetadataImage
                 .endHanging(where.get(), marker, GroupService.TIMEOUT_MS)
                 .thenApply(outcome -> switch (outcome) {
                     case ProduceOutcome.Appended _ -> Errors.NONE;
-                    case ProduceOutcome.Refused refusal -> error(refusal.fault());
+                    case ProduceOutcome.Rejected rejection -> error(rejection.fault());
                     case ProduceOutcome.Unknown(Fault fault, String _) -> error(fault);
                 });
     }
 
-    /** Admin clients retry on few codes. */
+    /** Maps transient faults to one of the few error codes on which admin clients retry. */
     private static Errors error(Fault fault) {
         return switch (fault) {
             case NOT_COORDINATOR -> Errors.TRANSACTION_COORDINATOR_FENCED;

@@ -1,7 +1,7 @@
 package io.jofka.node.transactions.machine;
 
-import io.jofka.node.transactions.machine.TransactionAnswer.Completed;
 import io.jofka.node.transactions.machine.TransactionRecord.Head;
+import io.jofka.node.transactions.machine.TransactionResponse.Completed;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -41,7 +41,7 @@ final class RecentOutcomes {
 
     private static short epochOfRecords(Head head) {
         return head.last()
-                .filter(last -> last.fencing().equals(head.marker()))
+                .filter(last -> last.bumpEpoch().equals(head.marker()))
                 .orElse(head.marker())
                 .epoch();
     }

@@ -4,7 +4,7 @@ import io.jofka.node.shard.PartitionSet;
 import io.jofka.node.shard.ShardAction;
 import java.util.Set;
 
-/** What a {@link TransactionMachine} has others do. */
+/** A side effect that a {@link TransactionMachine} asks its coordinator to execute. */
 public sealed interface TransactionAction extends ShardAction {
     /** Why a transaction ends. */
     enum Cause {

@@ -8,14 +8,14 @@ import io.jofka.node.shard.BytesIn;
 import io.jofka.node.shard.BytesOut;
 import io.jofka.node.shard.ImmutableBytes;
 import io.jofka.node.shard.UnreadableData;
-import io.jofka.node.transactions.machine.TransactionAnswer.Description;
-import io.jofka.node.transactions.machine.TransactionAnswer.Listing;
-import io.jofka.node.transactions.machine.TransactionAnswer.Owner;
 import io.jofka.node.transactions.machine.TransactionRecord.Head;
 import io.jofka.node.transactions.machine.TransactionRequest.Abort;
 import io.jofka.node.transactions.machine.TransactionRequest.Describe;
 import io.jofka.node.transactions.machine.TransactionRequest.End;
 import io.jofka.node.transactions.machine.TransactionRequest.Init;
+import io.jofka.node.transactions.machine.TransactionResponse.Description;
+import io.jofka.node.transactions.machine.TransactionResponse.Listing;
+import io.jofka.node.transactions.machine.TransactionResponse.Owner;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -84,7 +84,7 @@ public final class TransactionCodec {
     public static byte[] bytes(Outcome<?> outcome) {
         BytesOut out = new BytesOut().flag(outcome instanceof Outcome.Ok<?>);
         switch (outcome) {
-            case Outcome.Refused<?>(Fault fault, String detail, String _) ->
+            case Outcome.Rejected<?>(Fault fault, String detail, String _) ->
                 out.text(fault.name()).text(detail);
             case Outcome.Ok<?>(Owner(ProducerEpoch producer)) -> producer(out, producer);
             case Outcome.Ok<?>(Description found) ->
@@ -121,16 +121,16 @@ public final class TransactionCodec {
                             case TransactionRequest<?> other ->
                                 throw new IllegalArgumentException("only for the node itself: " + other);
                         })
-                : refused(in);
+                : rejected(in);
     }
 
     /** The outcome of a request for the transactional ids that a node coordinates. */
     public static Outcome<Listing> listing(byte[] bytes) {
         BytesIn in = new BytesIn(bytes);
-        return in.flag() ? new Outcome.Ok<>(new Listing(in.list(TransactionCodec::head))) : refused(in);
+        return in.flag() ? new Outcome.Ok<>(new Listing(in.list(TransactionCodec::head))) : rejected(in);
     }
 
-    private static <A> Outcome<A> refused(BytesIn in) {
-        return new Outcome.Refused<>(Fault.named(in.text()).orElse(Fault.OUTCOME_UNKNOWN), in.text());
+    private static <A> Outcome<A> rejected(BytesIn in) {
+        return new Outcome.Rejected<>(Fault.named(in.text()).orElse(Fault.OUTCOME_UNKNOWN), in.text());
     }
 }

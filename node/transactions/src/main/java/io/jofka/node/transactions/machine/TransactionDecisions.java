@@ -11,7 +11,6 @@ import io.jofka.api.fault.Fault;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.shard.PartitionSet;
 import io.jofka.node.transactions.machine.TransactionAction.Cause;
-import io.jofka.node.transactions.machine.TransactionAnswer.Open;
 import io.jofka.node.transactions.machine.TransactionRecord.Group;
 import io.jofka.node.transactions.machine.TransactionRecord.Head;
 import io.jofka.node.transactions.machine.TransactionRecord.Partitions;
@@ -22,6 +21,7 @@ import io.jofka.node.transactions.machine.TransactionRequest.End;
 import io.jofka.node.transactions.machine.TransactionRequest.Init;
 import io.jofka.node.transactions.machine.TransactionRequest.MarkersWritten;
 import io.jofka.node.transactions.machine.TransactionRequest.Verify;
+import io.jofka.node.transactions.machine.TransactionResponse.Open;
 import io.jofka.node.transactions.machine.TransactionVerdict.Answered;
 import io.jofka.node.transactions.machine.TransactionVerdict.Rejected;
 import java.nio.charset.StandardCharsets;
@@ -35,7 +35,7 @@ record TransactionDecisions(TransactionSettings settings) {
     /** The longest string of the Kafka protocol. */
     private static final int MAX_ID_BYTES = Short.MAX_VALUE;
 
-    /** What a caller is to a transactional id. */
+    /** How the caller's producer id and epoch relate to those of the transactional id. */
     private enum Caller {
         OWNER,
         /** The owner before the last change of its epoch: it may repeat its last request, and recover. */
@@ -66,13 +66,13 @@ record TransactionDecisions(TransactionSettings settings) {
                 Fault.FENCED_TRANSACTIONAL_ID, "A newer producer uses the transactional id \"" + id + "\".");
     }
 
-    private static TransactionVerdict stranger(String id) {
+    private static TransactionVerdict unknownProducerId(String id) {
         return new Rejected(
                 Fault.INVALID_PRODUCER_ID_MAPPING,
                 "The transactional id \"" + id + "\" does not belong to this producer id.");
     }
 
-    private static TransactionVerdict state(Head head, String what) {
+    private static TransactionVerdict invalidState(Head head, String what) {
         return new Rejected(
                 Fault.INVALID_TXN_STATE,
                 "The transaction of \"" + head.transactionalId() + "\" cannot " + what + " in the state " + head.state()
@@ -84,13 +84,16 @@ record TransactionDecisions(TransactionSettings settings) {
     }
 
     /** Whether the request may need a new producer id. */
-    static boolean needsProducerId(TransactionalId to, TransactionRequest<?> request) {
+    static boolean needsProducerId(TransactionalId entry, TransactionRequest<?> request) {
         return switch (request) {
-            case Init _ -> to.head().map(TransactionDecisions::isLastEpoch).orElse(true);
+            case Init _ -> entry.head().map(TransactionDecisions::isLastEpoch).orElse(true);
             case End end ->
                 end.raisesEpoch()
-                        && to.head().filter(TransactionDecisions::isLastEpoch).isPresent();
-            case Abort _ -> to.head().filter(TransactionDecisions::isLastEpoch).isPresent();
+                        && entry.head()
+                                .filter(TransactionDecisions::isLastEpoch)
+                                .isPresent();
+            case Abort _ ->
+                entry.head().filter(TransactionDecisions::isLastEpoch).isPresent();
             case TransactionRequest<?> _ -> false;
         };
     }
@@ -99,53 +102,53 @@ record TransactionDecisions(TransactionSettings settings) {
         return head.owner().epoch() >= ProducerEpoch.LAST_EPOCH;
     }
 
-    TransactionVerdict decide(TransactionStep step, TransactionalId to, TransactionRequest<?> request) {
-        if (to.id.isEmpty()) {
+    TransactionVerdict decide(TransactionStep step, TransactionalId entry, TransactionRequest<?> request) {
+        if (entry.id.isEmpty()) {
             return invalidId();
         }
         return switch (request) {
-            case Init init -> init(step, to, init);
-            case Add add -> add(step, to, add);
-            case Verify verify -> verify(to, verify);
-            case End end -> end(step, to, end);
-            case MarkersWritten written -> complete(step, to, written.number());
-            case Abort abort -> abort(step, to, abort);
+            case Init init -> init(step, entry, init);
+            case Add add -> add(step, entry, add);
+            case Verify verify -> verify(entry, verify);
+            case End end -> end(step, entry, end);
+            case MarkersWritten written -> complete(step, entry, written.number());
+            case Abort abort -> abort(step, entry, abort);
             case Describe describe ->
                 describe.awaitsMarkers()
-                                && to.head()
+                                && entry.head()
                                         .filter(head -> head.state().isPreparing())
                                         .isPresent()
                         ? new TransactionVerdict.Postponed()
-                        : describe(to);
+                        : describe(entry);
             case TransactionRequest.ListIds _, TransactionRequest.FindOpen _, TransactionRequest.ProducerIds _ ->
-                new Answered(new TransactionAnswer.Noted());
+                new Answered(new TransactionResponse.Noted());
         };
     }
 
-    private static TransactionVerdict describe(TransactionalId to) {
-        return to.head()
-                .<TransactionVerdict>map(
-                        head -> new Answered(new TransactionAnswer.Description(head, to.partitions(), to.groups())))
+    private static TransactionVerdict describe(TransactionalId entry) {
+        return entry.head()
+                .<TransactionVerdict>map(head ->
+                        new Answered(new TransactionResponse.Description(head, entry.partitions(), entry.groups())))
                 .orElseGet(() -> new Rejected(
-                        Fault.TRANSACTIONAL_ID_NOT_FOUND, "The transactional id \"" + to.id + "\" does not exist."));
+                        Fault.TRANSACTIONAL_ID_NOT_FOUND, "The transactional id \"" + entry.id + "\" does not exist."));
     }
 
-    private TransactionVerdict abort(TransactionStep step, TransactionalId to, Abort abort) {
-        Optional<Head> known = to.head();
+    private TransactionVerdict abort(TransactionStep step, TransactionalId entry, Abort abort) {
+        Optional<Head> known = entry.head();
         if (known.isPresent()
                 && known.get().state() != ONGOING
                 && !known.get().state().isAbort()) {
-            return state(known.get(), "abort");
+            return invalidState(known.get(), "abort");
         }
         if (!abort.dryRun()) {
             known.filter(head -> head.state() == ONGOING)
-                    .ifPresent(head -> abort(step, to, head, Optional.of(head.owner()), Cause.FENCED));
+                    .ifPresent(head -> abort(step, entry, head, Optional.of(head.owner()), Cause.FENCED));
         }
-        return describe(to);
+        return describe(entry);
     }
 
-    private TransactionVerdict init(TransactionStep step, TransactionalId to, Init init) {
-        if (to.id.getBytes(StandardCharsets.UTF_8).length > MAX_ID_BYTES) {
+    private TransactionVerdict init(TransactionStep step, TransactionalId entry, Init init) {
+        if (entry.id.getBytes(StandardCharsets.UTF_8).length > MAX_ID_BYTES) {
             return invalidId();
         }
         if (init.timeoutMs() < 1 || init.timeoutMs() > settings.maxTimeoutMs()) {
@@ -154,92 +157,94 @@ record TransactionDecisions(TransactionSettings settings) {
                     "The transaction timeout is " + init.timeoutMs() + " ms; it must be 1 to " + settings.maxTimeoutMs()
                             + " (transaction.max.timeout.ms).");
         }
-        if (to.head().isEmpty()) {
+        if (entry.head().isEmpty()) {
             ProducerEpoch first = step.newProducer();
-            step.write(to, new Head(to.id, 0, first, Optional.empty(), first, init.timeoutMs(), EMPTY, 0, step.wallMs));
+            step.write(
+                    entry,
+                    new Head(entry.id, 0, first, Optional.empty(), first, init.timeoutMs(), EMPTY, 0, step.wallMs));
             return TransactionVerdict.owner(first);
         }
-        Head head = to.head().get();
+        Head head = entry.head().get();
         Caller caller = init.producer().map(producer -> caller(head, producer)).orElse(Caller.OWNER);
         if (caller == Caller.FENCED || caller == Caller.STRANGER) {
-            return fenced(to.id);
+            return fenced(entry.id);
         }
         boolean repeats = caller == Caller.LAST_OWNER;
         return switch (head.state()) {
             case PREPARE_COMMIT, PREPARE_ABORT -> TransactionVerdict.POSTPONED;
             case ONGOING -> {
                 if (repeats) {
-                    yield fenced(to.id);
+                    yield fenced(entry.id);
                 }
-                abort(step, to, head, init.producer(), Cause.FENCED);
+                abort(step, entry, head, init.producer(), Cause.FENCED);
                 yield TransactionVerdict.POSTPONED;
             }
             case EMPTY, COMPLETE_COMMIT, COMPLETE_ABORT -> {
                 if (repeats && head.state() == EMPTY) {
                     yield TransactionVerdict.owner(head.owner());
                 }
-                to.endedOver = OptionalLong.empty();
+                entry.endConnectionNanos = OptionalLong.empty();
                 ProducerEpoch next = step.successor(head.owner());
                 step.write(
-                        to,
-                        head.ownedBy(next, init.producer())
+                        entry,
+                        head.withOwner(next, init.producer())
                                 .withTimeout(init.timeoutMs())
-                                .in(EMPTY, step.wallMs));
+                                .withState(EMPTY, step.wallMs));
                 yield TransactionVerdict.owner(next);
             }
         };
     }
 
     /** Aborts the open transaction and fences its producer. */
-    void abort(TransactionStep step, TransactionalId to, Head head, Optional<ProducerEpoch> last, Cause cause) {
+    void abort(TransactionStep step, TransactionalId entry, Head head, Optional<ProducerEpoch> last, Cause cause) {
         prepare(
                 step,
-                to,
-                head.markedBy(head.owner().fencing())
-                        .ownedBy(step.successor(head.owner()), last)
-                        .in(PREPARE_ABORT, step.wallMs),
+                entry,
+                head.withMarker(head.owner().bumpEpoch())
+                        .withOwner(step.successor(head.owner()), last)
+                        .withState(PREPARE_ABORT, step.wallMs),
                 cause);
     }
 
-    private static void prepare(TransactionStep step, TransactionalId to, Head decided, Cause cause) {
-        step.write(to, decided);
-        to.timeoutAtMs = TransactionalId.NEVER;
-        step.writeMarkers(to, decided, cause);
+    private static void prepare(TransactionStep step, TransactionalId entry, Head decided, Cause cause) {
+        step.write(entry, decided);
+        entry.timeoutAtMs = TransactionalId.NEVER;
+        step.writeMarkers(entry, decided, cause);
     }
 
-    private TransactionVerdict add(TransactionStep step, TransactionalId to, Add add) {
-        Optional<Head> known = to.head();
+    private TransactionVerdict add(TransactionStep step, TransactionalId entry, Add add) {
+        Optional<Head> known = entry.head();
         if (known.isEmpty() || caller(known.get(), add.producer()) == Caller.STRANGER) {
-            return stranger(to.id);
+            return unknownProducerId(entry.id);
         }
         Head head = known.get();
         if (caller(head, add.producer()) != Caller.OWNER) {
-            return fenced(to.id);
+            return fenced(entry.id);
         }
         if (head.state().isPreparing()) {
             return TransactionVerdict.POSTPONED;
         }
-        int before = head.state() == ONGOING ? to.size() : 0;
-        int maxPartitions = settings.maxPartitions() / to.weight();
+        int before = head.state() == ONGOING ? entry.size() : 0;
+        int maxPartitions = settings.maxPartitions() / entry.weight();
         if (before + add.partitions().size() > maxPartitions) {
-            return abortable(to.id, "has too many partitions; at most " + maxPartitions + " are allowed.");
+            return abortable(entry.id, "has too many partitions; at most " + maxPartitions + " are allowed.");
         }
         if (head.state() != ONGOING) {
             head = head.next(step.wallMs);
-            step.write(to, head);
-            to.timeoutAtMs = step.nowMs + head.timeoutMs();
+            step.write(entry, head);
+            entry.timeoutAtMs = step.nowMs + head.timeoutMs();
         }
-        to.addedOver = add.connectedNanos();
-        addPartitions(step, to, head.number(), add.partitions());
+        entry.addConnectionNanos = add.connectedNanos();
+        addPartitions(step, entry, head.number(), add.partitions());
         for (String group : add.groups()) {
-            if (!to.includesGroup(group)) {
-                step.write(to, new Group(to.id, group, head.number()));
+            if (!entry.includesGroup(group)) {
+                step.write(entry, new Group(entry.id, group, head.number()));
             }
         }
         return new Answered(new Open(head.number()));
     }
 
-    private static void addPartitions(TransactionStep step, TransactionalId to, long number, PartitionSet added) {
+    private static void addPartitions(TransactionStep step, TransactionalId entry, long number, PartitionSet added) {
         added.byTopic().forEach((topic, partitions) -> {
             Map<Integer, Long> masks = new TreeMap<>();
             for (int partition : partitions) {
@@ -249,50 +254,52 @@ record TransactionDecisions(TransactionSettings settings) {
                         (one, other) -> one | other);
             }
             masks.forEach((block, mask) -> {
-                long present = to.mask(topic, block);
+                long present = entry.mask(topic, block);
                 if ((present | mask) != present) {
-                    step.write(to, new Partitions(to.id, topic, block, number, present | mask));
+                    step.write(entry, new Partitions(entry.id, topic, block, number, present | mask));
                 }
             });
         });
     }
 
-    private static TransactionVerdict verify(TransactionalId to, Verify verify) {
-        Optional<Head> known = to.head();
+    private static TransactionVerdict verify(TransactionalId entry, Verify verify) {
+        Optional<Head> known = entry.head();
         if (known.isEmpty() || caller(known.get(), verify.producer()) == Caller.STRANGER) {
-            return stranger(to.id);
+            return unknownProducerId(entry.id);
         }
         Head head = known.get();
         if (caller(head, verify.producer()) != Caller.OWNER) {
-            return fenced(to.id);
+            return fenced(entry.id);
         }
         if (head.state().isPreparing()) {
-            return new Rejected(Fault.CONCURRENT_TRANSACTIONS, "The transaction of \"" + to.id + "\" is still ending.");
+            return new Rejected(
+                    Fault.CONCURRENT_TRANSACTIONS, "The transaction of \"" + entry.id + "\" is still ending.");
         }
         for (TopicPartition partition : verify.partitions()) {
-            if (head.state() != ONGOING || !to.includes(partition)) {
-                return abortable(to.id, "does not include partition " + partition + ".");
+            if (head.state() != ONGOING || !entry.includes(partition)) {
+                return abortable(entry.id, "does not include partition " + partition + ".");
             }
         }
         for (String group : verify.groups()) {
-            if (head.state() != ONGOING || !to.includesGroup(group)) {
-                return abortable(to.id, "does not include group \"" + group + "\".");
+            if (head.state() != ONGOING || !entry.includesGroup(group)) {
+                return abortable(entry.id, "does not include group \"" + group + "\".");
             }
         }
         return new Answered(new Open(head.number()));
     }
 
-    private static TransactionVerdict end(TransactionStep step, TransactionalId to, End end) {
-        Optional<Head> known = to.head();
+    private static TransactionVerdict end(TransactionStep step, TransactionalId entry, End end) {
+        Optional<Head> known = entry.head();
         if (known.isEmpty()) {
-            return stranger(to.id);
+            return unknownProducerId(entry.id);
         }
         Head head = known.get();
         return switch (caller(head, end.producer())) {
-            case STRANGER -> stranger(to.id);
-            case FENCED -> fenced(to.id);
-            case LAST_OWNER -> endedBefore(head, end);
-            case OWNER -> end.raisesEpoch() ? endRaising(step, to, head, end) : endKeeping(step, to, head, end);
+            case STRANGER -> unknownProducerId(entry.id);
+            case FENCED -> fenced(entry.id);
+            case LAST_OWNER -> endByPreviousOwner(head, end);
+            case OWNER ->
+                end.raisesEpoch() ? endWithEpochBump(step, entry, head, end) : endWithSameEpoch(step, entry, head, end);
         };
     }
 
@@ -300,40 +307,42 @@ record TransactionDecisions(TransactionSettings settings) {
         return end.commit() ? PREPARE_COMMIT : PREPARE_ABORT;
     }
 
-    private static String what(End end) {
+    private static String operationName(End end) {
         return end.commit() ? "commit" : "abort";
     }
 
     /** A repeated request, or a producer whose transaction timed out. */
-    private static TransactionVerdict endedBefore(Head head, End end) {
+    private static TransactionVerdict endByPreviousOwner(Head head, End end) {
         if (end.commit() ? head.state().isCommit() : head.state().isAbort()) {
             return TransactionVerdict.owner(head.owner());
         }
-        return !end.commit() && head.state().isCommit() ? state(head, "abort") : fenced(head.transactionalId());
+        return !end.commit() && head.state().isCommit() ? invalidState(head, "abort") : fenced(head.transactionalId());
     }
 
-    private static TransactionVerdict endKeeping(TransactionStep step, TransactionalId to, Head head, End end) {
+    private static TransactionVerdict endWithSameEpoch(
+            TransactionStep step, TransactionalId entry, Head head, End end) {
         if (head.state() == ONGOING) {
-            if (to.mayBeLate(end.connectedNanos())) {
-                return late(to);
+            if (entry.mayBeLate(end.connectedNanos())) {
+                return rejectLateEnd(entry);
             }
-            prepare(step, to, head.markedBy(head.owner()).in(prepared(end), step.wallMs), Cause.PRODUCER);
+            prepare(step, entry, head.withMarker(head.owner()).withState(prepared(end), step.wallMs), Cause.PRODUCER);
         } else if (!(end.commit() ? head.state().isCommit() : head.state().isAbort())) {
-            return state(head, what(end));
+            return invalidState(head, operationName(end));
         }
-        to.ended(end.connectedNanos());
+        entry.recordEndConnection(end.connectedNanos());
         return TransactionVerdict.owner(head.owner());
     }
 
     /** A client that still waits for the answer repeats the request over a new connection. */
-    private static TransactionVerdict late(TransactionalId to) {
+    private static TransactionVerdict rejectLateEnd(TransactionalId entry) {
         return new Rejected(
                 Fault.PRECONDITION_FAILED,
-                "The request may be older than the transaction of \"" + to.id
+                "The request may be older than the transaction of \"" + entry.id
                         + "\": its connection is. Repeat it over a new one.");
     }
 
-    private static TransactionVerdict endRaising(TransactionStep step, TransactionalId to, Head head, End end) {
+    private static TransactionVerdict endWithEpochBump(
+            TransactionStep step, TransactionalId entry, Head head, End end) {
         Optional<ProducerEpoch> last = Optional.of(head.owner());
         return switch (head.state()) {
             case PREPARE_COMMIT, PREPARE_ABORT -> TransactionVerdict.POSTPONED;
@@ -341,33 +350,34 @@ record TransactionDecisions(TransactionSettings settings) {
                 ProducerEpoch next = step.successor(head.owner());
                 prepare(
                         step,
-                        to,
-                        head.markedBy(head.owner().fencing())
-                                .ownedBy(next, last)
-                                .in(prepared(end), step.wallMs),
+                        entry,
+                        head.withMarker(head.owner().bumpEpoch())
+                                .withOwner(next, last)
+                                .withState(prepared(end), step.wallMs),
                         Cause.PRODUCER);
                 yield TransactionVerdict.owner(next);
             }
             case EMPTY, COMPLETE_COMMIT, COMPLETE_ABORT -> {
                 if (end.commit() && !end.mayBeEmpty()) {
-                    yield state(head, "commit");
+                    yield invalidState(head, "commit");
                 }
                 // without a new epoch, a late copy of this request would end the next transaction
                 ProducerEpoch next = step.successor(head.owner());
                 Head ended = end.commit()
-                        ? head.next(step.wallMs).in(COMPLETE_COMMIT, step.wallMs)
-                        : head.in(COMPLETE_ABORT, step.wallMs);
-                step.write(to, ended.ownedBy(next, last));
+                        ? head.next(step.wallMs).withState(COMPLETE_COMMIT, step.wallMs)
+                        : head.withState(COMPLETE_ABORT, step.wallMs);
+                step.write(entry, ended.withOwner(next, last));
                 yield TransactionVerdict.owner(next);
             }
         };
     }
 
-    private static TransactionVerdict complete(TransactionStep step, TransactionalId to, long number) {
-        to.head()
+    private static TransactionVerdict complete(TransactionStep step, TransactionalId entry, long number) {
+        entry.head()
                 .filter(head -> head.number() == number && head.state().isPreparing())
                 .ifPresent(head -> step.write(
-                        to, head.in(head.state().isCommit() ? COMPLETE_COMMIT : COMPLETE_ABORT, step.wallMs)));
-        return new Answered(new TransactionAnswer.Noted());
+                        entry,
+                        head.withState(head.state().isCommit() ? COMPLETE_COMMIT : COMPLETE_ABORT, step.wallMs)));
+        return new Answered(new TransactionResponse.Noted());
     }
 }

@@ -15,14 +15,14 @@ public record TransactionFilter(Set<TransactionState> states, String prefix, lon
      * Begins the transactional ids that nodes use for single requests. Lists show them only if the prefix asks for them,
      * and they expire soon.
      */
-    public static final String OF_NODES = "__request.";
+    public static final String REQUEST_ID_PREFIX = "__request.";
 
     public static final TransactionFilter ALL = new TransactionFilter(Set.of(), "", Long.MAX_VALUE);
 
     public boolean matches(Head head) {
         return (states.isEmpty() || states.contains(head.state()))
                 && head.transactionalId().startsWith(prefix)
-                && (prefix.startsWith("__") || !head.transactionalId().startsWith(OF_NODES))
+                && (prefix.startsWith("__") || !head.transactionalId().startsWith(REQUEST_ID_PREFIX))
                 && (startedBeforeMs == Long.MAX_VALUE
                         || (head.state().isOpen() && head.startedMs() <= startedBeforeMs));
     }

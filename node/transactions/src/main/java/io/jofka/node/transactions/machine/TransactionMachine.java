@@ -10,8 +10,8 @@ import io.jofka.node.shard.ShardMachine;
 import io.jofka.node.shard.ShardMachine.ShardStats;
 import io.jofka.node.shard.Topics;
 import io.jofka.node.transactions.machine.TransactionAction.Cause;
-import io.jofka.node.transactions.machine.TransactionRecord.Gone;
 import io.jofka.node.transactions.machine.TransactionRecord.Head;
+import io.jofka.node.transactions.machine.TransactionRecord.Tombstone;
 import io.jofka.node.transactions.machine.TransactionRequest.Add;
 import io.jofka.node.transactions.machine.TransactionRequest.End;
 import io.jofka.node.transactions.machine.TransactionRequest.Init;
@@ -40,11 +40,11 @@ public final class TransactionMachine<T> implements ShardMachine<T, TransactionR
     private static final int INIT_WAIT_MS = 5_000;
     private static final int WAIT_MS = 1_000;
     /** A new coordinator gives producers time to find it. */
-    private static final int LEAST_TIMEOUT_MS = 10_000;
+    private static final int MIN_TIMEOUT_AFTER_LOAD_MS = 10_000;
 
     private static final int EXPIRY_PERIOD_MS = 600_000;
-    private static final int EXPIRED_AT_ONCE = 1_000;
-    private static final long LEAST_IDLE_MS = 3_600_000;
+    private static final int EXPIRY_BATCH_SIZE = 1_000;
+    private static final long MIN_IDLE_MS = 3_600_000;
     private static final long REQUEST_EXPIRY_MS = 25 * 3_600_000;
     private static final int PRODUCER_IDS = 20;
 
@@ -56,7 +56,7 @@ public final class TransactionMachine<T> implements ShardMachine<T, TransactionR
     private final TransactionDecisions decisions;
     private final long startedNanos;
     private final Map<String, TransactionalId> ids = new TreeMap<>();
-    /** The sum of their weights. */
+    /** The total weight of all transactional ids. */
     private long weight;
     /** Requests that wait for the end of a transaction, in order. */
     private final Map<String, List<Waiting<T>>> postponed = new HashMap<>();
@@ -64,7 +64,7 @@ public final class TransactionMachine<T> implements ShardMachine<T, TransactionR
     private List<Waiting<T>> withoutProducerId = new ArrayList<>();
 
     private final Deque<Long> producerIds = new ArrayDeque<>();
-    private boolean producerIdsOrdered;
+    private boolean producerIdsRequested;
     private boolean hasLostRecords;
     private final PriorityQueue<Alarm> alarms = new PriorityQueue<>(Comparator.comparingLong(Alarm::atMs));
     private long expiryAtMs = Long.MAX_VALUE;
@@ -76,7 +76,7 @@ public final class TransactionMachine<T> implements ShardMachine<T, TransactionR
         this.decisions = new TransactionDecisions(settings);
     }
 
-    private TransactionalId obtain(String id) {
+    private TransactionalId getOrCreate(String id) {
         return ids.computeIfAbsent(id, _ -> {
             TransactionalId created = new TransactionalId(id);
             weight += created.weight();
@@ -93,7 +93,7 @@ public final class TransactionMachine<T> implements ShardMachine<T, TransactionR
 
     @Override
     public void replay(TransactionRecord stored) {
-        TransactionalId one = obtain(stored.key().transactionalId());
+        TransactionalId one = getOrCreate(stored.key().transactionalId());
         one.replay(stored);
         dropIfGone(one);
     }
@@ -119,20 +119,23 @@ public final class TransactionMachine<T> implements ShardMachine<T, TransactionR
                     } else if (head.state() == TransactionState.ONGOING) {
                         long left = head.startedMs() + head.timeoutMs() - step.wallMs;
                         one.timeoutAtMs = step.nowMs
-                                + Math.clamp(left, LEAST_TIMEOUT_MS, Math.max(LEAST_TIMEOUT_MS, head.timeoutMs()));
-                        wake(one, one.timeoutAtMs);
+                                + Math.clamp(
+                                        left,
+                                        MIN_TIMEOUT_AFTER_LOAD_MS,
+                                        Math.max(MIN_TIMEOUT_AFTER_LOAD_MS, head.timeoutMs()));
+                        scheduleAlarm(one, one.timeoutAtMs);
                     }
                     if (head.state() != TransactionState.EMPTY) {
-                        one.endedOver = OptionalLong.of(startedNanos);
+                        one.endConnectionNanos = OptionalLong.of(startedNanos);
                     }
                 });
             }
             abortIncomplete(step, topics);
-            orderProducerIds(step);
+            requestProducerIds(step);
         });
     }
 
-    /** A commit would reach only the partitions that are still known, or only the records that still exist. */
+    /** Aborts open transactions that may have lost records or partitions, since their commit would be partial. */
     private void abortIncomplete(TransactionStep step, Topics topics) {
         Map<TopicPartition, Long> losses = topics.losses();
         long offsetsLostMs = losses.entrySet().stream()
@@ -153,14 +156,14 @@ public final class TransactionMachine<T> implements ShardMachine<T, TransactionR
                     .isPresent()) {
                 one.timeoutAtMs = step.nowMs;
                 timeOut(step, one);
-                wake(one, one.timeoutAtMs);
+                scheduleAlarm(one, one.timeoutAtMs);
             }
         }
     }
 
-    private void orderProducerIds(TransactionStep step) {
-        if (!producerIdsOrdered && producerIds.size() < PRODUCER_IDS / 2) {
-            producerIdsOrdered = true;
+    private void requestProducerIds(TransactionStep step) {
+        if (!producerIdsRequested && producerIds.size() < PRODUCER_IDS / 2) {
+            producerIdsRequested = true;
             step.actions.add(new TransactionAction.ObtainProducerIds(PRODUCER_IDS));
         }
     }
@@ -177,8 +180,8 @@ public final class TransactionMachine<T> implements ShardMachine<T, TransactionR
         switch (request) {
             case ProducerIds(List<Long> fresh) -> {
                 producerIds.addAll(fresh);
-                producerIdsOrdered = false;
-                replies.add(done(waiting, new TransactionAnswer.Noted()));
+                producerIdsRequested = false;
+                replies.add(done(waiting, new TransactionResponse.Noted()));
                 List<Waiting<T>> ready = withoutProducerId;
                 withoutProducerId = new ArrayList<>();
                 ready.forEach(one -> decide(step, one, replies));
@@ -186,18 +189,18 @@ public final class TransactionMachine<T> implements ShardMachine<T, TransactionR
             case TransactionRequest.ListIds _ ->
                 replies.add(done(
                         waiting,
-                        new TransactionAnswer.Listing(ids.values().stream()
+                        new TransactionResponse.Listing(ids.values().stream()
                                 .flatMap(one -> one.head().stream())
                                 .toList())));
             case TransactionRequest.FindOpen(List<Participant> participants) ->
-                replies.add(
-                        done(waiting, new TransactionAnswer.Found(known(participants), completed(step, participants))));
+                replies.add(done(
+                        waiting, new TransactionResponse.Found(known(participants), completed(step, participants))));
             default -> decideForId(step, waiting, replies);
         }
     }
 
-    private static <T> Reply<T> done(Waiting<T> waiting, TransactionAnswer answer) {
-        return new Reply<>(waiting.ticket(), new Outcome.Ok<>(answer));
+    private static <T> Reply<T> done(Waiting<T> waiting, TransactionResponse response) {
+        return new Reply<>(waiting.ticket(), new Outcome.Ok<>(response));
     }
 
     private List<Participant> known(List<Participant> participants) {
@@ -210,10 +213,10 @@ public final class TransactionMachine<T> implements ShardMachine<T, TransactionR
                 .toList();
     }
 
-    private List<TransactionAnswer.Completed> completed(TransactionStep step, List<Participant> participants) {
+    private List<TransactionResponse.Completed> completed(TransactionStep step, List<Participant> participants) {
         Map<Long, List<Participant>> asked =
                 participants.stream().collect(Collectors.groupingBy(Participant::producerId));
-        List<TransactionAnswer.Completed> found = new ArrayList<>();
+        List<TransactionResponse.Completed> found = new ArrayList<>();
         for (TransactionalId id : ids.values()) {
             for (Participant one : asked.getOrDefault(id.outcomes.producerId(), List.of())) {
                 found.addAll(id.outcomes.byEpoch(one));
@@ -229,66 +232,66 @@ public final class TransactionMachine<T> implements ShardMachine<T, TransactionR
 
     private void decideForId(TransactionStep step, Waiting<T> waiting, List<Reply<T>> replies) {
         TransactionRequest<?> request = waiting.request();
-        TransactionalId known = obtain(request.transactionalId());
+        TransactionalId known = getOrCreate(request.transactionalId());
         if (known.isOutdated && (request instanceof Add || request instanceof End)) {
             replies.add(
-                    refused(
+                    rejected(
                             waiting,
                             Fault.INVALID_PRODUCER_ID_MAPPING,
                             "The cluster has lost records of its transactions. Initialize the transactional id again, and continue from the committed offsets."));
             return;
         } else if (request instanceof Init && known.isOutdatedAndIdle()) {
-            forget(step, known);
+            deleteId(step, known);
         }
-        TransactionalId to = obtain(request.transactionalId());
-        if (to.head().isEmpty() && request instanceof Init && !hasRoom(step)) {
-            dropIfGone(to);
-            replies.add(refused(waiting, Fault.OVERLOADED, "The coordinator has too many transactional ids in use."));
+        TransactionalId entry = getOrCreate(request.transactionalId());
+        if (entry.head().isEmpty() && request instanceof Init && !ensureCapacity(step)) {
+            dropIfGone(entry);
+            replies.add(rejected(waiting, Fault.OVERLOADED, "The coordinator has too many transactional ids in use."));
             return;
         }
-        if (producerIds.isEmpty() && TransactionDecisions.needsProducerId(to, request)) {
-            dropIfGone(to);
+        if (producerIds.isEmpty() && TransactionDecisions.needsProducerId(entry, request)) {
+            dropIfGone(entry);
             withoutProducerId.add(waiting);
             alarms.add(new Alarm(waiting.untilMs(), ""));
-            orderProducerIds(step);
+            requestProducerIds(step);
             return;
         }
         int before = step.records.size();
-        switch (decisions.decide(step, to, request)) {
-            case TransactionVerdict.Answered(TransactionAnswer answer) -> {
-                if (step.records.size() == before && isOfProducer(request)) {
-                    // a former coordinator would answer by what it knows; only an append shows that this is none
-                    to.head().ifPresent(head -> step.write(to, head));
+        switch (decisions.decide(step, entry, request)) {
+            case TransactionVerdict.Answered(TransactionResponse response) -> {
+                if (step.records.size() == before && isProducerRequest(request)) {
+                    // write the state again: only a committed append proves that this is still the coordinator
+                    entry.head().ifPresent(head -> step.write(entry, head));
                 }
-                replies.add(done(waiting, answer));
+                replies.add(done(waiting, response));
             }
             case TransactionVerdict.Rejected(Fault fault, String detail) ->
-                replies.add(refused(waiting, fault, detail));
+                replies.add(rejected(waiting, fault, detail));
             case TransactionVerdict.Postponed() -> {
-                postponed.computeIfAbsent(to.id, _ -> new ArrayList<>()).add(waiting);
-                wake(to, waiting.untilMs());
+                postponed.computeIfAbsent(entry.id, _ -> new ArrayList<>()).add(waiting);
+                scheduleAlarm(entry, waiting.untilMs());
             }
         }
-        orderProducerIds(step);
-        wake(to, to.timeoutAtMs);
+        requestProducerIds(step);
+        scheduleAlarm(entry, entry.timeoutAtMs);
         if (request instanceof MarkersWritten) {
-            resume(step, to, replies);
+            resume(step, entry, replies);
         }
-        dropIfGone(to);
+        dropIfGone(entry);
     }
 
-    private static boolean isOfProducer(TransactionRequest<?> request) {
+    private static boolean isProducerRequest(TransactionRequest<?> request) {
         return request instanceof Init || request instanceof Add || request instanceof End;
     }
 
-    private static <T> Reply<T> refused(Waiting<T> waiting, Fault fault, String detail) {
-        return new Reply<>(waiting.ticket(), new Outcome.Refused<>(fault, detail));
+    private static <T> Reply<T> rejected(Waiting<T> waiting, Fault fault, String detail) {
+        return new Reply<>(waiting.ticket(), new Outcome.Rejected<>(fault, detail));
     }
 
     /** Decides the requests that waited for the end of a transaction. */
-    private void resume(TransactionStep step, TransactionalId to, List<Reply<T>> replies) {
-        if (to.head().filter(head -> head.state().isPreparing()).isEmpty()) {
-            List<Waiting<T>> ready = postponed.remove(to.id);
+    private void resume(TransactionStep step, TransactionalId entry, List<Reply<T>> replies) {
+        if (entry.head().filter(head -> head.state().isPreparing()).isEmpty()) {
+            List<Waiting<T>> ready = postponed.remove(entry.id);
             if (ready != null) {
                 ready.forEach(one -> decide(step, one, replies));
             }
@@ -296,16 +299,16 @@ public final class TransactionMachine<T> implements ShardMachine<T, TransactionR
     }
 
     /** Whether another transactional id can be stored; if necessary, forgets those that were idle for longest. */
-    private boolean hasRoom(TransactionStep step) {
+    private boolean ensureCapacity(TransactionStep step) {
         // the new one is already counted
         while (weight > settings.maxIds()) {
             Optional<TransactionalId> oldest = ids.values().stream()
-                    .filter(one -> idleMs(one, step) >= LEAST_IDLE_MS)
+                    .filter(one -> idleMs(one, step) >= MIN_IDLE_MS)
                     .max(Comparator.comparingLong(one -> idleMs(one, step)));
             if (oldest.isEmpty()) {
                 return false;
             }
-            forget(step, oldest.get());
+            deleteId(step, oldest.get());
         }
         return true;
     }
@@ -319,8 +322,8 @@ public final class TransactionMachine<T> implements ShardMachine<T, TransactionR
                 .orElse(-1L);
     }
 
-    private void forget(TransactionStep step, TransactionalId one) {
-        one.records().forEach(stored -> step.write(one, new Gone(stored.key())));
+    private void deleteId(TransactionStep step, TransactionalId one) {
+        one.records().forEach(stored -> step.write(one, new Tombstone(stored.key())));
         dropIfGone(one);
     }
 
@@ -333,7 +336,7 @@ public final class TransactionMachine<T> implements ShardMachine<T, TransactionR
         });
     }
 
-    private void wake(TransactionalId one, long atMs) {
+    private void scheduleAlarm(TransactionalId one, long atMs) {
         if (atMs < one.wakeAtMs) {
             one.wakeAtMs = atMs;
             alarms.add(new Alarm(atMs, one.id));
@@ -356,7 +359,7 @@ public final class TransactionMachine<T> implements ShardMachine<T, TransactionR
                     one.wakeAtMs = TransactionalId.NEVER;
                     timeOut(step, one);
                     rejectPostponed(step, one.id, replies);
-                    wake(one, nextMs(one));
+                    scheduleAlarm(one, nextMs(one));
                 }
             }
             reject(
@@ -382,7 +385,7 @@ public final class TransactionMachine<T> implements ShardMachine<T, TransactionR
         }
         if (producerIds.isEmpty() && TransactionDecisions.isLastEpoch(open.get())) {
             one.timeoutAtMs = step.nowMs + WAIT_MS;
-            orderProducerIds(step);
+            requestProducerIds(step);
         } else {
             decisions.abort(step, one, open.get(), Optional.of(open.get().owner()), Cause.TIMEOUT);
         }
@@ -401,15 +404,15 @@ public final class TransactionMachine<T> implements ShardMachine<T, TransactionR
         waiting.removeIf(one -> {
             boolean late = one.untilMs() <= step.nowMs;
             if (late) {
-                replies.add(refused(one, fault, detail));
+                replies.add(rejected(one, fault, detail));
             }
             return late;
         });
     }
 
-    /** Those of single requests need to outlive only their idempotency keys. */
+    /** Transactional ids of single REST requests expire sooner: they need only outlive their idempotency keys. */
     private long expiryMs(String id) {
-        return id.startsWith(TransactionFilter.OF_NODES)
+        return id.startsWith(TransactionFilter.REQUEST_ID_PREFIX)
                 ? Math.min(REQUEST_EXPIRY_MS, settings.expiryMs())
                 : settings.expiryMs();
     }
@@ -421,10 +424,10 @@ public final class TransactionMachine<T> implements ShardMachine<T, TransactionR
         List<TransactionalId> expired = ids.values().stream()
                 .filter(one -> (idleMs(one, step) >= expiryMs(one.id) || one.isOutdatedAndIdle())
                         && !postponed.containsKey(one.id))
-                .limit(EXPIRED_AT_ONCE)
+                .limit(EXPIRY_BATCH_SIZE)
                 .toList();
-        expired.forEach(one -> forget(step, one));
-        expiryAtMs = step.nowMs + (expired.size() == EXPIRED_AT_ONCE ? WAIT_MS : EXPIRY_PERIOD_MS);
+        expired.forEach(one -> deleteId(step, one));
+        expiryAtMs = step.nowMs + (expired.size() == EXPIRY_BATCH_SIZE ? WAIT_MS : EXPIRY_PERIOD_MS);
     }
 
     @Override

@@ -33,15 +33,15 @@ public sealed interface TransactionRecord {
             return new TransactionKey.OfId(transactionalId);
         }
 
-        Head in(TransactionState newState, long nowMs) {
+        Head withState(TransactionState newState, long nowMs) {
             return new Head(transactionalId, number, owner, last, marker, timeoutMs, newState, startedMs, nowMs);
         }
 
-        Head ownedBy(ProducerEpoch newOwner, Optional<ProducerEpoch> newLast) {
+        Head withOwner(ProducerEpoch newOwner, Optional<ProducerEpoch> newLast) {
             return new Head(transactionalId, number, newOwner, newLast, marker, timeoutMs, state, startedMs, changedMs);
         }
 
-        Head markedBy(ProducerEpoch newMarker) {
+        Head withMarker(ProducerEpoch newMarker) {
             return new Head(transactionalId, number, owner, last, newMarker, timeoutMs, state, startedMs, changedMs);
         }
 
@@ -49,7 +49,7 @@ public sealed interface TransactionRecord {
             return new Head(transactionalId, number, owner, last, marker, newTimeoutMs, state, startedMs, changedMs);
         }
 
-        /** The next transaction. What an earlier epoch may still do ends with it. */
+        /** Begins the next transaction. The previous epoch can then no longer retry or recover. */
         Head next(long nowMs) {
             return new Head(
                     transactionalId,
@@ -82,5 +82,5 @@ public sealed interface TransactionRecord {
     }
 
     /** Removes the record with this key. */
-    record Gone(TransactionKey key) implements TransactionRecord {}
+    record Tombstone(TransactionKey key) implements TransactionRecord {}
 }

@@ -6,10 +6,10 @@ import io.jofka.node.shard.UnreadableData;
 import io.jofka.node.transactions.machine.TransactionKey.OfGroup;
 import io.jofka.node.transactions.machine.TransactionKey.OfId;
 import io.jofka.node.transactions.machine.TransactionKey.OfPartitions;
-import io.jofka.node.transactions.machine.TransactionRecord.Gone;
 import io.jofka.node.transactions.machine.TransactionRecord.Group;
 import io.jofka.node.transactions.machine.TransactionRecord.Head;
 import io.jofka.node.transactions.machine.TransactionRecord.Partitions;
+import io.jofka.node.transactions.machine.TransactionRecord.Tombstone;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -45,7 +45,7 @@ public final class TransactionRecordCodec {
     public static byte @Nullable [] value(TransactionRecord stored) {
         BytesOut out = new BytesOut().raw(VERSION);
         switch (stored) {
-            case Gone _ -> {
+            case Tombstone _ -> {
                 return null;
             }
             case Head head -> {
@@ -76,7 +76,7 @@ public final class TransactionRecordCodec {
     public static TransactionRecord record(byte[] key, byte @Nullable [] value) {
         TransactionKey parsed = key(versioned(key));
         if (value == null) {
-            return new Gone(parsed);
+            return new Tombstone(parsed);
         }
         BytesIn in = versioned(value);
         return switch (parsed) {

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /** A request to the coordinator of a transactional id. Every request can be repeated. */
-public sealed interface TransactionRequest<A extends TransactionAnswer> {
+public sealed interface TransactionRequest<A extends TransactionResponse> {
     String transactionalId();
 
     /**
@@ -15,7 +15,7 @@ public sealed interface TransactionRequest<A extends TransactionAnswer> {
      * @param producer as the caller knows it; empty if it starts. A caller with an outdated one is fenced
      */
     record Init(String transactionalId, int timeoutMs, Optional<ProducerEpoch> producer)
-            implements TransactionRequest<TransactionAnswer.Owner> {}
+            implements TransactionRequest<TransactionResponse.Owner> {}
 
     /**
      * Adds partitions and groups to the transaction; the first ones begin it.
@@ -28,7 +28,7 @@ public sealed interface TransactionRequest<A extends TransactionAnswer> {
             PartitionSet partitions,
             List<String> groups,
             OptionalLong connectedNanos)
-            implements TransactionRequest<TransactionAnswer.Open> {
+            implements TransactionRequest<TransactionResponse.Open> {
         public Add(String transactionalId, ProducerEpoch producer, PartitionSet partitions, List<String> groups) {
             this(transactionalId, producer, partitions, groups, OptionalLong.empty());
         }
@@ -36,7 +36,7 @@ public sealed interface TransactionRequest<A extends TransactionAnswer> {
 
     /** Asks whether the open transaction includes the partitions and groups. */
     record Verify(String transactionalId, ProducerEpoch producer, PartitionSet partitions, List<String> groups)
-            implements TransactionRequest<TransactionAnswer.Open> {}
+            implements TransactionRequest<TransactionResponse.Open> {}
 
     /**
      * @param raisesEpoch whether the producer continues with the next epoch (KIP-890)
@@ -51,7 +51,7 @@ public sealed interface TransactionRequest<A extends TransactionAnswer> {
             boolean raisesEpoch,
             OptionalLong connectedNanos,
             boolean mayBeEmpty)
-            implements TransactionRequest<TransactionAnswer.Owner> {
+            implements TransactionRequest<TransactionResponse.Owner> {
         public End(
                 String transactionalId,
                 ProducerEpoch producer,
@@ -71,18 +71,19 @@ public sealed interface TransactionRequest<A extends TransactionAnswer> {
      *
      * @param dryRun whether only to check that there is one
      */
-    record Abort(String transactionalId, boolean dryRun) implements TransactionRequest<TransactionAnswer.Description> {}
+    record Abort(String transactionalId, boolean dryRun)
+            implements TransactionRequest<TransactionResponse.Description> {}
 
     /** @param awaitsMarkers whether the request waits until a decided transaction is complete */
     record Describe(String transactionalId, boolean awaitsMarkers)
-            implements TransactionRequest<TransactionAnswer.Description> {
+            implements TransactionRequest<TransactionResponse.Description> {
         public Describe(String transactionalId) {
             this(transactionalId, false);
         }
     }
 
     /** Lists the transactional ids of one shard. */
-    record ListIds() implements TransactionRequest<TransactionAnswer.Listing> {
+    record ListIds() implements TransactionRequest<TransactionResponse.Listing> {
         @Override
         public String transactionalId() {
             return "";
@@ -90,7 +91,7 @@ public sealed interface TransactionRequest<A extends TransactionAnswer> {
     }
 
     /** Asks which of these are known here as part of a transaction that is open or being ended. */
-    record FindOpen(List<Participant> participants) implements TransactionRequest<TransactionAnswer.Found> {
+    record FindOpen(List<Participant> participants) implements TransactionRequest<TransactionResponse.Found> {
         @Override
         public String transactionalId() {
             return "";
@@ -98,10 +99,11 @@ public sealed interface TransactionRequest<A extends TransactionAnswer> {
     }
 
     /** All partitions and groups have the marker of this transaction. */
-    record MarkersWritten(String transactionalId, long number) implements TransactionRequest<TransactionAnswer.Noted> {}
+    record MarkersWritten(String transactionalId, long number)
+            implements TransactionRequest<TransactionResponse.Noted> {}
 
     /** New producer ids, as requested by {@link TransactionAction.ObtainProducerIds}. */
-    record ProducerIds(List<Long> ids) implements TransactionRequest<TransactionAnswer.Noted> {
+    record ProducerIds(List<Long> ids) implements TransactionRequest<TransactionResponse.Noted> {
         @Override
         public String transactionalId() {
             return "";

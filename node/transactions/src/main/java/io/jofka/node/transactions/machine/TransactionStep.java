@@ -26,14 +26,14 @@ final class TransactionStep {
     /** Applies the record immediately; it is durable once it is committed. */
     void write(TransactionalId to, TransactionRecord decided) {
         if (decided instanceof Head next) {
-            to.head().ifPresent(head -> checkFollows(head, next));
+            to.head().ifPresent(head -> checkTransition(head, next));
         }
         to.replay(decided);
         records.add(decided);
     }
 
-    /** Holds for decisions, whatever was stored; not for a replay, which misses what compaction has removed. */
-    private static void checkFollows(Head head, Head next) {
+    /** Checks a new state transition. Replays are not checked, since compaction removes intermediate states. */
+    private static void checkTransition(Head head, Head next) {
         TransactionState state = head.state();
         boolean same = next.number() == head.number();
         Invariant.check(
@@ -60,10 +60,10 @@ final class TransactionStep {
 
     /** The owner after {@code owner}, which is fenced. */
     ProducerEpoch successor(ProducerEpoch owner) {
-        return owner.epoch() < ProducerEpoch.LAST_EPOCH ? owner.fencing() : newProducer();
+        return owner.epoch() < ProducerEpoch.LAST_EPOCH ? owner.bumpEpoch() : newProducer();
     }
 
-    /** Has the markers of a decided transaction written. */
+    /** Adds the action that writes the markers of a decided transaction. */
     void writeMarkers(TransactionalId of, Head decided, Cause cause) {
         Invariant.check(decided.state().isPreparing(), "markers need a decided transaction: %s", decided);
         actions.add(new TransactionAction.WriteMarkers(

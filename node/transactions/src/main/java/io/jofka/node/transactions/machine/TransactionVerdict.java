@@ -2,9 +2,9 @@ package io.jofka.node.transactions.machine;
 
 import io.jofka.api.fault.Fault;
 
-/** What becomes of a request. */
+/** The decision on a request: respond, reject or postpone. */
 sealed interface TransactionVerdict {
-    record Answered(TransactionAnswer answer) implements TransactionVerdict {}
+    record Answered(TransactionResponse response) implements TransactionVerdict {}
 
     /** Nothing was changed. */
     record Rejected(Fault fault, String detail) implements TransactionVerdict {}
@@ -15,6 +15,6 @@ sealed interface TransactionVerdict {
     TransactionVerdict POSTPONED = new Postponed();
 
     static TransactionVerdict owner(ProducerEpoch producer) {
-        return new Answered(new TransactionAnswer.Owner(producer));
+        return new Answered(new TransactionResponse.Owner(producer));
     }
 }

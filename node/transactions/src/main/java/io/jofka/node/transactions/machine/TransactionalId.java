@@ -2,10 +2,10 @@ package io.jofka.node.transactions.machine;
 
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.shard.PartitionSet;
-import io.jofka.node.transactions.machine.TransactionRecord.Gone;
 import io.jofka.node.transactions.machine.TransactionRecord.Group;
 import io.jofka.node.transactions.machine.TransactionRecord.Head;
 import io.jofka.node.transactions.machine.TransactionRecord.Partitions;
+import io.jofka.node.transactions.machine.TransactionRecord.Tombstone;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -44,9 +44,9 @@ final class TransactionalId {
      * When the newest connection was opened over which the owner has ended a transaction without a new epoch. If that may
      * have happened under an earlier coordinator, when this one started.
      */
-    OptionalLong endedOver = OptionalLong.empty();
+    OptionalLong endConnectionNanos = OptionalLong.empty();
     /** When the connection was opened over which the owner last added to the open transaction. */
-    OptionalLong addedOver = OptionalLong.empty();
+    OptionalLong addConnectionNanos = OptionalLong.empty();
     /** Whether the log has lost records since the last transaction ended, so that the open one may lack partitions. */
     boolean mayBeIncomplete;
 
@@ -77,9 +77,9 @@ final class TransactionalId {
             }
             case Partitions block -> partitions.put(new Block(block.topicId(), block.block()), block);
             case Group group -> groups.put(group.group(), group);
-            case Gone(TransactionKey.OfId _) -> head = Optional.empty();
-            case Gone(TransactionKey.OfPartitions key) -> partitions.remove(new Block(key.topicId(), key.block()));
-            case Gone(TransactionKey.OfGroup key) -> groups.remove(key.group());
+            case Tombstone(TransactionKey.OfId _) -> head = Optional.empty();
+            case Tombstone(TransactionKey.OfPartitions key) -> partitions.remove(new Block(key.topicId(), key.block()));
+            case Tombstone(TransactionKey.OfGroup key) -> groups.remove(key.group());
         }
     }
 
@@ -88,18 +88,20 @@ final class TransactionalId {
      * gets no answer repeats the request over a newer connection, and sends nothing more over the older one.
      */
     boolean mayBeLate(OptionalLong openedNanos) {
-        return isOlder(openedNanos) && !openedNanos.equals(addedOver);
+        return isOlder(openedNanos) && !openedNanos.equals(addConnectionNanos);
     }
 
     private boolean isOlder(OptionalLong openedNanos) {
-        return endedOver.isPresent() && openedNanos.isPresent() && openedNanos.getAsLong() - endedOver.getAsLong() < 0;
+        return endConnectionNanos.isPresent()
+                && openedNanos.isPresent()
+                && openedNanos.getAsLong() - endConnectionNanos.getAsLong() < 0;
     }
 
     /** Notes the connection over which the producer learns that its transaction has ended. */
-    void ended(OptionalLong openedNanos) {
-        addedOver = OptionalLong.empty();
+    void recordEndConnection(OptionalLong openedNanos) {
+        addConnectionNanos = OptionalLong.empty();
         if (openedNanos.isPresent() && !isOlder(openedNanos)) {
-            endedOver = openedNanos;
+            endConnectionNanos = openedNanos;
         }
     }
 
@@ -145,7 +147,7 @@ final class TransactionalId {
     }
 
     /** The newest transaction, if it is complete, includes the partition, and is not identified by its epoch. */
-    Optional<TransactionAnswer.Completed> completedIn(Participant one) {
+    Optional<TransactionResponse.Completed> completedIn(Participant one) {
         return outcomes.byNumber(one, number()).filter(_ -> includes(one.partition()));
     }
 

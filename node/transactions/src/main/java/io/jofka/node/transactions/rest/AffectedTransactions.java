@@ -11,12 +11,12 @@ import io.jofka.node.groups.rest.GroupCalls;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.server.LossListener;
 import io.jofka.node.transactions.coordinator.ClusterTransactions;
-import io.jofka.node.transactions.machine.TransactionAnswer.Description;
 import io.jofka.node.transactions.machine.TransactionFilter;
 import io.jofka.node.transactions.machine.TransactionRecord.Head;
 import io.jofka.node.transactions.machine.TransactionRequest;
 import io.jofka.node.transactions.machine.TransactionRequest.Abort;
 import io.jofka.node.transactions.machine.TransactionRequest.Describe;
+import io.jofka.node.transactions.machine.TransactionResponse.Description;
 import io.jofka.node.transactions.machine.TransactionState;
 import java.util.List;
 import java.util.Set;
@@ -31,9 +31,9 @@ public record AffectedTransactions(ClusterTransactions transactions) implements 
             return;
         }
         boolean hasOffsets = topic.name().equals(CoordinatorConfig.TOPIC);
-        for (String prefix : List.of("", TransactionFilter.OF_NODES)) {
+        for (String prefix : List.of("", TransactionFilter.REQUEST_ID_PREFIX)) {
             TransactionFilter open = new TransactionFilter(Set.of(TransactionState.ONGOING), prefix, Long.MAX_VALUE);
-            for (Head head : valueOrThrow(GroupCalls.await(transactions.list(open, GroupCalls.PATIENCE_MS), 0))
+            for (Head head : valueOrThrow(GroupCalls.await(transactions.list(open, GroupCalls.RETRY_TIMEOUT_MS), 0))
                     .heads()) {
                 Description one = valueOrThrow(ask(new Describe(head.transactionalId())));
                 boolean affected =
@@ -47,14 +47,14 @@ public record AffectedTransactions(ClusterTransactions transactions) implements 
 
     private void abort(String id) {
         Outcome<Description> outcome = ask(new Abort(id, false));
-        boolean hasEnded =
-                outcome instanceof Outcome.Refused<Description> refused && refused.fault() == Fault.INVALID_TXN_STATE;
+        boolean hasEnded = outcome instanceof Outcome.Rejected<Description> rejected
+                && rejected.fault() == Fault.INVALID_TXN_STATE;
         if (!hasEnded) {
             var _ = valueOrThrow(outcome);
         }
     }
 
     private Outcome<Description> ask(TransactionRequest<Description> request) {
-        return GroupCalls.await(transactions.ask(request, GroupCalls.PATIENCE_MS), 0);
+        return GroupCalls.await(transactions.ask(request, GroupCalls.RETRY_TIMEOUT_MS), 0);
     }
 }

@@ -7,15 +7,15 @@ import io.jofka.api.model.FetchPosition;
 import io.jofka.api.model.TransactionOffsets;
 import io.jofka.node.access.AclOperation;
 import io.jofka.node.access.ResourceType;
-import io.jofka.node.broker.TransactionAdmission.Answer;
 import io.jofka.node.broker.TransactionAdmission.Producer;
+import io.jofka.node.broker.TransactionAdmission.Response;
 import io.jofka.node.common.Clock;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.controller.MetadataImages;
-import io.jofka.node.groups.message.GroupAnswer.Committed;
 import io.jofka.node.groups.message.GroupRequest.CommitInTransaction;
 import io.jofka.node.groups.message.GroupRequest.CommitOffsets;
 import io.jofka.node.groups.message.GroupRequest.NewOffset;
+import io.jofka.node.groups.message.GroupResponse.Committed;
 import io.jofka.node.groups.rest.CommittedOffsets;
 import io.jofka.node.groups.rest.GroupCalls;
 import io.jofka.node.groups.rest.member.MemberId;
@@ -63,11 +63,11 @@ public final class GroupOffsetsInTransaction {
 
     /** Throws a problem if the caller has no right to the group or its topics, or the coordinators refuse. */
     public void add(TransactionCursor cursor, TransactionOffsets body) {
-        add(new Producer(cursor.transactionalId(), cursor.producerId(), cursor.epoch(), true), checked(body));
+        add(new Producer(cursor.transactionalId(), cursor.producerId(), cursor.epoch(), true), validate(body));
     }
 
     /** What the body asks for. Throws a problem if it is invalid, or if the caller has no right to the group or its topics. */
-    public CommitOffsets checked(TransactionOffsets body) {
+    public CommitOffsets validate(TransactionOffsets body) {
         String group = BodyFields.text("/group", body.group(), GroupCalls.MAX_NAME);
         CallerAccess.current().require(AclOperation.READ, ResourceType.GROUP, group);
         CommitOffsets commit = commit(group, body);
@@ -79,21 +79,21 @@ public final class GroupOffsetsInTransaction {
         return commit;
     }
 
-    /** @param commit see {@link #checked} */
+    /** @param commit see {@link #validate} */
     public void add(Producer producer, CommitOffsets commit) {
         if (commit.offsets().isEmpty()) {
             return;
         }
-        long deadlineNanos = clock.nanos() + TimeUnit.MILLISECONDS.toNanos(GroupCalls.PATIENCE_MS);
+        long deadlineNanos = clock.nanos() + TimeUnit.MILLISECONDS.toNanos(GroupCalls.RETRY_TIMEOUT_MS);
         Outcome<Committed> outcome = attempt(producer, commit);
-        while (outcome instanceof Outcome.Refused<Committed> refused
-                && TRANSIENT.contains(refused.fault())
+        while (outcome instanceof Outcome.Rejected<Committed> rejected
+                && TRANSIENT.contains(rejected.fault())
                 && pause(deadlineNanos)) {
             outcome = attempt(producer, commit);
         }
-        if (outcome instanceof Outcome.Refused<Committed>(Fault fault, String detail, String _)
+        if (outcome instanceof Outcome.Rejected<Committed>(Fault fault, String detail, String _)
                 && fault == Fault.GROUP_ID_NOT_FOUND) {
-            outcome = new Outcome.Refused<>(Fault.ILLEGAL_GENERATION, detail);
+            outcome = new Outcome.Rejected<>(Fault.ILLEGAL_GENERATION, detail);
         }
         CommittedOffsets.report(valueOrThrow(outcome).results(), "offsets are not part of the transaction; abort it");
     }
@@ -107,7 +107,7 @@ public final class GroupOffsetsInTransaction {
             if (CommittedOffsets.isOfDeletedTopic(images, one.topic(), one.topicId(), offsets.size())) {
                 throw new ProblemException(
                         Fault.REBALANCE_IN_PROGRESS,
-                        "Topic '" + Parameters.shown(one.topic())
+                        "Topic '" + Parameters.abbreviate(one.topic())
                                 + "' was deleted after it was read. Abort, and poll again.");
             }
             offsets.add(
@@ -135,21 +135,23 @@ public final class GroupOffsetsInTransaction {
 
     private Outcome<Committed> attempt(Producer producer, CommitOffsets commit) {
         OptionalInt epoch = groups.coordinatorEpoch(commit.group());
-        Answer admission;
+        Response admission;
         try {
-            admission = transactions.admit(commit.group(), producer).get(GroupCalls.PATIENCE_MS, TimeUnit.MILLISECONDS);
+            admission = transactions
+                    .admit(commit.group(), producer)
+                    .get(GroupCalls.RETRY_TIMEOUT_MS, TimeUnit.MILLISECONDS);
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
-            return new Outcome.Refused<>(Fault.SHUTTING_DOWN, "The node is shutting down.");
+            return new Outcome.Rejected<>(Fault.SHUTTING_DOWN, "The node is shutting down.");
         } catch (java.util.concurrent.TimeoutException late) {
-            return new Outcome.Refused<>(Fault.COORDINATOR_NOT_AVAILABLE, "The coordinator did not respond in time.");
+            return new Outcome.Rejected<>(Fault.COORDINATOR_NOT_AVAILABLE, "The coordinator did not respond in time.");
         } catch (java.util.concurrent.ExecutionException bug) {
             throw new IllegalStateException("an admission must return an answer", bug.getCause());
         }
         return switch (admission) {
-            case Answer.Admitted(long number) ->
+            case Response.Admitted(long number) ->
                 groups.outcome(new CommitInTransaction(commit, producer.producerId(), number, epoch));
-            case Answer.Refused(Fault fault, String detail) -> new Outcome.Refused<>(fault, detail);
+            case Response.Rejected(Fault fault, String detail) -> new Outcome.Rejected<>(fault, detail);
         };
     }
 

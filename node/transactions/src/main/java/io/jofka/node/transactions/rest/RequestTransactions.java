@@ -24,13 +24,13 @@ import io.jofka.node.rest.ProblemException;
 import io.jofka.node.transactions.coordinator.ClusterCoordinators;
 import io.jofka.node.transactions.coordinator.ClusterTransactions;
 import io.jofka.node.transactions.machine.ProducerEpoch;
-import io.jofka.node.transactions.machine.TransactionAnswer;
-import io.jofka.node.transactions.machine.TransactionAnswer.Description;
 import io.jofka.node.transactions.machine.TransactionFilter;
 import io.jofka.node.transactions.machine.TransactionRequest;
 import io.jofka.node.transactions.machine.TransactionRequest.Describe;
 import io.jofka.node.transactions.machine.TransactionRequest.End;
 import io.jofka.node.transactions.machine.TransactionRequest.Init;
+import io.jofka.node.transactions.machine.TransactionResponse;
+import io.jofka.node.transactions.machine.TransactionResponse.Description;
 import io.jofka.node.transactions.rest.TopicBatches.Part;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -74,11 +74,11 @@ public final class RequestTransactions {
         this.random = random;
     }
 
-    private <A extends TransactionAnswer> Outcome<A> ask(TransactionRequest<A> request) {
-        return GroupCalls.await(transactions.ask(request, GroupCalls.PATIENCE_MS), 0);
+    private <A extends TransactionResponse> Outcome<A> ask(TransactionRequest<A> request) {
+        return GroupCalls.await(transactions.ask(request, GroupCalls.RETRY_TIMEOUT_MS), 0);
     }
 
-    private ProducerEpoch takeOver(String id) {
+    private ProducerEpoch initProducer(String id) {
         return valueOrThrow(ask(new Init(id, TIMEOUT_MS, Optional.empty()))).producer();
     }
 
@@ -94,11 +94,11 @@ public final class RequestTransactions {
                 if (e.problem().fault() != Fault.INVALID_PRODUCER_ID_MAPPING) {
                     throw e;
                 }
-                // its coordinator has forgotten it after a long time without transactions: another one helps
+                // the idle transactional id has expired at its coordinator: use a new one
             }
         }
-        String id = TransactionFilter.OF_NODES + random.nextUuid();
-        return write(new Owner(id, takeOver(id)), parts, read, timeoutMs);
+        String id = TransactionFilter.REQUEST_ID_PREFIX + random.nextUuid();
+        return write(new Owner(id, initProducer(id)), parts, read, timeoutMs);
     }
 
     private List<Appended> write(Owner owner, List<Part> parts, Optional<CommitOffsets> read, int timeoutMs) {
@@ -109,7 +109,7 @@ public final class RequestTransactions {
             List<Appended> stored = append(new Transaction(id, true), producer, parts, timeoutMs);
             addOffsets(id, producer, read);
             isEnding = true;
-            // a new epoch: what is late belongs to no other request
+            // bump the epoch, so that delayed writes cannot join the next request's transaction
             ProducerEpoch next =
                     valueOrThrow(ask(new End(id, producer, true, true))).producer();
             boolean _ = idle.offer(new Owner(id, next));
@@ -118,7 +118,7 @@ public final class RequestTransactions {
             boolean isUnknown = e.problem().fault() == Fault.OUTCOME_UNKNOWN;
             if (!isEnding || !isUnknown) {
                 var _ = abort(id, producer).thenAccept(outcome -> {
-                    if (outcome instanceof Outcome.Ok<TransactionAnswer.Owner>(var next)) {
+                    if (outcome instanceof Outcome.Ok<TransactionResponse.Owner>(var next)) {
                         boolean _ = idle.offer(new Owner(id, next.producer()));
                     }
                 });
@@ -134,12 +134,12 @@ public final class RequestTransactions {
 
     /** Takes over the transactional id for a new request with a key, before others can learn of it. Returns its epoch. */
     short prepare(long number) {
-        return takeOver(TransactionFilter.OF_NODES + number).epoch();
+        return initProducer(TransactionFilter.REQUEST_ID_PREFIX + number).epoch();
     }
 
-    /** Readers would wait for the timeout otherwise. Does not wait for the outcome. */
-    private CompletableFuture<Outcome<TransactionAnswer.Owner>> abort(String id, ProducerEpoch producer) {
-        return transactions.ask(new End(id, producer, false, true), GroupCalls.PATIENCE_MS);
+    /** Aborts asynchronously, so that read-committed consumers need not wait for the transaction timeout. */
+    private CompletableFuture<Outcome<TransactionResponse.Owner>> abort(String id, ProducerEpoch producer) {
+        return transactions.ask(new End(id, producer, false, true), GroupCalls.RETRY_TIMEOUT_MS);
     }
 
     /**
@@ -151,7 +151,7 @@ public final class RequestTransactions {
      *     one; nothing is written then
      */
     List<Appended> writeOnce(KeyEntry request, TopicBatches records, int timeoutMs, BooleanSupplier isOvertaken) {
-        String id = TransactionFilter.OF_NODES + request.producerId();
+        String id = TransactionFilter.REQUEST_ID_PREFIX + request.producerId();
         List<Part> parts = records.parts();
         long deadlineNanos = clock.nanos() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
         while (true) {
@@ -167,7 +167,7 @@ public final class RequestTransactions {
                         Fault.COORDINATOR_NOT_AVAILABLE,
                         "The coordinator does not know the transaction of this request.");
             }
-            ProducerEpoch producer = known.isPresent() ? known.get().head().owner() : takeOver(id);
+            ProducerEpoch producer = known.isPresent() ? known.get().head().owner() : initProducer(id);
             boolean committed =
                     known.filter(one -> one.head().state().isCommit()).isPresent();
             try {
@@ -205,7 +205,7 @@ public final class RequestTransactions {
     private Optional<Description> describe(String id) {
         return switch (ask(new Describe(id))) {
             case Outcome.Ok<Description>(Description found) -> Optional.of(found);
-            case Outcome.Refused<Description>(Fault fault, String detail, String _) -> {
+            case Outcome.Rejected<Description>(Fault fault, String detail, String _) -> {
                 if (fault != Fault.TRANSACTIONAL_ID_NOT_FOUND) {
                     throw new ProblemException(fault, detail);
                 }
@@ -214,9 +214,9 @@ public final class RequestTransactions {
         };
     }
 
-    /** Checks them, which must come before anything is stored. */
+    /** Validates the offsets of the request. Must be called before anything is stored. */
     private Optional<CommitOffsets> offsets(TopicBatches records) {
-        return Optional.ofNullable(records.offsets()).map(offsets::checked);
+        return Optional.ofNullable(records.offsets()).map(offsets::validate);
     }
 
     private void addOffsets(String id, ProducerEpoch producer, Optional<CommitOffsets> read) {
@@ -245,7 +245,7 @@ public final class RequestTransactions {
                     .filter(ProduceOutcome.Unknown.class::isInstance)
                     .findFirst()
                     .orElse(failed.getFirst());
-            throw new ProblemException(ProduceResults.slotProblem(worst, -1));
+            throw new ProblemException(ProduceResults.recordProblem(worst, -1));
         }
         return stored;
     }

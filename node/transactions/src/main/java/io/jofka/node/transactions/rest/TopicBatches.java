@@ -39,7 +39,7 @@ final class TopicBatches {
         this.collectors = collectors;
     }
 
-    boolean knows(String topic) {
+    boolean hasTopic(String topic) {
         return topics.containsKey(topic);
     }
 
@@ -90,7 +90,7 @@ final class TopicBatches {
         List<Part> parts = new ArrayList<>();
         for (Topic topic : topics.values()) {
             for (PartitionBatchBuilder batch : topic.records().batches()) {
-                batch.writtenInTransactionBy(new Producer(0, (short) 0, 0));
+                batch.setTransactionalProducer(new Producer(0, (short) 0, 0));
                 parts.add(new Part(topic.target(), batch.partition(), batch.build()));
             }
         }
@@ -111,7 +111,7 @@ final class TopicBatches {
             int slot = slots.get(i).number();
             int batch = records.batchOf(slot);
             out.ascii(i == 0 ? "{" : ",{");
-            ProduceResults.storedMembers(
+            ProduceResults.writeStoredMembers(
                     out,
                     records.batches().get(batch).partition(),
                     stored.get(firstParts.getOrDefault(records, 0) + batch),

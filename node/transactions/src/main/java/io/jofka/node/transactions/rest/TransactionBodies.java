@@ -69,7 +69,7 @@ public final class TransactionBodies {
         if (errors.isEmpty() && records.size() == 0) {
             errors.add(Fault.INVALID_RECORD, "/records", "At least one record is required.");
         }
-        errors.refuseIfAny();
+        errors.rejectIfAny();
         body.reserve(records.size());
         return records;
     }
@@ -115,7 +115,7 @@ public final class TransactionBodies {
     }
 
     private boolean begin(String topic, RecordLocation at, TopicBatches records, RecordErrors errors) {
-        if (records.knows(topic)) {
+        if (records.hasTopic(topic)) {
             return true;
         }
         if (topic.isEmpty()) {

@@ -23,13 +23,13 @@ import io.jofka.node.server.Platform;
 import io.jofka.node.transactions.coordinator.ClusterCoordinators;
 import io.jofka.node.transactions.coordinator.ClusterTransactions;
 import io.jofka.node.transactions.machine.ProducerEpoch;
-import io.jofka.node.transactions.machine.TransactionAnswer;
-import io.jofka.node.transactions.machine.TransactionAnswer.Owner;
 import io.jofka.node.transactions.machine.TransactionRequest;
 import io.jofka.node.transactions.machine.TransactionRequest.Abort;
 import io.jofka.node.transactions.machine.TransactionRequest.Describe;
 import io.jofka.node.transactions.machine.TransactionRequest.End;
 import io.jofka.node.transactions.machine.TransactionRequest.Init;
+import io.jofka.node.transactions.machine.TransactionResponse;
+import io.jofka.node.transactions.machine.TransactionResponse.Owner;
 import io.jofka.node.transactions.machine.TransactionState;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
@@ -72,8 +72,8 @@ public final class TransactionResource {
         this.offsets = new GroupOffsetsInTransaction(coordinators, images, platform.clock());
     }
 
-    private <A extends TransactionAnswer> Outcome<A> outcome(TransactionRequest<A> request) {
-        return GroupCalls.await(transactions.ask(request, GroupCalls.PATIENCE_MS), 0);
+    private <A extends TransactionResponse> Outcome<A> outcome(TransactionRequest<A> request) {
+        return GroupCalls.await(transactions.ask(request, GroupCalls.RETRY_TIMEOUT_MS), 0);
     }
 
     @GET
@@ -91,10 +91,11 @@ public final class TransactionResource {
                     "A transactional id must have at most " + TransactionsResource.MAX_ID + " characters.");
         }
         int timeoutMs = bodies.readOptional(TransactionSpec.class, entity)
-                .map(spec -> BodyFields.whole("timeoutMs", spec.timeoutMs(), 1, Integer.MAX_VALUE, DEFAULT_TIMEOUT_MS))
+                .map(spec ->
+                        BodyFields.integer("timeoutMs", spec.timeoutMs(), 1, Integer.MAX_VALUE, DEFAULT_TIMEOUT_MS))
                 .orElse(DEFAULT_TIMEOUT_MS);
         Owner owner = valueOrThrow(outcome(new Init(id, timeoutMs, Optional.empty())));
-        return TransactionViews.owned(ApiNames.of(TransactionState.EMPTY), cursor(id, owner.producer()));
+        return TransactionViews.ownerView(ApiNames.of(TransactionState.EMPTY), cursor(id, owner.producer()));
     }
 
     private TransactionCursor cursor(String id, ProducerEpoch producer) {
@@ -118,12 +119,12 @@ public final class TransactionResource {
         boolean mayBeEmpty = cursor.sequences().isEmpty();
         Outcome<Owner> outcome = outcome(new End(id, producer(cursor), true, true, OptionalLong.empty(), mayBeEmpty));
         if (mayBeEmpty
-                && outcome instanceof Outcome.Refused<Owner> refused
-                && refused.fault() == Fault.INVALID_TXN_STATE) {
+                && outcome instanceof Outcome.Rejected<Owner> rejected
+                && rejected.fault() == Fault.INVALID_TXN_STATE) {
             // a coordinator of an earlier version raises the epoch of an empty transaction only for an abort
             outcome = outcome(new End(id, producer(cursor), false, true));
         }
-        return TransactionViews.owned(
+        return TransactionViews.ownerView(
                 ApiNames.of(TransactionState.PREPARE_COMMIT),
                 cursor(id, valueOrThrow(outcome).producer()));
     }
@@ -149,6 +150,6 @@ public final class TransactionResource {
         }
         TransactionCursor cursor = TransactionCursor.ofBody(body.get().cursor(), id);
         Owner owner = valueOrThrow(outcome(new End(id, producer(cursor), false, true)));
-        return TransactionViews.owned(ApiNames.of(TransactionState.PREPARE_ABORT), cursor(id, owner.producer()));
+        return TransactionViews.ownerView(ApiNames.of(TransactionState.PREPARE_ABORT), cursor(id, owner.producer()));
     }
 }

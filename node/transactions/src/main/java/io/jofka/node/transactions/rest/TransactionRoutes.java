@@ -46,7 +46,7 @@ public final class TransactionRoutes {
     private final DataContext context;
     private final AdmissionLimit requests;
     private final Clock clock;
-    private final ResponseSender answers;
+    private final ResponseSender responses;
     private final TransactionBodies reader;
     private final RequestTransactions transactions;
     private final IdempotencyService idempotency;
@@ -59,7 +59,7 @@ public final class TransactionRoutes {
         this.context = context;
         this.requests = context.admission().requests();
         this.clock = context.clock();
-        this.answers = context.answers();
+        this.responses = context.responses();
         this.reader = reader;
         this.transactions = transactions;
         this.idempotency = idempotency;
@@ -68,7 +68,7 @@ public final class TransactionRoutes {
     public void produce(ServerRequest request, ServerResponse response) {
         MediaTypes.ofBody(request.headers(), JSON_ONLY);
         MediaTypes.ofResponse(request.headers(), JSON_ONLY);
-        int timeoutMs = Parameters.of(request).whole("timeoutMs", 1, MAX_TIMEOUT_MS, DEFAULT_TIMEOUT_MS);
+        int timeoutMs = Parameters.of(request).integer("timeoutMs", 1, MAX_TIMEOUT_MS, DEFAULT_TIMEOUT_MS);
         CallerAccess.current().requireQuota(QuotaKey.PRODUCER_BYTE_RATE);
         requests.admit(() -> {
             try (RequestBody body = RequestBody.records(request, context);
@@ -86,7 +86,7 @@ public final class TransactionRoutes {
     private void send(ServerResponse response, TopicBatches records, List<Appended> stored) {
         JsonOut out = new JsonOut(RESULT_BYTES * Math.min(records.size(), 1_000) + RESULT_BYTES);
         records.write(out, stored);
-        answers.json(response, out);
+        responses.json(response, out);
     }
 
     private void produceOnce(
@@ -97,7 +97,7 @@ public final class TransactionRoutes {
                 idempotency, IdempotentProduce.ofCaller(key), () -> reader.read(body, keyless, now, encoding));
         String schemas = encoding.choices();
         KeyedRequest begun = idempotency.begin(
-                idempotency.scoped(IdempotentProduce.ofCaller(key), records.topics()),
+                idempotency.restoreScopedKey(IdempotentProduce.ofCaller(key), records.topics()),
                 digest(records, body),
                 1,
                 now,
@@ -107,7 +107,7 @@ public final class TransactionRoutes {
             if (first.timeMs() == now && first.schemas().equals(schemas)) {
                 return records;
             }
-            encoding.repeat(first);
+            encoding.reuseSchemasOf(first);
             return reader.read(body, keyless, first.timeMs(), encoding);
         };
         IdempotencyKey own = IdempotentProduce.ofCaller(key);
@@ -138,7 +138,7 @@ public final class TransactionRoutes {
                                         one.baseOffset(), one.lastOffset(), one.logAppendTimeMs(), -1, false))
                                 .toList());
             }
-            case KeyedRequest.Refused(Fault fault, String detail) -> throw new ProblemException(fault, detail);
+            case KeyedRequest.Rejected(Fault fault, String detail) -> throw new ProblemException(fault, detail);
         }
     }
 
@@ -153,7 +153,7 @@ public final class TransactionRoutes {
                     records,
                     timeoutMs,
                     () -> overtaken.addAll(
-                            idempotency.overtaken(ticket).stream().toList()));
+                            idempotency.checkFinishedElsewhere(ticket).stream().toList()));
             if (!overtaken.isEmpty()) {
                 serve(response, overtaken.getFirst(), request, timeoutMs);
                 return;
@@ -175,11 +175,11 @@ public final class TransactionRoutes {
         }
     }
 
-    /** A topic with more partitions than before makes another request: the records could go to others. */
+    /** The digest includes partition counts, since a retry could choose other partitions after they change. */
     private byte[] digest(TopicBatches records, RequestBody body) {
         try {
             MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            digest.update(records.identity(idempotency::identity).getBytes(StandardCharsets.UTF_8));
+            digest.update(records.identity(idempotency::originalTopicId).getBytes(StandardCharsets.UTF_8));
             digest.update(body.array(), 0, body.length());
             return digest.digest();
         } catch (NoSuchAlgorithmException e) {

@@ -11,8 +11,8 @@ import io.jofka.node.rest.CallerAccess;
 import io.jofka.node.rest.PartitionNames;
 import io.jofka.node.rest.data.exchange.TransactionCursor;
 import io.jofka.node.transactions.coordinator.ClusterTransactions;
-import io.jofka.node.transactions.machine.TransactionAnswer.Description;
 import io.jofka.node.transactions.machine.TransactionRecord.Head;
+import io.jofka.node.transactions.machine.TransactionResponse.Description;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,7 +39,7 @@ record TransactionViews(ClusterTransactions transactions, MetadataImages images)
                 found.head(),
                 partitions,
                 found.groups().stream()
-                        .filter(group -> access.shows(AclOperation.DESCRIBE, ResourceType.GROUP, group))
+                        .filter(group -> access.isVisible(AclOperation.DESCRIBE, ResourceType.GROUP, group))
                         .sorted()
                         .toList());
     }
@@ -62,8 +62,8 @@ record TransactionViews(ClusterTransactions transactions, MetadataImages images)
                 null);
     }
 
-    /** What the owner of a transactional id continues with. */
-    static Transaction owned(String state, TransactionCursor cursor) {
+    /** The response to the owner of a transactional id, with the cursor for its next request. */
+    static Transaction ownerView(String state, TransactionCursor cursor) {
         return new Transaction(
                 cursor.transactionalId(),
                 state,

@@ -62,8 +62,10 @@ public final class TransactionsResource {
         CallerAccess access = CallerAccess.current();
         access.requireLoginForList(AclOperation.DESCRIBE, ResourceType.TRANSACTIONAL_ID);
         List<Head> all =
-                valueOrThrow(GroupCalls.await(transactions.list(filter, GroupCalls.PATIENCE_MS), 0)).heads().stream()
-                        .filter(head -> access.shows(
+                valueOrThrow(GroupCalls.await(transactions.list(filter, GroupCalls.RETRY_TIMEOUT_MS), 0))
+                        .heads()
+                        .stream()
+                        .filter(head -> access.isVisible(
                                 AclOperation.DESCRIBE, ResourceType.TRANSACTIONAL_ID, head.transactionalId()))
                         .sorted(Comparator.comparing(Head::transactionalId))
                         .toList();

@@ -14,8 +14,8 @@ import io.jofka.node.broker.TransactionMarkers.Marker;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.transactions.machine.Participant;
-import io.jofka.node.transactions.machine.TransactionAnswer;
-import io.jofka.node.transactions.machine.TransactionAnswer.Found;
+import io.jofka.node.transactions.machine.TransactionResponse;
+import io.jofka.node.transactions.machine.TransactionResponse.Found;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -64,7 +64,7 @@ class HangingTransactionsTest {
             partitions,
             (_, _) -> CompletableFuture.completedFuture(known),
             _ -> "orders",
-            (type, sentence, details) -> events.add(type + " " + details.get("firstOffset") + ": " + sentence),
+            (type, message, details) -> events.add(type + " " + details.get("firstOffset") + ": " + message),
             IDLE_MS);
 
     private void begin(long idleMs) {
@@ -79,23 +79,23 @@ class HangingTransactionsTest {
     @Test
     void transactionThatNoCoordinatorKnowsIsReportedOnce() {
         begin(IDLE_MS - 1);
-        hanging.look().join();
+        hanging.detect().join();
         assertThat("it may have a coordinator again", events, empty());
 
         begin(IDLE_MS);
-        hanging.look().join();
-        hanging.look().join();
+        hanging.detect().join();
+        hanging.detect().join();
         assertThat(
                 events,
                 contains("transaction.hanging 5: Readers of committed records wait at offset 5 of orders-3:"
                         + " no coordinator knows the open transaction of producer 7."));
         assertThat(hanging.count(), is(1));
 
-        known = new Outcome.Refused<>(Fault.COORDINATOR_NOT_AVAILABLE, "away");
-        hanging.look().join();
+        known = new Outcome.Rejected<>(Fault.COORDINATOR_NOT_AVAILABLE, "away");
+        hanging.detect().join();
         assertThat("nobody denies it", hanging.count(), is(1));
         open.clear();
-        hanging.look().join();
+        hanging.detect().join();
         assertThat(hanging.count(), is(0));
     }
 
@@ -103,25 +103,25 @@ class HangingTransactionsTest {
     void transactionOfACoordinatorIsLeftToIt() {
         begin(IDLE_MS);
         known = new Outcome.Ok<>(new Found(List.of(new Participant(PRODUCER, partition))));
-        hanging.look().join();
+        hanging.detect().join();
         assertThat(events, empty());
-        assertThat(refusal(abort(2, 4)), is(Fault.INVALID_TXN_STATE));
-        known = new Outcome.Refused<>(Fault.COORDINATOR_NOT_AVAILABLE, "away");
-        assertThat(refusal(abort(2, 4)), is(Fault.COORDINATOR_NOT_AVAILABLE));
+        assertThat(rejection(abort(2, 4)), is(Fault.INVALID_TXN_STATE));
+        known = new Outcome.Rejected<>(Fault.COORDINATOR_NOT_AVAILABLE, "away");
+        assertThat(rejection(abort(2, 4)), is(Fault.COORDINATOR_NOT_AVAILABLE));
         assertThat(written, empty());
     }
 
-    private static Fault refusal(ProduceOutcome outcome) {
-        assertThat(outcome, instanceOf(ProduceOutcome.Refused.class));
-        return ((ProduceOutcome.Refused) outcome).fault();
+    private static Fault rejection(ProduceOutcome outcome) {
+        assertThat(outcome, instanceOf(ProduceOutcome.Rejected.class));
+        return ((ProduceOutcome.Rejected) outcome).fault();
     }
 
     @Test
     void operatorEndsItWithTheEpochsThatThePartitionHas() {
         begin(0);
-        assertThat(refusal(abort(1, 4)), is(Fault.FENCED_PRODUCER));
-        assertThat(refusal(abort(3, 4)), is(Fault.FENCED_PRODUCER));
-        assertThat(refusal(abort(2, 3)), is(Fault.NOT_COORDINATOR));
+        assertThat(rejection(abort(1, 4)), is(Fault.FENCED_PRODUCER));
+        assertThat(rejection(abort(3, 4)), is(Fault.FENCED_PRODUCER));
+        assertThat(rejection(abort(2, 3)), is(Fault.NOT_COORDINATOR));
         assertThat(abort(2, 1_000), instanceOf(ProduceOutcome.Appended.class));
         assertThat(
                 "later coordinators can still write markers",
@@ -134,18 +134,18 @@ class HangingTransactionsTest {
     private void complete(int epoch) {
         known = new Outcome.Ok<>(new Found(
                 List.of(),
-                List.of(new TransactionAnswer.Completed(
+                List.of(new TransactionResponse.Completed(
                         new Participant(PRODUCER, partition), (short) epoch, (short) (epoch + 1), true))));
     }
 
     @Test
     void lostMarkerIsWrittenAgainOnceTheCoordinatorAnswers() {
         begin(0);
-        known = new Outcome.Refused<>(Fault.COORDINATOR_NOT_AVAILABLE, "away");
-        lost.look().join();
+        known = new Outcome.Rejected<>(Fault.COORDINATOR_NOT_AVAILABLE, "away");
+        lost.repair().join();
         assertThat(written, empty());
         complete(2);
-        lost.look().join();
+        lost.repair().join();
         assertThat(written, contains(new Marker(PRODUCER, (short) 3, -1, true, 4)));
         assertThat(events, contains("log.repaired"));
     }
@@ -154,7 +154,7 @@ class HangingTransactionsTest {
     void outcomeOfAnotherTransactionIsNotApplied() {
         begin(0);
         complete(3);
-        lost.look().join();
+        lost.repair().join();
         assertThat(written, empty());
     }
 }

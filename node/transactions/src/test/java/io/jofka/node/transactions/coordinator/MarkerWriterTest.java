@@ -39,7 +39,7 @@ final class MarkerWriterTest {
                     groups,
                     images,
                     new TransactionMetrics(new SimpleMeterRegistry(), new SystemClock()),
-                    MarkerWriter.Pause.on(threads));
+                    MarkerWriter.DelayedRunner.on(threads));
             WriteMarkers order = new WriteMarkers(
                     "billing",
                     1,

@@ -4,8 +4,8 @@ import io.jofka.api.batch.BatchHeader;
 import io.jofka.api.batch.ControlRecord;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.broker.ProduceOutcome;
-import io.jofka.node.broker.TransactionAdmission.Answer;
-import io.jofka.node.partition.AppendAnswer;
+import io.jofka.node.broker.TransactionAdmission.Response;
+import io.jofka.node.partition.AppendResponse;
 import io.jofka.node.partition.CommittedReplicas;
 import io.jofka.node.partition.EndedTransaction;
 import io.jofka.node.partition.LeaderEffect;
@@ -35,8 +35,8 @@ final class SimulatedPartition {
     private record Sent(
             String text,
             Optional<ControlRecord> marker,
-            Supplier<CompletableFuture<Answer>> admission,
-            CompletableFuture<ProduceOutcome> answer) {}
+            Supplier<CompletableFuture<Response>> admission,
+            CompletableFuture<ProduceOutcome> response) {}
 
     /** A batch in the log with one record. */
     record Stored(BatchHeader header, Optional<ControlRecord> marker, String text) {}
@@ -113,19 +113,19 @@ final class SimulatedPartition {
 
     /** @param admission asks the coordinator of the transaction */
     CompletableFuture<ProduceOutcome> produce(
-            BatchHeader batch, String text, Supplier<CompletableFuture<Answer>> admission) {
+            BatchHeader batch, String text, Supplier<CompletableFuture<Response>> admission) {
         Sent sent = new Sent(text, Optional.empty(), admission, new CompletableFuture<>());
         tickets.put(++lastTicket, sent);
         step(new LeaderEvent.Proposed<>(
                 lastTicket, List.of(batch), LeaderEvent.Ack.ALL, deadline(), time.clock.wallMs()));
-        return sent.answer();
+        return sent.response();
     }
 
     CompletableFuture<ProduceOutcome> mark(BatchHeader batch, ControlRecord marker, long number) {
         Sent sent = new Sent("", Optional.of(marker), () -> new CompletableFuture<>(), new CompletableFuture<>());
         tickets.put(++lastTicket, sent);
         step(new LeaderEvent.MarkerProposed<>(lastTicket, batch, marker, number, -1, deadline(), time.clock.wallMs()));
-        return sent.answer();
+        return sent.response();
     }
 
     private void step(LeaderEvent<Long> event) {
@@ -144,10 +144,10 @@ final class SimulatedPartition {
                 batches.forEach(batch -> log.add(new Stored(batch, sent.marker(), sent.text())));
             }
             case LeaderEffect.Admit<Long> admit -> admit(admit);
-            case LeaderEffect.Answer<Long>(Long ticket, AppendAnswer answer) -> {
+            case LeaderEffect.Response<Long>(Long ticket, AppendResponse response) -> {
                 Sent sent = tickets.remove(ticket);
                 if (sent != null) {
-                    sent.answer().complete(outcome(answer));
+                    sent.response().complete(outcome(response));
                 }
             }
             case LeaderEffect.Aborted<Long>(var aborted) ->
@@ -162,25 +162,25 @@ final class SimulatedPartition {
         Sent sent = java.util.Objects.requireNonNull(tickets.get(admit.ticket()));
         var _ = sent.admission()
                 .get()
-                .thenAccept(answer -> time.after(0, () -> {
+                .thenAccept(response -> time.after(0, () -> {
                     if (asking == machine) {
                         step(
-                                switch (answer) {
-                                    case Answer.Admitted(long number) ->
+                                switch (response) {
+                                    case Response.Admitted(long number) ->
                                         new LeaderEvent.Admitted<>(admit.request(), number);
-                                    case Answer.Refused(Fault fault, String detail) ->
+                                    case Response.Rejected(Fault fault, String detail) ->
                                         new LeaderEvent.NotAdmitted<>(admit.request(), fault, detail);
                                 });
                     }
                 }));
     }
 
-    private static ProduceOutcome outcome(AppendAnswer answer) {
-        return switch (answer) {
-            case AppendAnswer.Done done ->
+    private static ProduceOutcome outcome(AppendResponse response) {
+        return switch (response) {
+            case AppendResponse.Done done ->
                 new ProduceOutcome.Appended(done.baseOffset(), done.lastOffset(), -1, 0, done.duplicate());
-            case AppendAnswer.Refused(Fault fault, String detail) -> new ProduceOutcome.Refused(fault, detail);
-            case AppendAnswer.Unknown unknown -> new ProduceOutcome.Unknown(unknown.fault(), unknown.detail());
+            case AppendResponse.Rejected(Fault fault, String detail) -> new ProduceOutcome.Rejected(fault, detail);
+            case AppendResponse.Unknown unknown -> new ProduceOutcome.Unknown(unknown.fault(), unknown.detail());
         };
     }
 

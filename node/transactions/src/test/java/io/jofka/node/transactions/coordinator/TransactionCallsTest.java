@@ -33,8 +33,8 @@ class TransactionCallsTest {
         public void serve(Call call, Handler handler) {}
     });
 
-    private static Fault fault(CompletableFuture<? extends Outcome<?>> answer) {
-        return answer.join() instanceof Outcome.Refused<?> refused ? refused.fault() : Fault.INTERNAL;
+    private static Fault fault(CompletableFuture<? extends Outcome<?>> response) {
+        return response.join() instanceof Outcome.Rejected<?> rejected ? rejected.fault() : Fault.INTERNAL;
     }
 
     @Test
@@ -47,9 +47,9 @@ class TransactionCallsTest {
         assertThat(
                 calls.admitGroup(2, "g", new TransactionAdmission.Producer("id", 1, (short) 0, true))
                         .join(),
-                instanceOf(TransactionAdmission.Answer.Refused.class));
+                instanceOf(TransactionAdmission.Response.Rejected.class));
         assertThat(
-                calls.mark(2, PARTITION, 1, new Marker(1, (short) 0, 1, true, 1), 1)
+                calls.writeMarker(2, PARTITION, 1, new Marker(1, (short) 0, 1, true, 1), 1)
                         .join(),
                 instanceOf(ProduceOutcome.Unknown.class));
     }

@@ -3,16 +3,16 @@ package io.jofka.node.transactions.coordinator;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.broker.ProduceOutcome;
 import io.jofka.node.common.Outcome;
-import io.jofka.node.groups.message.GroupAnswer.Committed;
 import io.jofka.node.groups.message.GroupRequest.CommitOffsets;
 import io.jofka.node.groups.message.GroupRequest.NewOffset;
+import io.jofka.node.groups.message.GroupResponse.Committed;
 import io.jofka.node.shard.PartitionSet;
 import io.jofka.node.transactions.machine.ProducerEpoch;
-import io.jofka.node.transactions.machine.TransactionAnswer.Owner;
 import io.jofka.node.transactions.machine.TransactionRequest;
 import io.jofka.node.transactions.machine.TransactionRequest.Add;
 import io.jofka.node.transactions.machine.TransactionRequest.End;
 import io.jofka.node.transactions.machine.TransactionRequest.Init;
+import io.jofka.node.transactions.machine.TransactionResponse.Owner;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -115,8 +115,8 @@ final class TransactionClient {
     private <A> void coordinator(Request request, Consumer<A> next) {
         var _ = world.coordinator(request.now()).thenAccept(outcome -> {
             switch (outcome) {
-                case Outcome.Ok<?>(Object answer) -> next.accept((A) answer);
-                case Outcome.Refused<?>(Fault fault, String _, String _) -> {
+                case Outcome.Ok<?>(Object response) -> next.accept((A) response);
+                case Outcome.Rejected<?>(Fault fault, String _, String _) -> {
                     // without an answer, a client gives up the connection
                     connectedNanos = world.time.clock.nanos();
                     later(RETRIED.contains(fault) ? () -> coordinator(request, next) : this::startAgain);
@@ -168,9 +168,9 @@ final class TransactionClient {
                                 send(attempt, targets.subList(1, targets.size()), withOffset);
                             }
                             case ProduceOutcome.Unknown _ -> later(() -> send(attempt, targets, withOffset));
-                            case ProduceOutcome.Refused refusal ->
+                            case ProduceOutcome.Rejected rejection ->
                                 later(
-                                        RETRIED.contains(refusal.fault())
+                                        RETRIED.contains(rejection.fault())
                                                 ? () -> send(attempt, targets, withOffset)
                                                 : this::startAgain);
                         }
@@ -197,7 +197,7 @@ final class TransactionClient {
                     end(attempt);
                 }
                 case Outcome.Ok<?> other -> throw new AssertionError(other);
-                case Outcome.Refused<?>(Fault fault, String _, String _) ->
+                case Outcome.Rejected<?>(Fault fault, String _, String _) ->
                     later(RETRIED.contains(fault) ? () -> sendOffset(attempt) : this::startAgain);
             }
         });

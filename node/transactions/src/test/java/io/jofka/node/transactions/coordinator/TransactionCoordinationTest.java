@@ -10,9 +10,9 @@ import org.junit.jupiter.api.Test;
 
 class TransactionCoordinationTest {
     private static Fault certain(Fault fault, ControllerContact contact) {
-        return TransactionCoordination.certain(new Outcome.Refused<>(fault, ""), contact)
-                        instanceof Outcome.Refused<?> refused
-                ? refused.fault()
+        return TransactionCoordination.retriableIfIsolated(new Outcome.Rejected<>(fault, ""), contact)
+                        instanceof Outcome.Rejected<?> rejected
+                ? rejected.fault()
                 : Fault.INTERNAL;
     }
 

@@ -4,7 +4,7 @@ import io.jofka.api.batch.BatchHeader;
 import io.jofka.api.batch.ControlRecord;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.broker.ProduceOutcome;
-import io.jofka.node.broker.TransactionAdmission.Answer;
+import io.jofka.node.broker.TransactionAdmission.Response;
 import io.jofka.node.broker.TransactionMarkers.Marker;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
@@ -16,22 +16,22 @@ import io.jofka.node.groups.coordinator.ClusterGroupTopics;
 import io.jofka.node.groups.coordinator.ConsumerGroups;
 import io.jofka.node.groups.coordinator.CoordinatorConfig;
 import io.jofka.node.groups.coordinator.GroupKind;
-import io.jofka.node.groups.message.GroupAnswer;
 import io.jofka.node.groups.message.GroupRecord;
 import io.jofka.node.groups.message.GroupRequest;
 import io.jofka.node.groups.message.GroupRequest.CommitInTransaction;
 import io.jofka.node.groups.message.GroupRequest.CommitOffsets;
+import io.jofka.node.groups.message.GroupResponse;
 import io.jofka.node.metadata.BareImage;
 import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.PartitionImage;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.shard.PartitionSet;
 import io.jofka.node.transactions.machine.ProducerEpoch;
-import io.jofka.node.transactions.machine.TransactionAnswer.Open;
 import io.jofka.node.transactions.machine.TransactionRecord;
 import io.jofka.node.transactions.machine.TransactionRequest;
 import io.jofka.node.transactions.machine.TransactionRequest.Add;
 import io.jofka.node.transactions.machine.TransactionRequest.Verify;
+import io.jofka.node.transactions.machine.TransactionResponse.Open;
 import io.jofka.node.transactions.machine.TransactionSettings;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.util.ArrayList;
@@ -101,8 +101,8 @@ final class TransactionWorld implements MetadataImages {
 
     /** Calls another node; the caller gives up after some time, but the request may still arrive. */
     <A> CompletableFuture<A> call(Supplier<CompletableFuture<A>> request, A lost) {
-        CompletableFuture<A> answer = new CompletableFuture<>();
-        time.after(TIMEOUT_MS, () -> answer.complete(lost));
+        CompletableFuture<A> response = new CompletableFuture<>();
+        time.after(TIMEOUT_MS, () -> response.complete(lost));
         boolean arrives = !chance(3);
         long delayMs = chance(3) ? TIMEOUT_MS + random.nextInt(8_000) : 1 + random.nextInt(8);
         boolean answered = !chance(3);
@@ -110,25 +110,25 @@ final class TransactionWorld implements MetadataImages {
             time.after(delayMs, () -> {
                 var _ = request.get().thenAccept(result -> {
                     if (answered) {
-                        time.after(1 + random.nextInt(8), () -> answer.complete(result));
+                        time.after(1 + random.nextInt(8), () -> response.complete(result));
                     }
                 });
             });
         }
-        return answer;
+        return response;
     }
 
     CompletableFuture<Outcome<?>> coordinator(TransactionRequest<?> request) {
         return call(
                 () -> transactions.ask(request, chance(20)).whenComplete((outcome, _) -> outcomes.add(outcome)),
-                new Outcome.Refused<>(Fault.COORDINATOR_NOT_AVAILABLE, "no answer"));
+                new Outcome.Rejected<>(Fault.COORDINATOR_NOT_AVAILABLE, "no answer"));
     }
 
-    private CompletableFuture<Answer> admit(TransactionRequest<?> request) {
+    private CompletableFuture<Response> admit(TransactionRequest<?> request) {
         return coordinator(request).thenApply(outcome -> switch (outcome) {
-            case Outcome.Ok<?>(Open(long number)) -> new Answer.Admitted(number);
-            case Outcome.Refused<?>(Fault fault, String detail, String _) ->
-                new Answer.Refused(fault == Fault.OUTCOME_UNKNOWN ? Fault.COORDINATOR_NOT_AVAILABLE : fault, detail);
+            case Outcome.Ok<?>(Open(long number)) -> new Response.Admitted(number);
+            case Outcome.Rejected<?>(Fault fault, String detail, String _) ->
+                new Response.Rejected(fault == Fault.OUTCOME_UNKNOWN ? Fault.COORDINATOR_NOT_AVAILABLE : fault, detail);
             case Outcome.Ok<?> other -> throw new AssertionError(other);
         });
     }
@@ -165,7 +165,7 @@ final class TransactionWorld implements MetadataImages {
                 () -> to.epoch() == leaderEpoch
                         ? to.mark(batch, content, marker.number())
                         : CompletableFuture.completedFuture(
-                                new ProduceOutcome.Refused(Fault.NOT_LEADER, "another epoch")),
+                                new ProduceOutcome.Rejected(Fault.NOT_LEADER, "another epoch")),
                 new ProduceOutcome.Unknown(Fault.OUTCOME_UNKNOWN, "no answer"));
     }
 
@@ -176,34 +176,34 @@ final class TransactionWorld implements MetadataImages {
         TransactionRequest<Open> request = adds
                 ? new Add(id, producer, PartitionSet.NONE, group)
                 : new Verify(id, producer, PartitionSet.NONE, group);
-        return admit(request).thenCompose(answer -> switch (answer) {
-            case Answer.Admitted(long number) -> group(new CommitInTransaction(commit, producer.id(), number, epoch));
-            case Answer.Refused(Fault fault, String detail) ->
-                CompletableFuture.completedFuture(new Outcome.Refused<>(fault, detail));
+        return admit(request).thenCompose(response -> switch (response) {
+            case Response.Admitted(long number) -> group(new CommitInTransaction(commit, producer.id(), number, epoch));
+            case Response.Rejected(Fault fault, String detail) ->
+                CompletableFuture.completedFuture(new Outcome.Rejected<>(fault, detail));
         });
     }
 
     CompletableFuture<Outcome<?>> group(GroupRequest<?> request) {
         return call(
                 () -> groups.ask(request, chance(20)),
-                new Outcome.Refused<>(Fault.COORDINATOR_NOT_AVAILABLE, "no answer"));
+                new Outcome.Rejected<>(Fault.COORDINATOR_NOT_AVAILABLE, "no answer"));
     }
 
     /** What the coordinator of transactions needs of groups. */
     private final class EndOfGroups implements ConsumerGroups {
         @Override
         @SuppressWarnings("unchecked")
-        public <A extends GroupAnswer> CompletableFuture<Outcome<A>> ask(GroupRequest<A> request, int timeoutMs) {
+        public <A extends GroupResponse> CompletableFuture<Outcome<A>> ask(GroupRequest<A> request, int timeoutMs) {
             return group(request).thenApply(outcome -> (Outcome<A>) outcome);
         }
 
         @Override
-        public CompletableFuture<Outcome<GroupAnswer.Listing>> list(GroupRequest.ListGroups request, int timeoutMs) {
+        public CompletableFuture<Outcome<GroupResponse.Listing>> list(GroupRequest.ListGroups request, int timeoutMs) {
             throw new UnsupportedOperationException();
         }
 
         @Override
-        public CompletableFuture<Outcome<GroupAnswer.Listing>> listHere(
+        public CompletableFuture<Outcome<GroupResponse.Listing>> listHere(
                 GroupRequest.ListGroups request, int timeoutMs) {
             throw new UnsupportedOperationException();
         }

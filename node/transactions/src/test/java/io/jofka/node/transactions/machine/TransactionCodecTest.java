@@ -7,12 +7,12 @@ import io.jofka.api.fault.Fault;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.shard.BytesIn;
 import io.jofka.node.shard.BytesOut;
-import io.jofka.node.transactions.machine.TransactionAnswer.Listing;
 import io.jofka.node.transactions.machine.TransactionRequest.Abort;
 import io.jofka.node.transactions.machine.TransactionRequest.Add;
 import io.jofka.node.transactions.machine.TransactionRequest.Describe;
 import io.jofka.node.transactions.machine.TransactionRequest.End;
 import io.jofka.node.transactions.machine.TransactionRequest.Init;
+import io.jofka.node.transactions.machine.TransactionResponse.Listing;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -43,9 +43,9 @@ class TransactionCodecTest {
     @Test
     void listsArriveUnchanged() {
         Outcome<Listing> listing = new Outcome.Ok<>(new Listing(List.of(coordinator.head())));
-        Outcome<Listing> refused = new Outcome.Refused<>(Fault.COORDINATOR_NOT_AVAILABLE, "moved");
+        Outcome<Listing> rejected = new Outcome.Rejected<>(Fault.COORDINATOR_NOT_AVAILABLE, "moved");
         assertThat(TransactionCodec.listing(TransactionCodec.bytes(listing)), is(listing));
-        assertThat(TransactionCodec.listing(TransactionCodec.bytes(refused)), is(refused));
+        assertThat(TransactionCodec.listing(TransactionCodec.bytes(rejected)), is(rejected));
         TransactionFilter filter = new TransactionFilter(Set.of(TransactionState.PREPARE_COMMIT), "a", 7);
         assertThat(
                 TransactionCodec.filter(new BytesIn(

@@ -10,11 +10,11 @@ import io.jofka.api.sim.Seeds;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.shard.PartitionSet;
 import io.jofka.node.transactions.machine.TransactionAction.WriteMarkers;
-import io.jofka.node.transactions.machine.TransactionAnswer.Open;
-import io.jofka.node.transactions.machine.TransactionAnswer.Owner;
 import io.jofka.node.transactions.machine.TransactionRequest.Add;
 import io.jofka.node.transactions.machine.TransactionRequest.End;
 import io.jofka.node.transactions.machine.TransactionRequest.Init;
+import io.jofka.node.transactions.machine.TransactionResponse.Open;
+import io.jofka.node.transactions.machine.TransactionResponse.Owner;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -84,7 +84,7 @@ final class TransactionMachineSim {
                 if (pending == null) {
                     send(next());
                 } else {
-                    coordinator.answer(ticket).ifPresent(answer -> answered(pending, answer));
+                    coordinator.response(ticket).ifPresent(response -> answered(pending, response));
                 }
             }
 
@@ -105,9 +105,9 @@ final class TransactionMachineSim {
                         : new End(id, owner, random.nextInt(3) > 0, raisesEpoch);
             }
 
-            private void answered(TransactionRequest<?> request, Outcome<?> answer) {
+            private void answered(TransactionRequest<?> request, Outcome<?> response) {
                 sent = null;
-                switch (answer) {
+                switch (response) {
                     case Outcome.Ok<?>(Open(long open)) -> opened((Add) request, open);
                     case Outcome.Ok<?>(Owner(ProducerEpoch owner)) -> {
                         if (request instanceof End end) {
@@ -117,7 +117,7 @@ final class TransactionMachineSim {
                         ready = true;
                     }
                     case Outcome.Ok<?> other -> throw new AssertionError("unexpected " + other);
-                    case Outcome.Refused<?>(Fault fault, String _, String _) -> {
+                    case Outcome.Rejected<?>(Fault fault, String _, String _) -> {
                         if (fault == Fault.CONCURRENT_TRANSACTIONS) {
                             send(request);
                             return;
@@ -205,8 +205,8 @@ final class TransactionMachineSim {
         sim.coordinator.pass(60_000);
         sim.coordinator.writeMarkers();
         for (String id : IDS) {
-            Outcome<?> answer = sim.coordinator.ask(new Init(id, 1_000, Optional.empty()));
-            sim.check(answer instanceof Outcome.Ok<?>, "a new producer must be able to start: " + answer);
+            Outcome<?> response = sim.coordinator.ask(new Init(id, 1_000, Optional.empty()));
+            sim.check(response instanceof Outcome.Ok<?>, "a new producer must be able to start: " + response);
         }
         return sim;
     }

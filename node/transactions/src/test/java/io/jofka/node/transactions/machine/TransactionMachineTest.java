@@ -12,12 +12,12 @@ import static org.hamcrest.Matchers.not;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
-import io.jofka.node.transactions.machine.TransactionAnswer.Completed;
 import io.jofka.node.transactions.machine.TransactionRequest.Add;
 import io.jofka.node.transactions.machine.TransactionRequest.Describe;
 import io.jofka.node.transactions.machine.TransactionRequest.End;
 import io.jofka.node.transactions.machine.TransactionRequest.FindOpen;
 import io.jofka.node.transactions.machine.TransactionRequest.Init;
+import io.jofka.node.transactions.machine.TransactionResponse.Completed;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
@@ -60,13 +60,14 @@ class TransactionMachineTest {
         coordinator.owner(Transactions.end(first, true, true));
         int late = coordinator.send(new Describe(Transactions.ID, true));
         coordinator.pass(1_000);
-        assertThat(coordinator.answer(late).orElseThrow(), instanceOf(Outcome.Refused.class));
+        assertThat(coordinator.response(late).orElseThrow(), instanceOf(Outcome.Rejected.class));
         int waiting = coordinator.send(new Describe(Transactions.ID, true));
-        assertThat(coordinator.answer(waiting), is(Optional.empty()));
+        assertThat(coordinator.response(waiting), is(Optional.empty()));
         assertThat(coordinator.head().state(), is(TransactionState.PREPARE_COMMIT));
         coordinator.writeMarkers();
         assertThat(coordinator.head().state(), is(TransactionState.COMPLETE_COMMIT));
-        assertThat(coordinator.answer(waiting).orElseThrow(), equalTo(coordinator.ask(new Describe(Transactions.ID))));
+        assertThat(
+                coordinator.response(waiting).orElseThrow(), equalTo(coordinator.ask(new Describe(Transactions.ID))));
     }
 
     @Test
@@ -77,7 +78,7 @@ class TransactionMachineTest {
         coordinator.pass(1);
         assertThat(coordinator.markers.getFirst().producer(), is(new ProducerEpoch(first.id(), (short) 1)));
         coordinator.writeMarkers();
-        assertThat(coordinator.refusal(Transactions.end(first, true, false)), is(Fault.FENCED_TRANSACTIONAL_ID));
+        assertThat(coordinator.rejection(Transactions.end(first, true, false)), is(Fault.FENCED_TRANSACTIONAL_ID));
         coordinator.owner(Transactions.end(first, false, false));
         assertThat(
                 coordinator.owner(Transactions.init(Optional.of(first))), is(new ProducerEpoch(first.id(), (short) 2)));
@@ -126,7 +127,7 @@ class TransactionMachineTest {
         coordinator.ask(Transactions.add(first, 0));
         coordinator.moveAfterLoss();
         assertThat(coordinator.markers.getFirst().commit(), is(false));
-        assertThat(coordinator.refusal(Transactions.end(first, true, true)), is(Fault.INVALID_PRODUCER_ID_MAPPING));
+        assertThat(coordinator.rejection(Transactions.end(first, true, true)), is(Fault.INVALID_PRODUCER_ID_MAPPING));
     }
 
     @ParameterizedTest
@@ -137,9 +138,9 @@ class TransactionMachineTest {
         }
         coordinator.moveAfterLoss();
         coordinator.writeMarkers();
-        Runnable allAreRejected = () -> List.of(first, first.fencing())
+        Runnable allAreRejected = () -> List.of(first, first.bumpEpoch())
                 .forEach(lost -> assertThat(
-                        coordinator.refusal(Transactions.add(lost, 1)), is(Fault.INVALID_PRODUCER_ID_MAPPING)));
+                        coordinator.rejection(Transactions.add(lost, 1)), is(Fault.INVALID_PRODUCER_ID_MAPPING)));
         allAreRejected.run();
 
         ProducerEpoch next = coordinator.owner(Transactions.init(Optional.empty()));
@@ -149,12 +150,12 @@ class TransactionMachineTest {
     }
 
     private List<Completed> completed(Participant member) {
-        return ((TransactionAnswer.Found) ((Outcome.Ok<?>) coordinator.ask(new FindOpen(List.of(member)))).value())
+        return ((TransactionResponse.Found) ((Outcome.Ok<?>) coordinator.ask(new FindOpen(List.of(member)))).value())
                 .completed();
     }
 
     private static Outcome<?> done(Participant... known) {
-        return new Outcome.Ok<>(new TransactionAnswer.Found(List.of(known)));
+        return new Outcome.Ok<>(new TransactionResponse.Found(List.of(known)));
     }
 
     /** Without a new epoch, it would look like the end of the next transaction. */
@@ -164,7 +165,7 @@ class TransactionMachineTest {
         coordinator.ask(end(20));
         coordinator.writeMarkers();
         coordinator.ask(add(1, 20));
-        assertThat(coordinator.refusal(end(10)), is(Fault.PRECONDITION_FAILED));
+        assertThat(coordinator.rejection(end(10)), is(Fault.PRECONDITION_FAILED));
         assertThat(coordinator.head().state(), is(TransactionState.ONGOING));
         coordinator.owner(end(20));
     }
@@ -177,7 +178,7 @@ class TransactionMachineTest {
         coordinator.writeMarkers();
         coordinator.owner(end(30));
         coordinator.ask(add(1, 30));
-        assertThat(coordinator.refusal(end(20)), is(Fault.PRECONDITION_FAILED));
+        assertThat(coordinator.rejection(end(20)), is(Fault.PRECONDITION_FAILED));
     }
 
     @Test
@@ -199,10 +200,10 @@ class TransactionMachineTest {
         String id = "x".repeat(2_000);
         ProducerEpoch owner = small.owner(new TransactionRequest.Init(id, 1_000, Optional.empty()));
         assertThat(
-                small.refusal(new Add(id, owner, Transactions.partitions(0, 1, 2), List.of())),
+                small.rejection(new Add(id, owner, Transactions.partitions(0, 1, 2), List.of())),
                 is(Fault.TRANSACTION_ABORTABLE));
         var another = new TransactionRequest.Init("y".repeat(2_000), 1_000, Optional.empty());
-        assertThat(small.refusal(another), is(Fault.OVERLOADED));
+        assertThat(small.rejection(another), is(Fault.OVERLOADED));
         small.pass(3_600_000);
         assertThat(small.owner(another).epoch(), is((short) 0));
     }
@@ -227,7 +228,7 @@ class TransactionMachineTest {
         coordinator.ask(add(0, 10));
         coordinator.startedNanos = 30;
         coordinator.move();
-        assertThat(coordinator.refusal(end(20)), is(Fault.PRECONDITION_FAILED));
+        assertThat(coordinator.rejection(end(20)), is(Fault.PRECONDITION_FAILED));
         assertThat(coordinator.head().state(), is(TransactionState.ONGOING));
         coordinator.owner(end(40));
     }
@@ -261,11 +262,11 @@ class TransactionMachineTest {
         int early = coordinator.send(Transactions.add(next, 1));
         coordinator.pass(1_000);
         assertThat(
-                coordinator.answer(early).map(answer -> ((Outcome.Refused<?>) answer).fault()),
+                coordinator.response(early).map(response -> ((Outcome.Rejected<?>) response).fault()),
                 is(Optional.of(Fault.CONCURRENT_TRANSACTIONS)));
         int again = coordinator.send(Transactions.add(next, 1));
         coordinator.writeMarkers();
-        assertThat(coordinator.answer(again), is(Optional.of(new Outcome.Ok<>(new TransactionAnswer.Open(2)))));
+        assertThat(coordinator.response(again), is(Optional.of(new Outcome.Ok<>(new TransactionResponse.Open(2)))));
     }
 
     /** With the last epoch, even the marker could not fence it. */
@@ -283,7 +284,7 @@ class TransactionMachineTest {
         assertThat("repeated", coordinator.owner(Transactions.end(owner, true, true)), is(next));
         coordinator.writeMarkers();
         coordinator.ask(Transactions.add(next, 0));
-        assertThat(coordinator.refusal(Transactions.add(owner, 0)), is(Fault.INVALID_PRODUCER_ID_MAPPING));
+        assertThat(coordinator.rejection(Transactions.add(owner, 0)), is(Fault.INVALID_PRODUCER_ID_MAPPING));
     }
 
     @Test
@@ -294,10 +295,11 @@ class TransactionMachineTest {
             other.owner(new Init("id" + i, 1_000, Optional.empty()));
         }
         int waits = other.send(new Init("late", 1_000, Optional.empty()));
-        assertThat(other.answer(waits), is(Optional.empty()));
+        assertThat(other.response(waits), is(Optional.empty()));
         other.pass(5_000);
         assertThat(
-                ((Outcome.Refused<?>) other.answer(waits).orElseThrow()).fault(), is(Fault.COORDINATOR_NOT_AVAILABLE));
+                ((Outcome.Rejected<?>) other.response(waits).orElseThrow()).fault(),
+                is(Fault.COORDINATOR_NOT_AVAILABLE));
         assertThat("nothing is left of it", other.state(), hasSize(20));
     }
 
@@ -309,7 +311,7 @@ class TransactionMachineTest {
         coordinator.pass(TransactionSettings.DEFAULTS.expiryMs() + 700_000);
         assertThat(coordinator.state(), empty());
         assertThat(coordinator.replayedState(), empty());
-        assertThat(coordinator.refusal(Transactions.add(first, 0)), is(Fault.INVALID_PRODUCER_ID_MAPPING));
+        assertThat(coordinator.rejection(Transactions.add(first, 0)), is(Fault.INVALID_PRODUCER_ID_MAPPING));
         assertThat(coordinator.owner(Transactions.init(Optional.of(first))).id(), not(first.id()));
     }
 
@@ -319,7 +321,7 @@ class TransactionMachineTest {
         small.owner(new Init("a", 1_000, Optional.empty()));
         small.pass(1_000);
         small.owner(new Init("b", 1_000, Optional.empty()));
-        assertThat(small.refusal(new Init("c", 1_000, Optional.empty())), is(Fault.OVERLOADED));
+        assertThat(small.rejection(new Init("c", 1_000, Optional.empty())), is(Fault.OVERLOADED));
         small.pass(3_600_000);
         small.owner(new Init("c", 1_000, Optional.empty()));
         assertThat(
@@ -328,14 +330,16 @@ class TransactionMachineTest {
 
     @Test
     void invalidRequestsChangeNothing() {
-        assertThat(coordinator.refusal(new Init("", 1_000, Optional.empty())), is(Fault.INVALID_PARAMETER));
-        assertThat(coordinator.refusal(new Init("new", 0, Optional.empty())), is(Fault.INVALID_TRANSACTION_TIMEOUT));
+        assertThat(coordinator.rejection(new Init("", 1_000, Optional.empty())), is(Fault.INVALID_PARAMETER));
+        assertThat(coordinator.rejection(new Init("new", 0, Optional.empty())), is(Fault.INVALID_TRANSACTION_TIMEOUT));
         assertThat(
-                coordinator.refusal(new Init("new", 900_001, Optional.empty())), is(Fault.INVALID_TRANSACTION_TIMEOUT));
+                coordinator.rejection(new Init("new", 900_001, Optional.empty())),
+                is(Fault.INVALID_TRANSACTION_TIMEOUT));
         ProducerEpoch stranger = new ProducerEpoch(77, (short) 0);
-        assertThat(coordinator.refusal(Transactions.init(Optional.of(stranger))), is(Fault.FENCED_TRANSACTIONAL_ID));
-        assertThat(coordinator.refusal(Transactions.add(stranger, 0)), is(Fault.INVALID_PRODUCER_ID_MAPPING));
-        assertThat(coordinator.refusal(Transactions.end(stranger, true, true)), is(Fault.INVALID_PRODUCER_ID_MAPPING));
+        assertThat(coordinator.rejection(Transactions.init(Optional.of(stranger))), is(Fault.FENCED_TRANSACTIONAL_ID));
+        assertThat(coordinator.rejection(Transactions.add(stranger, 0)), is(Fault.INVALID_PRODUCER_ID_MAPPING));
+        assertThat(
+                coordinator.rejection(Transactions.end(stranger, true, true)), is(Fault.INVALID_PRODUCER_ID_MAPPING));
         assertThat(coordinator.state(), hasSize(1));
     }
 
@@ -378,6 +382,6 @@ class TransactionMachineTest {
         coordinator.writeMarkers();
 
         assertThat(coordinator.head().state(), is(TransactionState.COMPLETE_ABORT));
-        assertThat(coordinator.refusal(Transactions.end(first, true, false)), is(Fault.FENCED_TRANSACTIONAL_ID));
+        assertThat(coordinator.rejection(Transactions.end(first, true, false)), is(Fault.FENCED_TRANSACTIONAL_ID));
     }
 }

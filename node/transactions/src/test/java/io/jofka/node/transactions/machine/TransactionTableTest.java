@@ -54,11 +54,11 @@ final class TransactionTableTest {
 
         String trace(TransactionRequest<?> request) {
             TransactionRecord.Head before = coordinator.head();
-            Optional<Outcome<?>> answer = coordinator.answer(coordinator.send(request));
+            Optional<Outcome<?>> response = coordinator.response(coordinator.send(request));
             TransactionRecord.Head after = coordinator.head();
-            String result = answer.map(outcome -> switch (outcome) {
+            String result = response.map(outcome -> switch (outcome) {
                         case Outcome.Ok<?> _ -> "ok";
-                        case Outcome.Refused<?>(Fault fault, String _, String _) -> fault.name();
+                        case Outcome.Rejected<?>(Fault fault, String _, String _) -> fault.name();
                     })
                     .orElse("waits");
             return result

@@ -57,7 +57,7 @@ final class Transactions {
     private final TransactionSettings settings;
     private TransactionMachine<Integer> machine;
     private final List<TransactionRecord> log = new ArrayList<>();
-    private final Map<Integer, Outcome<?>> answers = new HashMap<>();
+    private final Map<Integer, Outcome<?>> responses = new HashMap<>();
     final List<WriteMarkers> markers = new ArrayList<>();
     private int tickets;
     private long nextProducerId = 100;
@@ -86,7 +86,7 @@ final class Transactions {
                 .forEach(one -> log.add(TransactionRecordCodec.record(
                         TransactionRecordCodec.key(one), TransactionRecordCodec.value(one))));
         for (Reply<Integer> reply : effects.replies()) {
-            if (answers.put(reply.ticket(), reply.outcome()) != null) {
+            if (responses.put(reply.ticket(), reply.outcome()) != null) {
                 throw new AssertionError("two answers for " + reply.ticket());
             }
         }
@@ -111,28 +111,28 @@ final class Transactions {
         return ticket;
     }
 
-    Optional<Outcome<?>> answer(int ticket) {
-        return Optional.ofNullable(answers.get(ticket));
+    Optional<Outcome<?>> response(int ticket) {
+        return Optional.ofNullable(responses.get(ticket));
     }
 
     Outcome<?> ask(TransactionRequest<?> request) {
-        return answer(send(request)).orElseThrow(() -> new AssertionError("no answer to " + request));
+        return response(send(request)).orElseThrow(() -> new AssertionError("no answer to " + request));
     }
 
-    ProducerEpoch owner(TransactionRequest<TransactionAnswer.Owner> request) {
+    ProducerEpoch owner(TransactionRequest<TransactionResponse.Owner> request) {
         return owner(ask(request));
     }
 
     static ProducerEpoch owner(Outcome<?> outcome) {
-        if (outcome instanceof Outcome.Ok<?>(TransactionAnswer.Owner(ProducerEpoch producer))) {
+        if (outcome instanceof Outcome.Ok<?>(TransactionResponse.Owner(ProducerEpoch producer))) {
             return producer;
         }
         throw new AssertionError("unexpected " + outcome);
     }
 
-    Fault refusal(TransactionRequest<?> request) {
+    Fault rejection(TransactionRequest<?> request) {
         Outcome<?> outcome = ask(request);
-        if (outcome instanceof Outcome.Refused<?>(Fault fault, String _, String _)) {
+        if (outcome instanceof Outcome.Rejected<?>(Fault fault, String _, String _)) {
             return fault;
         }
         throw new AssertionError("unexpected " + outcome);
@@ -192,7 +192,7 @@ final class Transactions {
 
     /** All answers so far, and how a coordinator describes the transactional ids after each stored record. */
     List<Outcome<?>> outcomes() {
-        List<Outcome<?>> all = new ArrayList<>(answers.values());
+        List<Outcome<?>> all = new ArrayList<>(responses.values());
         TransactionMachine<Integer> copy = new TransactionMachine<>(settings, startedNanos);
         for (TransactionRecord stored : log) {
             copy.replay(stored);

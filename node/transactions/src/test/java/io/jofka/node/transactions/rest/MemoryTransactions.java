@@ -1,7 +1,7 @@
 package io.jofka.node.transactions.rest;
 
-import io.jofka.node.broker.TransactionAdmission.Answer;
 import io.jofka.node.broker.TransactionAdmission.Producer;
+import io.jofka.node.broker.TransactionAdmission.Response;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.controller.MetadataImages;
@@ -14,9 +14,6 @@ import io.jofka.node.shard.PartitionSet;
 import io.jofka.node.transactions.coordinator.ClusterTransactions;
 import io.jofka.node.transactions.machine.ProducerEpoch;
 import io.jofka.node.transactions.machine.TransactionAction;
-import io.jofka.node.transactions.machine.TransactionAnswer;
-import io.jofka.node.transactions.machine.TransactionAnswer.Listing;
-import io.jofka.node.transactions.machine.TransactionAnswer.Open;
 import io.jofka.node.transactions.machine.TransactionFilter;
 import io.jofka.node.transactions.machine.TransactionMachine;
 import io.jofka.node.transactions.machine.TransactionRecord;
@@ -25,6 +22,9 @@ import io.jofka.node.transactions.machine.TransactionRequest.Add;
 import io.jofka.node.transactions.machine.TransactionRequest.ListIds;
 import io.jofka.node.transactions.machine.TransactionRequest.MarkersWritten;
 import io.jofka.node.transactions.machine.TransactionRequest.ProducerIds;
+import io.jofka.node.transactions.machine.TransactionResponse;
+import io.jofka.node.transactions.machine.TransactionResponse.Listing;
+import io.jofka.node.transactions.machine.TransactionResponse.Open;
 import io.jofka.node.transactions.machine.TransactionSettings;
 import java.util.List;
 import java.util.OptionalInt;
@@ -78,14 +78,14 @@ public final class MemoryTransactions implements ClusterTransactions {
     }
 
     private CompletableFuture<Outcome<?>> decide(TransactionRequest<?> request) {
-        CompletableFuture<Outcome<?>> answer = new CompletableFuture<>();
-        give(machine.decide(answer, request, now(), topics()));
-        return answer;
+        CompletableFuture<Outcome<?>> response = new CompletableFuture<>();
+        give(machine.decide(response, request, now(), topics()));
+        return response;
     }
 
     @Override
     @SuppressWarnings("unchecked") // the machine gives the answer that the request names
-    public synchronized <A extends TransactionAnswer> CompletableFuture<Outcome<A>> ask(
+    public synchronized <A extends TransactionResponse> CompletableFuture<Outcome<A>> ask(
             TransactionRequest<A> request, int timeoutMs) {
         return decide(request).thenApply(outcome -> (Outcome<A>) outcome);
     }
@@ -100,21 +100,21 @@ public final class MemoryTransactions implements ClusterTransactions {
     }
 
     @Override
-    public CompletableFuture<Answer> admit(String group, Producer producer) {
+    public CompletableFuture<Response> admit(String group, Producer producer) {
         return admit(PartitionSet.NONE, List.of(group), producer);
     }
 
     /** Adds a partition to the open transaction, as its leader would. */
-    public CompletableFuture<Answer> admit(TopicPartition partition, Producer producer) {
+    public CompletableFuture<Response> admit(TopicPartition partition, Producer producer) {
         return admit(PartitionSet.of(List.of(partition)), List.of(), producer);
     }
 
-    private CompletableFuture<Answer> admit(PartitionSet partitions, List<String> groups, Producer producer) {
+    private CompletableFuture<Response> admit(PartitionSet partitions, List<String> groups, Producer producer) {
         ProducerEpoch owner = new ProducerEpoch(producer.producerId(), producer.epoch());
         return ask(new Add(producer.transactionalId(), owner, partitions, groups), 1)
                 .thenApply(outcome -> switch (outcome) {
-                    case Outcome.Ok<Open>(Open(long number)) -> new Answer.Admitted(number);
-                    case Outcome.Refused<Open> refused -> new Answer.Refused(refused.fault(), refused.detail());
+                    case Outcome.Ok<Open>(Open(long number)) -> new Response.Admitted(number);
+                    case Outcome.Rejected<Open> rejected -> new Response.Rejected(rejected.fault(), rejected.detail());
                 });
     }
 

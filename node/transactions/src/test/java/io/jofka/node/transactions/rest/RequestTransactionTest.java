@@ -8,8 +8,8 @@ import io.jofka.api.fault.Fault;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.records.idempotency.IdempotencyConfig;
-import io.jofka.node.transactions.machine.TransactionAnswer.Listing;
 import io.jofka.node.transactions.machine.TransactionFilter;
+import io.jofka.node.transactions.machine.TransactionResponse.Listing;
 import io.jofka.node.transactions.machine.TransactionState;
 import java.net.http.HttpResponse;
 import java.util.List;
@@ -70,7 +70,7 @@ class RequestTransactionTest {
     /** Readers of the other partitions would wait for its timeout otherwise. */
     @Test
     void aPartitionWithoutAnAnswerAbortsTheTransaction() {
-        server.log.loseAnswers(server.partition("b", 0), 1);
+        server.log.loseResponses(server.partition("b", 0), 1);
         HttpResponse<String> failed = server.post("/transactions", BODY, JSON);
         assertThat("nothing is stored: " + failed.body(), failed.statusCode(), is(503));
         TransactionFilter open = new TransactionFilter(Set.of(TransactionState.ONGOING), "__", Long.MAX_VALUE);
@@ -79,7 +79,7 @@ class RequestTransactionTest {
 
     @Test
     void aRequestWithoutAnOutcomeIsContinuedByAnotherNode() {
-        server.log.loseAnswers(server.partition("b", 0), 1);
+        server.log.loseResponses(server.partition("b", 0), 1);
         assertThat(post(server, "k", BODY).statusCode(), is(504));
         try (TransactionServer other = new TransactionServer(server)) {
             HttpResponse<String> repeated = post(other, "k", BODY);

@@ -40,7 +40,7 @@ record JoinBody(
                 sessionTimeoutMs == null
                         ? OptionalInt.empty()
                         : OptionalInt.of(
-                                BodyFields.whole("sessionTimeoutMs", sessionTimeoutMs, 1, Integer.MAX_VALUE, 1)),
+                                BodyFields.integer("sessionTimeoutMs", sessionTimeoutMs, 1, Integer.MAX_VALUE, 1)),
                 OffsetResetPolicy.named(reset),
                 text("assignor", assignor, MAX_NAME));
     }

@@ -7,10 +7,6 @@ import io.jofka.node.common.Clock;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.controller.MetadataImages;
-import io.jofka.node.groups.message.GroupAnswer;
-import io.jofka.node.groups.message.GroupAnswer.ConsumerBeat;
-import io.jofka.node.groups.message.GroupAnswer.Description;
-import io.jofka.node.groups.message.GroupAnswer.MemberDescription;
 import io.jofka.node.groups.message.GroupRequest;
 import io.jofka.node.groups.message.GroupRequest.Client;
 import io.jofka.node.groups.message.GroupRequest.CommitOffsets;
@@ -19,6 +15,10 @@ import io.jofka.node.groups.message.GroupRequest.DescribeGroup;
 import io.jofka.node.groups.message.GroupRequest.FetchOffsets;
 import io.jofka.node.groups.message.GroupRequest.NewOffset;
 import io.jofka.node.groups.message.GroupRequest.WhilePending;
+import io.jofka.node.groups.message.GroupResponse;
+import io.jofka.node.groups.message.GroupResponse.ConsumerHeartbeatResult;
+import io.jofka.node.groups.message.GroupResponse.Description;
+import io.jofka.node.groups.message.GroupResponse.MemberDescription;
 import io.jofka.node.groups.message.LastTopics;
 import io.jofka.node.groups.message.SubscriptionStart;
 import io.jofka.node.groups.rest.GroupCalls;
@@ -55,7 +55,7 @@ record MemberCalls(GroupCalls groups, MetadataImages images, StartPositions star
             throw new ProblemException(
                     Fault.NAME_IN_USE, "Group '" + memberId.group() + "' is a queue, not a consumer group.");
         }
-        ConsumerBeat beat = ask(
+        ConsumerHeartbeatResult beat = ask(
                 memberId,
                 new ConsumerHeartbeat(
                         memberId.group(),
@@ -66,7 +66,7 @@ record MemberCalls(GroupCalls groups, MetadataImages images, StartPositions star
                         OptionalInt.empty(),
                         subscription.sessionTimeoutMs(),
                         Optional.of(subscription.topics()),
-                        Optional.of(CallerAccess.current().scoped(subscription.pattern())),
+                        Optional.of(CallerAccess.current().restrictPattern(subscription.pattern())),
                         subscription.assignor(),
                         Optional.of(PartitionSet.NONE),
                         0,
@@ -109,14 +109,17 @@ record MemberCalls(GroupCalls groups, MetadataImages images, StartPositions star
     }
 
     /** After {@link #join}, waits until the member gets its first partition or the time is up. */
-    void awaitFirst(MemberSession session, int waitMs) {
+    void awaitFirstAssignment(MemberSession session, int waitMs) {
         long deadline = clock.nanos() + TimeUnit.MILLISECONDS.toNanos(waitMs);
         int leftMs = waitMs;
         while (session.assigned().isEmpty() && leftMs > 0) {
             if (!applyHeartbeat(session, GroupCalls.await(awaitChange(session, leftMs), leftMs))) {
                 return;
             }
-            update(session, ask(session.memberId(), beat(session, PartitionSet.NONE, 0)), PartitionSet.NONE);
+            update(
+                    session,
+                    ask(session.memberId(), heartbeatRequest(session, PartitionSet.NONE, 0)),
+                    PartitionSet.NONE);
             leftMs = (int) TimeUnit.NANOSECONDS.toMillis(deadline - clock.nanos());
         }
     }
@@ -126,7 +129,7 @@ record MemberCalls(GroupCalls groups, MetadataImages images, StartPositions star
         List<NewOffset> offsets = session.uncommitted();
         if (!offsets.isEmpty()) {
             // Ignore rejected partitions: they belong to another member now, or their topic was deleted.
-            commit(session, offsets, !session.isSet());
+            commit(session, offsets, !session.hasExplicitPosition());
             session.committed(offsets);
         }
     }
@@ -156,8 +159,8 @@ record MemberCalls(GroupCalls groups, MetadataImages images, StartPositions star
      * Heartbeat of a member that has processed all its records: releases all partitions and takes its current
      * assignment.
      */
-    List<Unavailable> settle(MemberSession session) {
-        update(session, ask(session.memberId(), beat(session, PartitionSet.NONE, 0)), PartitionSet.NONE);
+    List<Unavailable> syncAssignment(MemberSession session) {
+        update(session, ask(session.memberId(), heartbeatRequest(session, PartitionSet.NONE, 0)), PartitionSet.NONE);
         session.dropRevoked();
         return initializePositions(session);
     }
@@ -168,31 +171,31 @@ record MemberCalls(GroupCalls groups, MetadataImages images, StartPositions star
      */
     List<Unavailable> keepAlive(MemberSession session, int waitMs) {
         PartitionSet owned = session.partitions();
-        ConsumerHeartbeat beat = beat(session, owned, waitMs);
-        Outcome<ConsumerBeat> outcome = GroupCalls.await(groups.begin(beat, waitMs), waitMs);
+        ConsumerHeartbeat beat = heartbeatRequest(session, owned, waitMs);
+        Outcome<ConsumerHeartbeatResult> outcome = GroupCalls.await(groups.sendAsync(beat, waitMs), waitMs);
         update(session, value(session.memberId(), outcome), owned);
         return initializePositions(session);
     }
 
     /** Sends a heartbeat that is answered when the assignment changes or the time is up. */
-    CompletableFuture<Outcome<ConsumerBeat>> awaitChange(MemberSession session, int waitMs) {
-        return groups.begin(beat(session, session.assigned(), waitMs), waitMs);
+    CompletableFuture<Outcome<ConsumerHeartbeatResult>> awaitChange(MemberSession session, int waitMs) {
+        return groups.sendAsync(heartbeatRequest(session, session.assigned(), waitMs), waitMs);
     }
 
     /** Applies the answer to {@link #awaitChange}. Returns whether anything has changed. */
-    boolean applyHeartbeat(MemberSession session, Outcome<ConsumerBeat> outcome) {
-        ConsumerBeat beat = value(session.memberId(), outcome);
+    boolean applyHeartbeat(MemberSession session, Outcome<ConsumerHeartbeatResult> outcome) {
+        ConsumerHeartbeatResult beat = value(session.memberId(), outcome);
         boolean changed = beat.epoch() != session.epoch() || beat.assignment().isPresent();
         session.epoch(beat.epoch());
         return changed;
     }
 
-    private static void update(MemberSession session, ConsumerBeat beat, PartitionSet owned) {
+    private static void update(MemberSession session, ConsumerHeartbeatResult beat, PartitionSet owned) {
         session.epoch(beat.epoch());
         session.assigned(beat.assignment().orElse(owned));
     }
 
-    private static ConsumerHeartbeat beat(MemberSession session, PartitionSet owned, int waitMs) {
+    private static ConsumerHeartbeat heartbeatRequest(MemberSession session, PartitionSet owned, int waitMs) {
         return new ConsumerHeartbeat(
                 session.memberId().group(),
                 session.memberId().member(),
@@ -230,7 +233,7 @@ record MemberCalls(GroupCalls groups, MetadataImages images, StartPositions star
                 session.epoch(),
                 Optional.of(missing.toList()),
                 WhilePending.REPORT);
-        GroupAnswer.Offsets found = ask(memberId, request);
+        GroupResponse.Offsets found = ask(memberId, request);
         // the previous owner has often just committed, and its markers are on their way
         for (int left = PENDING_RETRIES; left > 0 && !found.unstable().isEmpty(); left--) {
             LockSupport.parkNanos(PENDING_PAUSE_NANOS);
@@ -255,22 +258,22 @@ record MemberCalls(GroupCalls groups, MetadataImages images, StartPositions star
         }
     }
 
-    private <A extends GroupAnswer> A ask(MemberId memberId, GroupRequest<A> request) {
+    private <A extends GroupResponse> A ask(MemberId memberId, GroupRequest<A> request) {
         return value(memberId, groups.outcome(request));
     }
 
-    private <A extends GroupAnswer> A value(MemberId memberId, Outcome<A> outcome) {
+    private <A extends GroupResponse> A value(MemberId memberId, Outcome<A> outcome) {
         return switch (outcome) {
-            case Outcome.Ok<A>(A answer) -> answer;
-            case Outcome.Refused<A>(Fault fault, String detail, String _) -> throw refusal(memberId, fault, detail);
+            case Outcome.Ok<A>(A response) -> response;
+            case Outcome.Rejected<A>(Fault fault, String detail, String _) -> throw rejection(memberId, fault, detail);
         };
     }
 
-    private ProblemException refusal(MemberId memberId, Fault fault, String detail) {
+    private ProblemException rejection(MemberId memberId, Fault fault, String detail) {
         return switch (fault) {
             case UNKNOWN_MEMBER_ID, ILLEGAL_GENERATION, GROUP_ID_NOT_FOUND -> unknown(memberId);
             case FENCED_MEMBER_EPOCH, STALE_MEMBER_EPOCH -> fenced(memberId);
-            default -> new ProblemException(fault, GroupCalls.sentence(detail));
+            default -> new ProblemException(fault, GroupCalls.withFullStop(detail));
         };
     }
 

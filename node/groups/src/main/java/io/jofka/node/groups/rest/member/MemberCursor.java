@@ -44,24 +44,24 @@ record MemberCursor(int epoch, int turn, OffsetResetPolicy reset, List<At> posit
         boolean packed = positions.size() >= PackedPositions.MIN;
         ByteBuffer out = ByteBuffer.allocate(32 + topics.size() * 64 + PackedPositions.maxBytes(positions.size()));
         out.put(packed ? PACKED : KIND);
-        out.putInt(memberId.mark());
-        TokenCodec.putNumber(out, epoch);
-        TokenCodec.putNumber(out, turn);
+        out.putInt(memberId.cursorHash());
+        TokenCodec.putVarlong(out, epoch);
+        TokenCodec.putVarlong(out, turn);
         out.put((byte) reset.code);
-        TokenCodec.putNumber(out, topics.size());
+        TokenCodec.putVarlong(out, topics.size());
         topics.forEach((id, list) -> {
             UuidBytes.put(out, id);
             if (packed) {
                 packed(list).write(out);
                 return;
             }
-            TokenCodec.putNumber(out, list.size());
+            TokenCodec.putVarlong(out, list.size());
             for (At at : list) {
-                TokenCodec.putNumber(out, (long) at.partition().partition() << MARK_BITS | at.mark().code);
-                TokenCodec.putNumber(out, at.offset());
+                TokenCodec.putVarlong(out, (long) at.partition().partition() << MARK_BITS | at.mark().code);
+                TokenCodec.putVarlong(out, at.offset());
             }
         });
-        String text = TokenCodec.text(out);
+        String text = TokenCodec.encode(out);
         if (!TokenCodec.fits(text)) {
             throw new ProblemException(
                     Fault.POLICY_VIOLATION,
@@ -90,16 +90,16 @@ record MemberCursor(int epoch, int turn, OffsetResetPolicy reset, List<At> posit
     }
 
     private static MemberCursor read(ByteBuffer in, MemberId memberId, String pointer, boolean packed) {
-        if (in.getInt() != memberId.mark()) {
+        if (in.getInt() != memberId.cursorHash()) {
             throw ProblemException.at(
                     Fault.INVALID_PARAMETER,
                     pointer,
                     "The cursor belongs to another member; use this member's own cursor.");
         }
-        int epoch = TokenCodec.count(in);
-        int turn = TokenCodec.count(in);
+        int epoch = TokenCodec.readVarint(in);
+        int turn = TokenCodec.readVarint(in);
         OffsetResetPolicy reset = OffsetResetPolicy.of(in.get());
-        int topics = TokenCodec.count(in);
+        int topics = TokenCodec.readVarint(in);
         List<At> all = new ArrayList<>();
         for (int i = 0; i < topics; i++) {
             UUID id = UuidBytes.get(in);
@@ -111,15 +111,17 @@ record MemberCursor(int epoch, int turn, OffsetResetPolicy reset, List<At> posit
                 }
                 continue;
             }
-            int count = TokenCodec.count(in);
+            int count = TokenCodec.readVarint(in);
             if (count > MAX_POSITIONS - all.size()) {
                 throw new IllegalArgumentException("not a valid cursor");
             }
             for (int j = 0; j < count; j++) {
-                long place = TokenCodec.number(in);
+                long place = TokenCodec.readVarlong(in);
                 CommitPosition mark = CommitPosition.of((int) (place & ((1 << MARK_BITS) - 1)));
                 all.add(new At(
-                        new TopicPartition(id, Math.toIntExact(place >>> MARK_BITS)), mark, TokenCodec.number(in)));
+                        new TopicPartition(id, Math.toIntExact(place >>> MARK_BITS)),
+                        mark,
+                        TokenCodec.readVarlong(in)));
             }
         }
         return new MemberCursor(epoch, turn, reset, all);

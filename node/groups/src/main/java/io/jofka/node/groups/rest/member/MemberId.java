@@ -20,7 +20,7 @@ public record MemberId(String group, String member) {
     }
 
     /** Hash that distinguishes the cursors of different members. */
-    int mark() {
+    int cursorHash() {
         return 31 * group.hashCode() + member.hashCode();
     }
 }

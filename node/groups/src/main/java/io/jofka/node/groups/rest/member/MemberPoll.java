@@ -31,7 +31,7 @@ record MemberPoll(
             calls.commit(session);
         }
         PartitionSet before = session.partitions();
-        List<Unavailable> withoutPosition = calls.settle(session);
+        List<Unavailable> withoutPosition = calls.syncAssignment(session);
         // If the partitions differ from those of the cursor, answer immediately to report the change.
         ReadOptions options = session.partitions().equals(before)
                 ? poll.options()
@@ -39,10 +39,10 @@ record MemberPoll(
         JsonPageResponse answer = new JsonPageResponse(context, response, poll.format(), true);
         MemberReader.Page page = reader.read(session, withoutPosition, options, answer);
         JsonOut out = answer.members().raw(',');
-        writer.members(out, session);
+        writer.writeMembership(out, session);
         out.ascii(",\"atEnd\":").ascii(Boolean.toString(page.atEnd()));
-        TopicPage.lags(out, page.lags(), true);
-        TopicPage.unavailable(context.answers(), request, out, page.unavailable(), true);
+        TopicPage.writeDeletedRanges(out, page.lags(), true);
+        TopicPage.writeUnavailable(context.responses(), request, out, page.unavailable(), true);
         answer.end();
     }
 }

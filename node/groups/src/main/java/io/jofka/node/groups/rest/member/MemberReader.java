@@ -2,13 +2,13 @@ package io.jofka.node.groups.rest.member;
 
 import io.jofka.api.fault.Fault;
 import io.jofka.node.access.QuotaKey;
-import io.jofka.node.broker.FetchService.FetchOutcome.Refused;
+import io.jofka.node.broker.FetchService.FetchOutcome.Rejected;
 import io.jofka.node.broker.FetchService.Isolation;
 import io.jofka.node.common.Clock;
 import io.jofka.node.common.Outcome;
-import io.jofka.node.groups.message.GroupAnswer.ConsumerBeat;
+import io.jofka.node.groups.message.GroupResponse.ConsumerHeartbeatResult;
 import io.jofka.node.records.read.MultiPartitionReader;
-import io.jofka.node.records.read.MultiPartitionReader.Lag;
+import io.jofka.node.records.read.MultiPartitionReader.DeletedRange;
 import io.jofka.node.records.read.MultiPartitionReader.Unavailable;
 import io.jofka.node.records.read.Position;
 import io.jofka.node.records.read.ReadOptions;
@@ -38,7 +38,7 @@ record MemberReader(MultiPartitionReader reader, MemberCalls calls, Interruptibl
     private static final int PAUSE_MS = 500;
 
     /** The result of a read, without the records. */
-    record Page(int records, boolean atEnd, List<Lag> lags, List<Unavailable> unavailable) {}
+    record Page(int records, boolean atEnd, List<DeletedRange> lags, List<Unavailable> unavailable) {}
 
     /**
      * Reads at most one page of records. Returns without records if the member's partitions change. {@code
@@ -67,14 +67,14 @@ record MemberReader(MultiPartitionReader reader, MemberCalls calls, Interruptibl
             }
             int waitMs =
                     (int) Math.min(pauseMs > 0 ? Math.min(pauseMs, leftMs) : leftMs, listens ? LISTEN_MS : PAUSE_MS);
-            CompletableFuture<Outcome<ConsumerBeat>> heartbeat =
+            CompletableFuture<Outcome<ConsumerHeartbeatResult>> heartbeat =
                     listens ? calls.awaitChange(session, waitMs) : new CompletableFuture<>();
-            positions.removeIf(position -> position.refused() != null);
+            positions.removeIf(position -> position.rejected() != null);
             newRecords.await(positions, options.isolation(), heartbeat, waitMs);
             listens = !heartbeat.isDone();
             if (heartbeat.isDone() && calls.applyHeartbeat(session, heartbeat.join())) {
                 PartitionSet oldAssignment = session.assigned();
-                missing = calls.settle(session);
+                missing = calls.syncAssignment(session);
                 changed = !session.assigned().equals(oldAssignment);
                 listens = true;
             } else if (session.withoutPosition().size() > missing.size()) {
@@ -92,7 +92,7 @@ record MemberReader(MultiPartitionReader reader, MemberCalls calls, Interruptibl
             List<Unavailable> missing) {
         ReadOptions withoutWait = options.withWait(0).of(session.memberId().group());
         MultiPartitionReader.Result result = reader.read(positions, withoutWait, sink);
-        List<Lag> lags = new ArrayList<>(result.lags());
+        List<DeletedRange> lags = new ArrayList<>(result.deletedRanges());
         // A member that starts at the beginning of a log did not miss the records deleted earlier.
         lags.removeIf(lag -> lag.fromOffset() == 0 && session.isFresh(lag.position()));
         positions.stream()
@@ -123,14 +123,15 @@ record MemberReader(MultiPartitionReader reader, MemberCalls calls, Interruptibl
 
     /** Whether the log was truncated below the position. */
     private static boolean isTruncated(Position position) {
-        Refused refused = position.refused();
-        return refused != null
-                && refused.fault() == Fault.OFFSET_OUT_OF_RANGE
-                && refused.offsets().logEndOffset() >= 0
-                && position.next() > refused.offsets().logEndOffset();
+        Rejected rejected = position.rejected();
+        return rejected != null
+                && rejected.fault() == Fault.OFFSET_OUT_OF_RANGE
+                && rejected.offsets().logEndOffset() >= 0
+                && position.next() > rejected.offsets().logEndOffset();
     }
 
-    private static boolean reset(MemberSession session, Position position, Isolation isolation, List<Lag> lags) {
+    private static boolean reset(
+            MemberSession session, Position position, Isolation isolation, List<DeletedRange> lags) {
         long oldPosition = position.next();
         long newPosition = switch (session.reset()) {
             case EARLIEST -> position.offsets().logStartOffset();
@@ -139,7 +140,7 @@ record MemberReader(MultiPartitionReader reader, MemberCalls calls, Interruptibl
         };
         if (newPosition != oldPosition) {
             session.set(position.partition(), newPosition);
-            lags.add(new Lag(position, oldPosition, newPosition));
+            lags.add(new DeletedRange(position, oldPosition, newPosition));
         }
         return newPosition != oldPosition;
     }

@@ -14,7 +14,7 @@ import io.jofka.node.broker.OffsetService;
 import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.groups.message.GroupRequest.Client;
 import io.jofka.node.groups.message.GroupRequest.LeaveGroup;
-import io.jofka.node.groups.message.GroupRequest.Leaver;
+import io.jofka.node.groups.message.GroupRequest.LeavingMember;
 import io.jofka.node.groups.rest.GroupCalls;
 import io.jofka.node.groups.rest.member.MemberPoll.Poll;
 import io.jofka.node.records.read.MultiPartitionReader;
@@ -52,7 +52,7 @@ public final class MemberRoutes {
     private final GroupCalls groups;
     private final DataLimits limits;
     private final Admission admission;
-    private final ResponseSender answers;
+    private final ResponseSender responses;
     private final MemberCalls calls;
     private final MemberCommits commits;
     private final MemberSeeks seeks;
@@ -66,7 +66,7 @@ public final class MemberRoutes {
         this.groups = groups;
         this.limits = context.limits();
         this.admission = context.admission();
-        this.answers = context.answers();
+        this.responses = context.responses();
         this.calls = new MemberCalls(groups, images, new StartPositions(images, offsets), context.clock());
         this.commits = new MemberCommits(calls, images);
         this.seeks = new MemberSeeks(images, offsets);
@@ -79,7 +79,7 @@ public final class MemberRoutes {
 
     public void join(ServerRequest request, ServerResponse response, MemberId memberId) {
         Parameters parameters = Parameters.of(request);
-        int waitMs = parameters.whole("waitMs", 0, ReadOptions.MAX_WAIT_MS, JOIN_MS);
+        int waitMs = parameters.integer("waitMs", 0, ReadOptions.MAX_WAIT_MS, JOIN_MS);
         Subscription subscription = body(request, JoinBody.class).subscription();
         subscription
                 .topics()
@@ -90,7 +90,7 @@ public final class MemberRoutes {
             if (session.assigned().isEmpty()
                     && waitMs > 0
                     && !calls.target(memberId).isEmpty()) {
-                calls.awaitFirst(session, waitMs);
+                calls.awaitFirstAssignment(session, waitMs);
             }
             membership(request, response, session, calls.initializePositions(session));
         });
@@ -98,8 +98,8 @@ public final class MemberRoutes {
 
     public void leave(ServerRequest request, ServerResponse response, MemberId memberId) {
         Parameters.of(request);
-        Optional<Fault> fault = groups.ask(
-                        new LeaveGroup(memberId.group(), List.of(new Leaver(memberId.member(), Optional.empty()))))
+        Optional<Fault> fault = groups.ask(new LeaveGroup(
+                        memberId.group(), List.of(new LeavingMember(memberId.member(), Optional.empty()))))
                 .results()
                 .getFirst();
         if (fault.isPresent()) {
@@ -123,12 +123,13 @@ public final class MemberRoutes {
     public void heartbeat(ServerRequest request, ServerResponse response, MemberId memberId) {
         Parameters.of(request);
         HeartbeatBody body = body(request, HeartbeatBody.class);
-        int waitMs = BodyFields.whole("waitMs", body.waitMs(), 0, ReadOptions.MAX_WAIT_MS, 0);
+        int waitMs = BodyFields.integer("waitMs", body.waitMs(), 0, ReadOptions.MAX_WAIT_MS, 0);
         MemberSession session = session(memberId, body.cursor());
         BodyFields.list("released", body.released(), limits.maxFetchPositions()).forEach(session::release);
         admission.reads(waitMs).admit(() -> {
-            List<Unavailable> withoutPosition =
-                    Boolean.TRUE.equals(body.settled()) ? calls.settle(session) : calls.keepAlive(session, waitMs);
+            List<Unavailable> withoutPosition = Boolean.TRUE.equals(body.settled())
+                    ? calls.syncAssignment(session)
+                    : calls.keepAlive(session, waitMs);
             membership(request, response, session, withoutPosition, Boolean.TRUE.equals(body.positions()));
         });
     }
@@ -212,11 +213,11 @@ public final class MemberRoutes {
             List<Unavailable> withoutPosition,
             boolean withPositions) {
         JsonOut out = new JsonOut(512);
-        writer.members(out.raw('{'), session);
+        writer.writeMembership(out.raw('{'), session);
         if (withPositions) {
             writer.positions(out, session);
         }
-        TopicPage.unavailable(answers, request, out, withoutPosition, true);
-        answers.json(response, out.raw('}'));
+        TopicPage.writeUnavailable(responses, request, out, withoutPosition, true);
+        responses.json(response, out.raw('}'));
     }
 }

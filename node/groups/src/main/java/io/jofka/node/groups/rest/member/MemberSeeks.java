@@ -24,12 +24,12 @@ record MemberSeeks(MetadataImages images, OffsetService offsets) {
         Collection<TopicPartition> partitions = partitions(session, topics).stream()
                 .filter(partition -> images.current().topic(partition.topicId()).isPresent())
                 .toList();
-        OffsetSpec to = target.among(offsets, partitions, Isolation.READ_COMMITTED);
+        OffsetSpec to = target.disambiguate(offsets, partitions, Isolation.READ_COMMITTED);
         for (TopicPartition partition : partitions) {
             TopicImage topic = images.current().topic(partition.topicId()).orElse(null);
             if (topic != null) {
                 CallerAccess.current().require(AclOperation.READ, ResourceType.TOPIC, topic.name());
-                long offset = to.within(offsets, partition, Isolation.READ_COMMITTED);
+                long offset = to.resolveClamped(offsets, partition, Isolation.READ_COMMITTED);
                 session.put(topic.name(), partition, CommitPosition.SET, offset);
             }
         }
@@ -55,7 +55,7 @@ record MemberSeeks(MetadataImages images, OffsetService offsets) {
                 .filter(session.assigned()::contains)
                 .orElseThrow(() -> BodyFields.invalid(
                         "/partitions",
-                        "The member is not assigned partition " + number + " of topic '" + Parameters.shown(topic)
+                        "The member is not assigned partition " + number + " of topic '" + Parameters.abbreviate(topic)
                                 + "'."));
     }
 }

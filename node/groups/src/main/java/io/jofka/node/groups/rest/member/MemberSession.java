@@ -18,19 +18,19 @@ import java.util.Set;
 final class MemberSession {
     private final MemberId memberId;
     private final OffsetResetPolicy reset;
-    private final Map<TopicPartition, Spot> spots = new LinkedHashMap<>();
+    private final Map<TopicPartition, TrackedPosition> trackedPositions = new LinkedHashMap<>();
     private int epoch;
     private int turn;
     private PartitionSet assigned = PartitionSet.NONE;
     private PartitionSet revoked = PartitionSet.NONE;
 
     /** A position and whether it has to be committed. */
-    private static final class Spot {
+    private static final class TrackedPosition {
         private final Position position;
         private CommitPosition mark;
         private long markedAt;
 
-        Spot(Position position, CommitPosition mark) {
+        TrackedPosition(Position position, CommitPosition mark) {
             this.position = position;
             this.mark = mark;
             this.markedAt = position.next();
@@ -97,54 +97,55 @@ final class MemberSession {
 
     /** Removes positions in partitions that are no longer assigned. */
     void dropRevoked() {
-        spots.keySet().retainAll(assigned.toList());
+        trackedPositions.keySet().retainAll(assigned.toList());
     }
 
     /** Gives these partitions up, so that the next heartbeat does not report them. */
     void release(TopicPartitions released) {
         Set<Integer> numbers = Set.copyOf(released.partitions());
-        spots.values()
-                .removeIf(spot -> spot.position.topic().equals(released.topic())
-                        && numbers.contains(spot.position.partition().partition()));
+        trackedPositions
+                .values()
+                .removeIf(tracked -> tracked.position.topic().equals(released.topic())
+                        && numbers.contains(tracked.position.partition().partition()));
     }
 
-    /** A member that has seen an empty log misses what is deleted from now on. */
+    /** Notes that the member has reached the log end, so that records deleted from now on are reported as missed. */
     void sawEnd(Position position) {
-        Spot spot = spots.get(position.partition());
-        if (spot != null && spot.mark() == CommitPosition.FRESH) {
-            spot.mark(CommitPosition.KEPT);
+        TrackedPosition tracked = trackedPositions.get(position.partition());
+        if (tracked != null && tracked.mark() == CommitPosition.FRESH) {
+            tracked.mark(CommitPosition.KEPT);
         }
     }
 
     /** Partitions with a position. */
     PartitionSet partitions() {
-        return PartitionSet.of(spots.keySet());
+        return PartitionSet.of(trackedPositions.keySet());
     }
 
     void put(String topic, TopicPartition partition, CommitPosition mark, long offset) {
-        spots.put(partition, new Spot(new Position(topic, partition, offset), mark));
+        trackedPositions.put(partition, new TrackedPosition(new Position(topic, partition, offset), mark));
     }
 
     /** Sets a position explicitly. The next commit includes it even if it is lower than the committed offset. */
     void set(TopicPartition partition, long offset) {
-        Spot spot = spots.get(partition);
-        if (spot != null) {
-            spot.position.moveTo(offset);
-            spot.mark(CommitPosition.SET);
+        TrackedPosition tracked = trackedPositions.get(partition);
+        if (tracked != null) {
+            tracked.position.moveTo(offset);
+            tracked.mark(CommitPosition.SET);
         }
     }
 
     boolean isFresh(Position position) {
-        Spot spot = spots.get(position.partition());
-        return spot != null && spot.mark == CommitPosition.FRESH;
+        TrackedPosition tracked = trackedPositions.get(position.partition());
+        return tracked != null && tracked.mark == CommitPosition.FRESH;
     }
 
     /** Positions in all assigned partitions. */
     List<Position> positions() {
-        List<Position> all = new ArrayList<>(spots.size());
-        for (Spot spot : spots.values()) {
-            if (assigned.contains(spot.position.partition())) {
-                all.add(spot.position);
+        List<Position> all = new ArrayList<>(trackedPositions.size());
+        for (TrackedPosition tracked : trackedPositions.values()) {
+            if (assigned.contains(tracked.position.partition())) {
+                all.add(tracked.position);
             }
         }
         return all;
@@ -164,32 +165,33 @@ final class MemberSession {
     /** The offsets that the next commit must include. */
     List<NewOffset> uncommitted() {
         List<NewOffset> offsets = new ArrayList<>();
-        spots.forEach((partition, spot) -> {
-            if (spot.mark() == CommitPosition.AHEAD || spot.mark() == CommitPosition.SET) {
-                offsets.add(new NewOffset(partition, spot.position.next(), OptionalInt.empty(), ""));
+        trackedPositions.forEach((partition, tracked) -> {
+            if (tracked.mark() == CommitPosition.AHEAD || tracked.mark() == CommitPosition.SET) {
+                offsets.add(new NewOffset(partition, tracked.position.next(), OptionalInt.empty(), ""));
             }
         });
         return offsets;
     }
 
     /** Whether a commit may have to lower an offset. */
-    boolean isSet() {
-        return spots.values().stream().anyMatch(spot -> spot.mark() == CommitPosition.SET);
+    boolean hasExplicitPosition() {
+        return trackedPositions.values().stream().anyMatch(tracked -> tracked.mark() == CommitPosition.SET);
     }
 
     /** Marks these offsets as committed. */
     void committed(List<NewOffset> offsets) {
         for (NewOffset offset : offsets) {
-            Spot spot = spots.get(offset.partition());
-            if (spot != null && spot.position.next() == offset.offset()) {
-                spot.mark(CommitPosition.KEPT);
+            TrackedPosition tracked = trackedPositions.get(offset.partition());
+            if (tracked != null && tracked.position.next() == offset.offset()) {
+                tracked.mark(CommitPosition.KEPT);
             }
         }
     }
 
     String cursor() {
-        List<At> all = new ArrayList<>(spots.size());
-        spots.forEach((partition, spot) -> all.add(new At(partition, spot.mark(), spot.position.next())));
+        List<At> all = new ArrayList<>(trackedPositions.size());
+        trackedPositions.forEach(
+                (partition, tracked) -> all.add(new At(partition, tracked.mark(), tracked.position.next())));
         return new MemberCursor(epoch, turn, reset, all).encode(memberId);
     }
 

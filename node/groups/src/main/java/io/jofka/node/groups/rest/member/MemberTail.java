@@ -38,16 +38,16 @@ record MemberTail(DataContext context, MemberCalls calls, MemberReader reader, M
             return;
         }
         calls.commit(session);
-        List<Unavailable> withoutPosition = calls.settle(session);
+        List<Unavailable> withoutPosition = calls.syncAssignment(session);
         SseEncoder.headers(response);
         try (GuardedStream stream = context.streams().open(request, response)) {
             EventWriter events = new EventWriter(context, stream, session::cursor, format, true);
             events.open();
             try {
                 follow(request, session, withoutPosition, options, events, stream);
-            } catch (ProblemException refusal) {
+            } catch (ProblemException rejection) {
                 if (!context.streams().isClosed()) {
-                    context.answers().slot(request, events.event("problem"), refusal.problem());
+                    context.responses().writeItemProblem(request, events.event("problem"), rejection.problem());
                     events.close();
                     events.flush();
                 }
@@ -70,21 +70,23 @@ record MemberTail(DataContext context, MemberCalls calls, MemberReader reader, M
         while (!context.streams().isClosed() && !Thread.currentThread().isInterrupted()) {
             var before = session.assigned();
             if (context.clock().nanos() - lastBeatNanos > BEAT_NANOS) {
-                withoutPosition = calls.settle(session);
+                withoutPosition = calls.syncAssignment(session);
                 lastBeatNanos = context.clock().nanos();
             }
-            events.positions(session.partitions().size());
-            MemberReader.Page page = reader.read(session, withoutPosition, LiveTail.page(options, waitMs), events);
+            events.setPositionCount(session.partitions().size());
+            MemberReader.Page page =
+                    reader.read(session, withoutPosition, LiveTail.pageOptions(options, waitMs), events);
             if (!session.assigned().equals(before)) {
                 assignment(session, events);
             }
             page.lags().forEach(events::gap);
-            reported = LiveTail.unavailable(context.answers(), request, page.unavailable(), reported, events, true);
+            reported = LiveTail.reportUnavailable(
+                    context.responses(), request, page.unavailable(), reported, events, true);
             if (!events.endPage(page.records(), page.records())) {
                 events.heartbeat();
             }
             if (stream.slowestNanos() > context.limits().slowReader().toNanos()) {
-                events.lagged("\"reason\":\"slow\"");
+                events.writeLagged("\"reason\":\"slow\"");
                 events.flush();
                 return;
             }
@@ -93,7 +95,7 @@ record MemberTail(DataContext context, MemberCalls calls, MemberReader reader, M
 
     private void assignment(MemberSession session, EventWriter events) {
         JsonOut out = events.event("assignment").raw('{');
-        writer.members(out, session);
+        writer.writeMembership(out, session);
         out.raw('}');
         events.close();
     }

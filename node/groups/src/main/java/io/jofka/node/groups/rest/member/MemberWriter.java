@@ -11,7 +11,7 @@ import java.util.Map;
 /** Writes the state of a member to responses. Thread-safe. */
 record MemberWriter(MetadataImages images) {
     /** Writes {@code memberEpoch}, {@code assignment}, {@code revoked} unless it is empty, and {@code cursor}. */
-    void members(JsonOut out, MemberSession session) {
+    void writeMembership(JsonOut out, MemberSession session) {
         out.ascii("\"memberEpoch\":").number(session.epoch());
         partitions(out.ascii(",\"assignment\":"), session.assigned());
         if (!session.revoked().isEmpty()) {

@@ -5,7 +5,7 @@ import io.jofka.node.broker.FetchService.Isolation;
 import io.jofka.node.broker.OffsetService;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.controller.MetadataImages;
-import io.jofka.node.groups.message.GroupAnswer.CommittedOffset;
+import io.jofka.node.groups.message.GroupResponse.CommittedOffset;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.records.read.MultiPartitionReader.Unavailable;
 import io.jofka.node.records.read.OffsetSpec;
@@ -49,8 +49,8 @@ record StartPositions(MetadataImages images, OffsetService offsets) {
                         topic.get(),
                         partition,
                         earlierStarts.getOrDefault(partition, new OffsetSpec.FromEnd(0)));
-            } catch (ProblemException refusal) {
-                unavailable.add(new Unavailable(new Position(topic.get(), partition, 0), refusal.problem()));
+            } catch (ProblemException rejection) {
+                unavailable.add(new Unavailable(new Position(topic.get(), partition, 0), rejection.problem()));
             }
         }
         return unavailable;

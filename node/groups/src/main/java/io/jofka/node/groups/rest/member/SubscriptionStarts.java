@@ -90,7 +90,7 @@ record SubscriptionStarts(MemberCalls calls, MemberSession session) {
         return starts;
     }
 
-    /** Without a controller, the newest topics count as later ones, which skips nothing. */
+    /** Refreshes the metadata. If that fails, unknown topics count as created after the subscription, so no record is skipped. */
     private ClusterImage recentImage() {
         try {
             var _ = calls.images().catchUp(CATCH_UP_MS);

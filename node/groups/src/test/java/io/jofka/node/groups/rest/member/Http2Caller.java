@@ -77,7 +77,7 @@ public final class Http2Caller implements AutoCloseable {
     }
 
     /** The headers of the answer; fails when the stream is reset instead. */
-    public Http2Headers answer(int stream) throws IOException, Http2Exception {
+    public Http2Headers response(int stream) throws IOException, Http2Exception {
         while (true) {
             int head = in.readInt();
             int flags = in.readUnsignedByte();

@@ -32,7 +32,7 @@ class Http2Test {
                 base.maxHeadersPerRecord(),
                 base.maxHeaderBytesPerRecord(),
                 base.maxLineBytes(),
-                base.maxAnswerBacklogBytes(),
+                base.maxResponseBacklogBytes(),
                 base.concurrentRequests(),
                 base.longPolls(),
                 base.sseClients(),
@@ -77,13 +77,13 @@ class Http2Test {
         produceUntilTailsAre(0);
         try (Http2Caller caller = new Http2Caller(server.port())) {
             caller.request(1, "GET", ofMember ? memberRecords() : RECORDS, new byte[0], "accept", accept);
-            assertThat(caller.answer(1).status().toString(), is("200"));
+            assertThat(caller.response(1).status().toString(), is("200"));
             caller.cancel(1);
             produceUntilTailsAre(1);
             server.clock.advance(Duration.ofMinutes(6));
             produceUntilTailsAre(0);
             caller.request(3, "GET", RECORDS, new byte[0]);
-            assertThat("the connection lives", caller.answer(3).status().toString(), is("200"));
+            assertThat("the connection lives", caller.response(3).status().toString(), is("200"));
         }
     }
 
@@ -100,9 +100,9 @@ class Http2Test {
         byte[] body = "{\"records\":[]}".getBytes(StandardCharsets.US_ASCII);
         try (Http2Caller caller = new Http2Caller(server.port())) {
             caller.request(1, "POST", path, body, header, value, "content-type", "application/json");
-            Http2Headers answer = caller.answer(1);
-            assertThat(answer.status().toString(), is(status));
-            assertThat(answer.contains("connection"), is(false));
+            Http2Headers response = caller.response(1);
+            assertThat(response.status().toString(), is(status));
+            assertThat(response.contains("connection"), is(false));
         }
     }
 }

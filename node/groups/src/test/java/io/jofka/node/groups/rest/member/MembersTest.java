@@ -249,10 +249,10 @@ class MembersTest {
     void aLostAnswerOfTheCoordinatorIsToldAsRetriable() {
         RestMember member = member("lost", 1, "m");
         member.joinTopic("lost");
-        server.groups.refuse(Fault.COORDINATOR_NOT_AVAILABLE);
-        HttpResponse<String> answer = member.call("poll", "");
-        assertThat(answer.statusCode(), is(503));
-        assertThat(json(answer).path("retriable").asBoolean(), is(true));
+        server.groups.reject(Fault.COORDINATOR_NOT_AVAILABLE);
+        HttpResponse<String> response = member.call("poll", "");
+        assertThat(response.statusCode(), is(503));
+        assertThat(json(response).path("retriable").asBoolean(), is(true));
         assertThat(valuesOf(member.poll()), empty());
     }
 

@@ -8,11 +8,11 @@ import io.jofka.node.groups.coordinator.ClusterGroupTopics;
 import io.jofka.node.groups.coordinator.ConsumerGroups;
 import io.jofka.node.groups.coordinator.CoordinatorConfig;
 import io.jofka.node.groups.machine.GroupMachine;
-import io.jofka.node.groups.message.GroupAnswer;
-import io.jofka.node.groups.message.GroupAnswer.Listing;
 import io.jofka.node.groups.message.GroupRecord;
 import io.jofka.node.groups.message.GroupRequest;
 import io.jofka.node.groups.message.GroupRequest.ListGroups;
+import io.jofka.node.groups.message.GroupResponse;
+import io.jofka.node.groups.message.GroupResponse.Listing;
 import io.jofka.node.groups.message.GroupSettings;
 import io.jofka.node.groups.message.GroupTopics;
 import io.jofka.node.shard.ClockReading;
@@ -35,7 +35,7 @@ public final class MemoryGroups implements ConsumerGroups, AutoCloseable {
     private final MetadataImages images;
     private final GroupMachine<CompletableFuture<Outcome<?>>> machine = new GroupMachine<>(GroupSettings.DEFAULTS);
     private final List<GroupRequest<?>> asked = new ArrayList<>();
-    private final Queue<Fault> refusals = new ArrayDeque<>();
+    private final Queue<Fault> rejections = new ArrayDeque<>();
     private final ScheduledExecutorService ticker = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("memory-groups").factory());
     private long aheadMs;
@@ -64,8 +64,8 @@ public final class MemoryGroups implements ConsumerGroups, AutoCloseable {
     }
 
     /** The next requests are refused so. */
-    synchronized void refuse(Fault... faults) {
-        refusals.addAll(List.of(faults));
+    synchronized void reject(Fault... faults) {
+        rejections.addAll(List.of(faults));
     }
 
     /** All requests since the last call. */
@@ -86,16 +86,16 @@ public final class MemoryGroups implements ConsumerGroups, AutoCloseable {
 
     @Override
     @SuppressWarnings("unchecked") // the machine gives the answer that the request names
-    public synchronized <A extends GroupAnswer> CompletableFuture<Outcome<A>> ask(
+    public synchronized <A extends GroupResponse> CompletableFuture<Outcome<A>> ask(
             GroupRequest<A> request, int timeoutMs) {
         asked.add(request);
-        Fault refusal = refusals.poll();
-        if (refusal != null) {
-            return CompletableFuture.completedFuture(new Outcome.Refused<>(refusal, "As the test wishes"));
+        Fault rejection = rejections.poll();
+        if (rejection != null) {
+            return CompletableFuture.completedFuture(new Outcome.Rejected<>(rejection, "As the test wishes"));
         }
-        CompletableFuture<Outcome<?>> answer = new CompletableFuture<>();
-        give(machine.decide(answer, request, ClockReading.of(nowMs()), topics()));
-        return answer.thenApply(outcome -> (Outcome<A>) outcome);
+        CompletableFuture<Outcome<?>> response = new CompletableFuture<>();
+        give(machine.decide(response, request, ClockReading.of(nowMs()), topics()));
+        return response.thenApply(outcome -> (Outcome<A>) outcome);
     }
 
     @Override

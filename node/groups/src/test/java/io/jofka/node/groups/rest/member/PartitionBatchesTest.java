@@ -68,10 +68,10 @@ class PartitionBatchesTest {
                 .header("Accept", TYPE)
                 .POST(HttpRequest.BodyPublishers.ofString(body))
                 .build();
-        HttpResponse<byte[]> answer = server.client.send(request, HttpResponse.BodyHandlers.ofByteArray());
-        assertThat(answer.statusCode(), is(200));
-        assertThat(answer.headers().firstValue("content-type").orElse(""), is(TYPE));
-        ByteBuffer in = ByteBuffer.wrap(answer.body());
+        HttpResponse<byte[]> response = server.client.send(request, HttpResponse.BodyHandlers.ofByteArray());
+        assertThat(response.statusCode(), is(200));
+        assertThat(response.headers().firstValue("content-type").orElse(""), is(TYPE));
+        ByteBuffer in = ByteBuffer.wrap(response.body());
         List<Part> parts = new ArrayList<>();
         while (in.hasRemaining()) {
             byte kind = in.get();
@@ -147,9 +147,9 @@ class PartitionBatchesTest {
 
     @Test
     void aCursorGivesNoBatches() {
-        HttpResponse<String> answer = server.post(
+        HttpResponse<String> response = server.post(
                 "/records/fetch", "{\"cursor\":\"AQAB\"}", "Content-Type", "application/json", "Accept", TYPE);
-        assertThat(answer.statusCode(), is(422));
+        assertThat(response.statusCode(), is(422));
     }
 
     @Test

@@ -30,17 +30,17 @@ final class RestMember {
         server = other;
     }
 
-    static JsonNode json(HttpResponse<String> answer) {
+    static JsonNode json(HttpResponse<String> response) {
         try {
-            return JSON.readTree(answer.body());
+            return JSON.readTree(response.body());
         } catch (IOException e) {
-            throw new AssertionError(answer.body(), e);
+            throw new AssertionError(response.body(), e);
         }
     }
 
-    private JsonNode keep(HttpResponse<String> answer) {
-        assertThat(answer.body(), answer.statusCode(), is(200));
-        JsonNode body = json(answer);
+    private JsonNode keep(HttpResponse<String> response) {
+        assertThat(response.body(), response.statusCode(), is(200));
+        JsonNode body = json(response);
         cursor = body.path("cursor").asText();
         return body;
     }

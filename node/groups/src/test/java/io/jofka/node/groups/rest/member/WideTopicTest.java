@@ -95,9 +95,9 @@ class WideTopicTest {
         assertThat(server.get("/topics/wide/records", "X-Text", text).statusCode(), is(431));
         try (Socket socket = server.connect(
                 "GET /api/v1/topics/wide/records HTTP/1.1", "Accept: text/event-stream", "Last-Event-ID: " + text)) {
-            String answer = new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8))
+            String response = new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8))
                     .readLine();
-            assertThat(answer, containsString("400"));
+            assertThat(response, containsString("400"));
         }
     }
 

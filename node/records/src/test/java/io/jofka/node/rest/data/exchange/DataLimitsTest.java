@@ -67,9 +67,9 @@ class DataLimitsTest {
 
     @Test
     void aBodyOverTheLimitIsRefusedByItsAnnouncedLength() {
-        HttpResponse<String> answer = server.post("/topics/t/records", new byte[(4 << 20) + 1]);
-        assertThat(answer.statusCode(), is(413));
-        assertThat(answer.body(), containsString("BODY_TOO_LARGE"));
+        HttpResponse<String> response = server.post("/topics/t/records", new byte[(4 << 20) + 1]);
+        assertThat(response.statusCode(), is(413));
+        assertThat(response.body(), containsString("BODY_TOO_LARGE"));
     }
 
     @Test
@@ -91,19 +91,19 @@ class DataLimitsTest {
 
     @Test
     void aBombIsStoppedByItsRatio() throws IOException {
-        HttpResponse<String> answer =
+        HttpResponse<String> response =
                 server.post("/topics/t/records", gzip(new byte[3 << 20]), "Content-Encoding", "gzip");
-        assertThat(answer.statusCode(), is(413));
-        assertThat(answer.body(), containsString("20 times"));
+        assertThat(response.statusCode(), is(413));
+        assertThat(response.body(), containsString("20 times"));
     }
 
     @Test
     void aTruncatedGzipBodyIsMalformed() throws IOException {
         byte[] whole = gzip("{\"records\":[{\"value\":1}]}".getBytes(StandardCharsets.UTF_8));
         byte[] half = java.util.Arrays.copyOf(whole, whole.length - 6);
-        HttpResponse<String> answer = server.post("/topics/t/records", half, "Content-Encoding", "gzip");
-        assertThat(answer.statusCode(), is(400));
-        assertThat(answer.body(), containsString("gzip"));
+        HttpResponse<String> response = server.post("/topics/t/records", half, "Content-Encoding", "gzip");
+        assertThat(response.statusCode(), is(400));
+        assertThat(response.body(), containsString("gzip"));
     }
 
     @Test
@@ -115,8 +115,8 @@ class DataLimitsTest {
     @Test
     void aLongLineFailsAlone() {
         String body = "{\"value\":\"" + "x".repeat(3_000) + "\"}\n{\"value\":1}\n" + "y".repeat(200_000);
-        HttpResponse<String> answer = server.post("/topics/t/records", body, "Content-Type", "application/x-ndjson");
-        assertThat(answer.body(), containsString("{\"summary\":{\"lines\":3,\"stored\":1,\"failed\":2}}"));
+        HttpResponse<String> response = server.post("/topics/t/records", body, "Content-Type", "application/x-ndjson");
+        assertThat(response.body(), containsString("{\"summary\":{\"lines\":3,\"stored\":1,\"failed\":2}}"));
     }
 
     @Test
@@ -157,9 +157,9 @@ class DataLimitsTest {
             }
             assertThat(line, is(": heartbeat"));
             try (Socket second = server.connect(get, "Accept: text/event-stream")) {
-                BufferedReader refused =
+                BufferedReader rejected =
                         new BufferedReader(new InputStreamReader(second.getInputStream(), StandardCharsets.UTF_8));
-                assertThat(refused.readLine(), containsString(" 429 "));
+                assertThat(rejected.readLine(), containsString(" 429 "));
             }
         }
         // a reader that went away gives its place back when the next heartbeat fails
@@ -179,8 +179,8 @@ class DataLimitsTest {
     void endlessHeadersAreCutByTheServer() {
         String many = "x".repeat(100_000);
         try {
-            HttpResponse<String> answer = server.post("/topics/t/records", "{}", "X-Big", many);
-            assertThat(answer.statusCode(), anyOf(is(400), is(431), is(413)));
+            HttpResponse<String> response = server.post("/topics/t/records", "{}", "X-Big", many);
+            assertThat(response.statusCode(), anyOf(is(400), is(431), is(413)));
         } catch (UncheckedIOException _) {
             // the server closes while the client still writes, and the system may drop the answer then
         }

@@ -48,7 +48,7 @@ class DataMetricsTest {
                 .count();
     }
 
-    private double refusals(String limit) {
+    private double rejections(String limit) {
         return server.metrics
                 .get("jofka.rest.data.refusals")
                 .tag("limit", limit)
@@ -103,9 +103,9 @@ class DataMetricsTest {
     void limitsThatRefuseAreCounted() {
         server.post("/topics/t/records", "{\"records\":[{\"value\":\"" + "x".repeat(1_100_000) + "\"}]}");
         server.post("/topics/t/records", new byte[(32 << 20) + 1]);
-        await(() -> refusals("body") == 1);
-        assertThat(refusals("record"), is(1.0));
-        assertThat(refusals("tails"), is(0.0));
+        await(() -> rejections("body") == 1);
+        assertThat(rejections("record"), is(1.0));
+        assertThat(rejections("tails"), is(0.0));
     }
 
     @Test

@@ -14,8 +14,8 @@ public final class AdmissionLimit {
             Fault.OVERLOADED,
             "The node has no memory for this request now. Retry it, make it smaller, or give the node more heap.");
 
-    private final AtomicLong taken = new AtomicLong();
-    private final LongAdder refusals = new LongAdder();
+    private final AtomicLong used = new AtomicLong();
+    private final LongAdder rejections = new LongAdder();
     private final long limit;
     private final Problem problem;
     private final @Nullable AdmissionLimit parent;
@@ -49,13 +49,13 @@ public final class AdmissionLimit {
         return new AdmissionLimit(limit, problem, null, account);
     }
 
-    /** Acquires {@code amount}, to be released with {@link #leave}. Throws a problem if the limit would be exceeded. */
-    public void enter(long amount) {
-        if (!tryEnter(amount)) {
-            AdmissionLimit full = parent == null || parent.hasRoom(amount) ? this : parent;
-            full.refusals.increment();
+    /** Acquires {@code amount}, to be released with {@link #release}. Throws a problem if the limit would be exceeded. */
+    public void acquire(long amount) {
+        if (!tryAcquire(amount)) {
+            AdmissionLimit full = parent == null || parent.hasCapacityFor(amount) ? this : parent;
+            full.rejections.increment();
             throw new ProblemException(
-                    full.memory != null && full.taken() + amount <= full.limit ? NO_MEMORY : full.problem);
+                    full.memory != null && full.used() + amount <= full.limit ? NO_MEMORY : full.problem);
         }
     }
 
@@ -63,21 +63,21 @@ public final class AdmissionLimit {
      * Acquires {@code more}, or releases {@code held} and throws a problem. This is one step, so that growing requests
      * cannot all reject each other.
      */
-    synchronized void growOrLeave(long held, long more) {
+    synchronized void growOrRelease(long held, long more) {
         try {
-            enter(more);
+            acquire(more);
         } catch (ProblemException full) {
-            leave(held);
+            release(held);
             throw full;
         }
     }
 
     /** Acquires {@code amount} unless the limit would be exceeded. */
-    public boolean tryEnter(long amount) {
-        if (taken.addAndGet(amount) > limit
-                || (parent != null && !parent.tryEnter(amount))
+    public boolean tryAcquire(long amount) {
+        if (used.addAndGet(amount) > limit
+                || (parent != null && !parent.tryAcquire(amount))
                 || (memory != null && !memory.tryReserve(amount))) {
-            taken.addAndGet(-amount);
+            used.addAndGet(-amount);
             return false;
         }
         return true;
@@ -85,19 +85,19 @@ public final class AdmissionLimit {
 
     /** Runs a piece of work that counts as one. Throws a problem instead if the limit would be exceeded. */
     public void admit(Runnable work) {
-        enter(1);
+        acquire(1);
         try {
             work.run();
         } finally {
-            leave(1);
+            release(1);
         }
     }
 
     /** Acquires {@code amount} even beyond the limit, for memory that is already in use. */
-    public void force(long amount) {
-        taken.addAndGet(amount);
+    public void forceAcquire(long amount) {
+        used.addAndGet(amount);
         if (parent != null) {
-            parent.force(amount);
+            parent.forceAcquire(amount);
         }
         if (memory != null) {
             memory.add(amount);
@@ -105,24 +105,24 @@ public final class AdmissionLimit {
     }
 
     /** A snapshot; the answer may already be outdated. */
-    public boolean hasRoom(long amount) {
-        return taken.get() + amount <= limit
-                && (parent == null || parent.hasRoom(amount))
+    public boolean hasCapacityFor(long amount) {
+        return used.get() + amount <= limit
+                && (parent == null || parent.hasCapacityFor(amount))
                 && (memory == null || amount <= memory.available());
     }
 
-    public void leave(long amount) {
-        force(-amount);
+    public void release(long amount) {
+        forceAcquire(-amount);
     }
 
     /** The amount in use, for metrics. */
-    public long taken() {
-        return taken.get();
+    public long used() {
+        return used.get();
     }
 
     /** Number of rejections, for metrics. */
-    LongAdder refusals() {
-        return refusals;
+    LongAdder rejections() {
+        return rejections;
     }
 
     public long limit() {

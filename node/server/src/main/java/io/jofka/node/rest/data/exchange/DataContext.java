@@ -20,7 +20,7 @@ public record DataContext(
         Admission admission,
         StreamGuard streams,
         Clock clock,
-        ResponseSender answers,
+        ResponseSender responses,
         DataMetrics metrics,
         boolean traces,
         AtomicReference<TopicSchemas> registry,
@@ -29,7 +29,7 @@ public record DataContext(
     public static DataContext of(
             DataLimits limits,
             Clock clock,
-            ResponseSender answers,
+            ResponseSender responses,
             DataMetrics metrics,
             boolean traces,
             MemoryBudget memory) {
@@ -40,7 +40,7 @@ public record DataContext(
                 admission,
                 new StreamGuard(clock, limits.stalledReader()),
                 clock,
-                answers,
+                responses,
                 metrics,
                 traces,
                 new AtomicReference<>(TopicSchemas.NONE),

@@ -15,7 +15,7 @@ import java.time.Duration;
  * @param maxHeadersPerRecord record headers, 0 to 10,000 (422)
  * @param maxHeaderBytesPerRecord total size of one record's header names and values (422)
  * @param maxLineBytes size of one line of an NDJSON body (only that line fails)
- * @param maxAnswerBacklogBytes response lines buffered per request for a client that sends its NDJSON body before it
+ * @param maxResponseBacklogBytes response lines buffered per request for a client that sends its NDJSON body before it
  *     reads, counted in {@code bodyBudgetBytes}; when the buffer is full, the node stops reading the body
  * @param concurrentRequests concurrent data requests, except long polls and streams (503)
  * @param longPolls reads that wait for records (429)
@@ -39,7 +39,7 @@ public record DataLimits(
         int maxHeadersPerRecord,
         int maxHeaderBytesPerRecord,
         int maxLineBytes,
-        int maxAnswerBacklogBytes,
+        int maxResponseBacklogBytes,
         int concurrentRequests,
         int longPolls,
         int sseClients,

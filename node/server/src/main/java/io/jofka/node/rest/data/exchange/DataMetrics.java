@@ -41,9 +41,9 @@ public final class DataMetrics {
         this.traffic = traffic;
         this.scannedRecords = Meters.counter(registry, "jofka.rest.search.records", "Records scanned by searches");
         this.scannedBytes = Meters.counter(registry, "jofka.rest.search.bytes", "Bytes of batches scanned by searches");
-        moved("records", "Records appended (in) and returned to readers (out)", recordsIn, recordsOut);
-        moved("bytes", "Bytes of batches appended (in) and read for responses (out)", bytesIn, bytesOut);
-        tooLarge.forEach((fault, count) -> refusals(
+        registerTraffic("records", "Records appended (in) and returned to readers (out)", recordsIn, recordsOut);
+        registerTraffic("bytes", "Bytes of batches appended (in) and read for responses (out)", bytesIn, bytesOut);
+        tooLarge.forEach((fault, count) -> rejections(
                 switch (fault) {
                     case BODY_TOO_LARGE -> "body";
                     case RECORD_TOO_LARGE -> "record";
@@ -52,7 +52,7 @@ public final class DataMetrics {
                 count));
     }
 
-    private void moved(String what, String description, LongAdder in, LongAdder out) {
+    private void registerTraffic(String what, String description, LongAdder in, LongAdder out) {
         for (LongAdder one : new LongAdder[] {in, out}) {
             FunctionCounter.builder("jofka.rest.data." + what, one, LongAdder::sum)
                     .description(description)
@@ -61,7 +61,7 @@ public final class DataMetrics {
         }
     }
 
-    private void refusals(String limit, LongAdder count) {
+    private void rejections(String limit, LongAdder count) {
         FunctionCounter.builder("jofka.rest.data.refusals", count, LongAdder::sum)
                 .description("Requests rejected by a limit")
                 .tag("limit", limit)
@@ -74,12 +74,12 @@ public final class DataMetrics {
                 Stream.generate(LongAdder::new).limit(OUTCOMES.length).toList();
 
         /** Counts a response with this status, or the end of a stream that started with it. */
-        public void answered(int status) {
+        public void recordResponse(int status) {
             byOutcome.get(status < 400 ? 0 : status < 500 ? 1 : 2).increment();
         }
 
         /** Counts a connection that closed before the response was complete. */
-        public void gone() {
+        public void recordDisconnect() {
             byOutcome.get(GONE).increment();
         }
     }
@@ -99,19 +99,19 @@ public final class DataMetrics {
 
     /** Exports the current use, the value and the rejections of each limit. */
     public void watch(Admission admission) {
-        gate("requests", admission.requests());
-        gate("bodyBytes", admission.bodies());
-        gate("readBytes", admission.readBytes());
-        gate("produceBytes", admission.produceBytes());
-        gate("longPolls", admission.longPolls());
-        gate("tails", admission.tails());
-        gate("searches", admission.searches());
-        gate("searchBytes", admission.searchBytes());
+        registerLimit("requests", admission.requests());
+        registerLimit("bodyBytes", admission.bodies());
+        registerLimit("readBytes", admission.readBytes());
+        registerLimit("produceBytes", admission.produceBytes());
+        registerLimit("longPolls", admission.longPolls());
+        registerLimit("tails", admission.tails());
+        registerLimit("searches", admission.searches());
+        registerLimit("searchBytes", admission.searchBytes());
     }
 
-    private void gate(String name, AdmissionLimit gate) {
-        refusals(name, gate.refusals());
-        Gauge.builder("jofka.rest.data.taken", gate, AdmissionLimit::taken)
+    private void registerLimit(String name, AdmissionLimit gate) {
+        rejections(name, gate.rejections());
+        Gauge.builder("jofka.rest.data.taken", gate, AdmissionLimit::used)
                 .description("Requests, long polls, live tails, searches and bytes in use")
                 .tag("limit", name)
                 .strongReference(true)
@@ -123,7 +123,7 @@ public final class DataMetrics {
                 .register(registry);
     }
 
-    public void refused(Fault fault) {
+    public void rejected(Fault fault) {
         LongAdder count = tooLarge.get(fault);
         if (count != null) {
             count.increment();

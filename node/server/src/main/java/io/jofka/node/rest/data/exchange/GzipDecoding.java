@@ -35,7 +35,7 @@ public final class GzipDecoding implements ContentEncoding {
         return ContentEncodingContext.builder()
                 .contentEncodingsDiscoverServices(false)
                 .addContentEncoding(new GzipDecoding(limits))
-                .addContentEncoding(new Refused())
+                .addContentEncoding(new Rejected())
                 .build();
     }
 
@@ -75,7 +75,7 @@ public final class GzipDecoding implements ContentEncoding {
     }
 
     /** Recognizes unsupported encodings in order to reject them. */
-    private static final class Refused implements ContentEncoding {
+    private static final class Rejected implements ContentEncoding {
         @Override
         public Set<String> ids() {
             return Set.of("br", "deflate", "zstd", "compress", "x-compress", "lz4", "snappy", "gzip, gzip", "none");

@@ -34,7 +34,7 @@ public final class MediaTypes {
                 return type;
             }
         }
-        String bare = bare(sent);
+        String bare = withoutParameters(sent);
         for (String type : supported) {
             if (bare.equals(type) && isUtf8(sent)) {
                 return type;
@@ -42,15 +42,15 @@ public final class MediaTypes {
         }
         throw new ProblemException(Problem.of(
                         Fault.UNSUPPORTED_MEDIA_TYPE,
-                        "Content-Type '" + shown(sent) + "' is not supported; use " + String.join(" or ", supported)
-                                + " (text in UTF-8).")
+                        "Content-Type '" + abbreviate(sent) + "' is not supported; use "
+                                + String.join(" or ", supported) + " (text in UTF-8).")
                 .extra(Map.of("supported", List.copyOf(supported))));
     }
 
     /** The media type of the body without parameters, in lower case; empty if the header is missing. */
-    public static String bare(ServerRequestHeaders headers) {
+    public static String withoutParameters(ServerRequestHeaders headers) {
         return headers.contains(HeaderNames.CONTENT_TYPE)
-                ? bare(headers.get(HeaderNames.CONTENT_TYPE).get())
+                ? withoutParameters(headers.get(HeaderNames.CONTENT_TYPE).get())
                 : "";
     }
 
@@ -76,7 +76,7 @@ public final class MediaTypes {
         if (best.isEmpty()) {
             throw new ProblemException(Problem.of(
                             Fault.NOT_ACCEPTABLE,
-                            "Accept '" + shown(accept) + "' matches no supported media type; use "
+                            "Accept '" + abbreviate(accept) + "' matches no supported media type; use "
                                     + String.join(" or ", offered) + ".")
                     .extra(Map.of("supported", List.copyOf(offered))));
         }
@@ -88,7 +88,7 @@ public final class MediaTypes {
         double quality = 0;
         int precision = 0;
         for (String range : accept.split(",", 64)) {
-            String bare = bare(range);
+            String bare = withoutParameters(range);
             int match =
                     bare.equals(type) ? 3 : bare.equals(family) ? 2 : bare.equals("*/*") || bare.equals("*") ? 1 : 0;
             if (match > precision) {
@@ -112,7 +112,7 @@ public final class MediaTypes {
         return number.matches("[01](\\.[0-9]{0,3})?|\\.[0-9]{1,3}") ? Math.min(1, Double.parseDouble(number)) : 0;
     }
 
-    private static String bare(String header) {
+    private static String withoutParameters(String header) {
         int semicolon = header.indexOf(';');
         return (semicolon < 0 ? header : header.substring(0, semicolon)).trim().toLowerCase(Locale.ROOT);
     }
@@ -128,7 +128,7 @@ public final class MediaTypes {
         return charset.equals("utf-8") || charset.equals("utf8") || charset.equals("us-ascii");
     }
 
-    private static String shown(String header) {
+    private static String abbreviate(String header) {
         return header.length() <= 100 ? header : header.substring(0, 100) + "...";
     }
 }

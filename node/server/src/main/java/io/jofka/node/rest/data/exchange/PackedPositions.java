@@ -63,8 +63,8 @@ public final class PackedPositions {
             highest = Math.max(highest, offsets[i]);
         }
         int bits = Long.SIZE - Long.numberOfLeadingZeros(highest - lowest);
-        TokenCodec.putNumber(out, size);
-        TokenCodec.putNumber(out, lowest);
+        TokenCodec.putVarlong(out, size);
+        TokenCodec.putVarlong(out, lowest);
         out.put((byte) bits);
         int next = 0;
         for (int from = 0; from < size; ) {
@@ -72,8 +72,8 @@ public final class PackedPositions {
             while (to < size && partitions[to] == partitions[to - 1] + 1) {
                 to++;
             }
-            TokenCodec.putNumber(out, (long) partitions[from] - next);
-            TokenCodec.putNumber(out, (long) to - from);
+            TokenCodec.putVarlong(out, (long) partitions[from] - next);
+            TokenCodec.putVarlong(out, (long) to - from);
             next = partitions[to - 1] + 1;
             from = to;
         }
@@ -87,8 +87,8 @@ public final class PackedPositions {
 
     /** Throws {@link IllegalArgumentException} if there are more than {@code max} positions or the data is invalid. */
     public static PackedPositions read(ByteBuffer in, int max) {
-        int size = TokenCodec.count(in);
-        long lowest = TokenCodec.number(in);
+        int size = TokenCodec.readVarint(in);
+        long lowest = TokenCodec.readVarlong(in);
         int bits = in.get();
         if (size > max || bits < 0 || bits >= Long.SIZE) {
             throw new IllegalArgumentException("not valid positions");
@@ -96,8 +96,8 @@ public final class PackedPositions {
         PackedPositions read = new PackedPositions(size);
         long next = 0;
         for (int left = size; left > 0; ) {
-            next += TokenCodec.count(in);
-            int run = TokenCodec.count(in);
+            next += TokenCodec.readVarint(in);
+            int run = TokenCodec.readVarint(in);
             if (run < 1 || run > left || next + run > Integer.MAX_VALUE) {
                 throw new IllegalArgumentException("not valid positions");
             }

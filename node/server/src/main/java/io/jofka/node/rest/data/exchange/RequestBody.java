@@ -83,7 +83,7 @@ public final class RequestBody implements AutoCloseable {
         if (needed > reserved) {
             long held = reserved;
             reserved = 0;
-            produceBudget.growOrLeave(held, needed - held);
+            produceBudget.growOrRelease(held, needed - held);
             reserved = needed;
         }
     }
@@ -151,7 +151,7 @@ public final class RequestBody implements AutoCloseable {
 
     private void grow(int size) {
         long more = size - (long) bytes.length;
-        budget.enter(more);
+        budget.acquire(more);
         charged += more;
         bytes = Arrays.copyOf(bytes, size);
     }
@@ -168,7 +168,7 @@ public final class RequestBody implements AutoCloseable {
         } catch (BadEncoding bad) {
             throw new ProblemException(Problem.of(bad.fault(), bad.detail()), true);
         } catch (RequestException | HttpException e) {
-            throw refusal(e, maxBytes);
+            throw rejection(e, maxBytes);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -178,7 +178,7 @@ public final class RequestBody implements AutoCloseable {
      * Converts an error of the web server while reading the body. The connection must close, because the end of the
      * body can no longer be found.
      */
-    private static RuntimeException refusal(RuntimeException e, int maxBytes) {
+    private static RuntimeException rejection(RuntimeException e, int maxBytes) {
         Status status = switch (e) {
             case RequestException r -> r.status();
             case HttpException h -> h.status();
@@ -200,10 +200,10 @@ public final class RequestBody implements AutoCloseable {
 
     @Override
     public void close() {
-        budget.leave(charged);
+        budget.release(charged);
         charged = 0;
         if (produceBudget != null) {
-            produceBudget.leave(reserved);
+            produceBudget.release(reserved);
             reserved = 0;
         }
     }

@@ -36,15 +36,15 @@ public final class ResponseSender {
         response.send(out.array(), 0, out.length());
     }
 
-    public void refuse(ServerRequest request, ServerResponse response, ProblemException refusal) {
-        if (refusal.isClosing()) {
+    public void reject(ServerRequest request, ServerResponse response, ProblemException rejection) {
+        if (rejection.isClosing()) {
             ProblemWriter.close(request, response);
         }
-        problems.send(request, response, refusal.problem());
+        problems.send(request, response, rejection.problem());
     }
 
     /** Writes the problem as an object, for responses that carry a problem per item. */
-    public void slot(ServerRequest request, JsonOut out, Problem problem) {
+    public void writeItemProblem(ServerRequest request, JsonOut out, Problem problem) {
         byte[] bytes = problems.bytes(problem, request.prologue().uriPath().rawPath(), requestIds.of(request));
         out.raw(bytes, 0, bytes.length);
     }

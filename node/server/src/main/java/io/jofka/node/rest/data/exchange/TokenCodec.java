@@ -18,7 +18,7 @@ public final class TokenCodec {
     private TokenCodec() {}
 
     /** Encodes the content of the buffer, from its start to its position. */
-    public static String text(ByteBuffer written) {
+    public static String encode(ByteBuffer written) {
         int length = written.position();
         byte[] bytes = new byte[length + CRC_BYTES];
         written.flip().get(bytes, 0, length);
@@ -61,7 +61,7 @@ public final class TokenCodec {
     }
 
     /** Writes a non-negative number in one to nine bytes. */
-    public static void putNumber(ByteBuffer out, long value) {
+    public static void putVarlong(ByteBuffer out, long value) {
         long rest = value;
         while (rest >= 0x80) {
             out.put((byte) ((rest & 0x7f) | 0x80));
@@ -70,7 +70,7 @@ public final class TokenCodec {
         out.put((byte) rest);
     }
 
-    public static long number(ByteBuffer in) {
+    public static long readVarlong(ByteBuffer in) {
         long value = 0;
         for (int shift = 0; shift < 63; shift += 7) {
             byte group = in.get();
@@ -82,8 +82,8 @@ public final class TokenCodec {
         throw new IllegalArgumentException("not a valid number");
     }
 
-    public static int count(ByteBuffer in) {
-        long value = number(in);
+    public static int readVarint(ByteBuffer in) {
+        long value = readVarlong(in);
         if (value > Integer.MAX_VALUE) {
             throw new IllegalArgumentException("not a valid count");
         }

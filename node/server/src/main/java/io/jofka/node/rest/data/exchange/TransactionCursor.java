@@ -68,12 +68,12 @@ public record TransactionCursor(
         ByteBuffer out =
                 ByteBuffer.allocate(64 + id.length + topics.size() * 64 + PackedPositions.maxBytes(sequences.size()));
         out.put(KIND);
-        TokenCodec.putNumber(out, id.length);
+        TokenCodec.putVarlong(out, id.length);
         out.put(id);
-        TokenCodec.putNumber(out, producerId);
-        TokenCodec.putNumber(out, epoch);
-        TokenCodec.putNumber(out, index);
-        TokenCodec.putNumber(out, topics.size());
+        TokenCodec.putVarlong(out, producerId);
+        TokenCodec.putVarlong(out, epoch);
+        TokenCodec.putVarlong(out, index);
+        TokenCodec.putVarlong(out, topics.size());
         topics.forEach((topic, partitions) -> {
             UuidBytes.put(out, topic);
             PackedPositions packed = new PackedPositions(partitions.size());
@@ -82,7 +82,7 @@ public record TransactionCursor(
                     .forEach(partition -> packed.add(partition.partition(), 0, next(partition)));
             packed.write(out);
         });
-        String text = TokenCodec.text(out);
+        String text = TokenCodec.encode(out);
         if (text.length() > MAX_TEXT) {
             throw new ProblemException(
                     Fault.POLICY_VIOLATION,
@@ -107,23 +107,24 @@ public record TransactionCursor(
             throw ProblemException.at(
                     Fault.INVALID_PARAMETER,
                     "/cursor",
-                    "The cursor belongs to the transactional id '" + Parameters.shown(cursor.transactionalId()) + "'.");
+                    "The cursor belongs to the transactional id '" + Parameters.abbreviate(cursor.transactionalId())
+                            + "'.");
         }
         return cursor;
     }
 
     private static TransactionCursor read(ByteBuffer in) {
-        int length = TokenCodec.count(in);
+        int length = TokenCodec.readVarint(in);
         if (length < 1 || length > 4 * MAX_ID || length > in.remaining()) {
             throw new IllegalArgumentException("not a valid cursor");
         }
         byte[] id = new byte[length];
         in.get(id);
-        long producerId = TokenCodec.number(in);
-        int epoch = TokenCodec.count(in);
-        long index = TokenCodec.number(in);
+        long producerId = TokenCodec.readVarlong(in);
+        int epoch = TokenCodec.readVarint(in);
+        long index = TokenCodec.readVarlong(in);
         Map<TopicPartition, Integer> sequences = new HashMap<>();
-        for (int topics = TokenCodec.count(in); topics > 0; topics--) {
+        for (int topics = TokenCodec.readVarint(in); topics > 0; topics--) {
             UUID topic = UuidBytes.get(in);
             PackedPositions packed = PackedPositions.read(in, MAX_TEXT * 4);
             for (int i = 0; i < packed.size(); i++) {

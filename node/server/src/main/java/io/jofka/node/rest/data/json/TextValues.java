@@ -36,7 +36,7 @@ public final class TextValues {
     private TextValues() {}
 
     /** The text in Unicode's composed form (NFC), in which an accented letter has one spelling. */
-    public static String composed(String text) {
+    public static String toNfc(String text) {
         boolean mayChange = false;
         int marks = 0;
         for (int at = 0; at < text.length(); at++) {
@@ -90,7 +90,7 @@ public final class TextValues {
     }
 
     /** The same JSON with the escapes of its strings resolved and its exponents written out. Other text stays as it is. */
-    public static String resolved(ByteBuffer data) {
+    public static String expandLiterals(ByteBuffer data) {
         byte[] bytes = data.array();
         int from = data.arrayOffset() + data.position();
         int to = from + data.remaining();

@@ -29,7 +29,7 @@ public interface RecordEncoder {
             ByteBuffer json, int schemaId, @Nullable String message, boolean coerce, @Nullable ByteBuffer idHeader);
 
     /**
-     * Encodes with a version that a new one does not displace: the oldest that describes the class or, for a key without a class,
+     * Encodes with a version that stays the same when others are added: the oldest that describes the class or, for a key without a class,
      * that it fits. Values without a class are encoded as by {@link #encode}.
      *
      * @param fields the same for all calls

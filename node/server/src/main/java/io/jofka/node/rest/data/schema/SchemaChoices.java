@@ -10,7 +10,7 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the encoders of a request have decided by the metadata. A retry with the same choices builds the same records, and
+ * The choices of schema that the encoders of a request have made. A retry with the same choices builds the same records, and
  * so chooses the same partitions, whatever has changed since. Not thread-safe.
  */
 public final class SchemaChoices {

@@ -12,10 +12,10 @@ class GrowingRequestsTest {
     @Test
     void aRejectedRequestMakesRoomForTheOtherAtOnce() {
         AdmissionLimit limit = new AdmissionLimit(100, Fault.OVERLOADED, "full");
-        limit.growOrLeave(0, 50);
-        limit.growOrLeave(0, 50);
-        assertThrows(ProblemException.class, () -> limit.growOrLeave(50, 1));
-        limit.growOrLeave(50, 50);
-        assertThat(limit.taken(), is(100L));
+        limit.growOrRelease(0, 50);
+        limit.growOrRelease(0, 50);
+        assertThrows(ProblemException.class, () -> limit.growOrRelease(50, 1));
+        limit.growOrRelease(50, 50);
+        assertThat(limit.used(), is(100L));
     }
 }

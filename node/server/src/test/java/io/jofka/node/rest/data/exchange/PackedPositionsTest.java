@@ -17,7 +17,7 @@ class PackedPositionsTest {
         ByteBuffer out = ByteBuffer.allocate(1 + PackedPositions.maxBytes(positions.size()));
         out.put(KIND);
         positions.write(out);
-        return TokenCodec.text(out);
+        return TokenCodec.encode(out);
     }
 
     @Test
@@ -61,7 +61,7 @@ class PackedPositionsTest {
             random.nextBytes(bytes);
             ByteBuffer out = ByteBuffer.allocate(bytes.length + 1).put(KIND).put(bytes);
             Optional<PackedPositions> read =
-                    TokenCodec.read(TokenCodec.text(out), KIND, in -> PackedPositions.read(in, 100));
+                    TokenCodec.read(TokenCodec.encode(out), KIND, in -> PackedPositions.read(in, 100));
             assertThat(read.map(PackedPositions::size).orElse(0), lessThanOrEqualTo(100));
         }
     }

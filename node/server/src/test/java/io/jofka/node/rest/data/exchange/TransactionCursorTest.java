@@ -41,9 +41,9 @@ class TransactionCursorTest {
 
     @Test
     void aTransactionWithTooManyPartitionsForAHeaderIsRejected() {
-        ProblemException refused =
+        ProblemException rejected =
                 assertThrows(ProblemException.class, () -> wide(20_000).encode());
-        assertThat(refused.problem().fault(), is(Fault.POLICY_VIOLATION));
+        assertThat(rejected.problem().fault(), is(Fault.POLICY_VIOLATION));
     }
 
     @Test
@@ -51,9 +51,9 @@ class TransactionCursorTest {
         String text = wide(5).encode();
         for (int i = 0; i < text.length(); i++) {
             String damaged = text.substring(0, i) + (text.charAt(i) == 'A' ? 'B' : 'A') + text.substring(i + 1);
-            ProblemException refused =
+            ProblemException rejected =
                     assertThrows(ProblemException.class, () -> TransactionCursor.ofBody(damaged, ID));
-            assertThat(refused.problem().fault(), is(Fault.INVALID_PARAMETER));
+            assertThat(rejected.problem().fault(), is(Fault.INVALID_PARAMETER));
         }
     }
 }

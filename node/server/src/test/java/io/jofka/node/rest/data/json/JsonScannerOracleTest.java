@@ -74,7 +74,7 @@ class JsonScannerOracleTest {
                 token = parser.nextToken();
             } while (depth > 0 && token != null);
             return token != null || depth > 0 ? Verdict.BAD : half ? Verdict.HALF_PAIR : Verdict.GOOD;
-        } catch (IOException refused) {
+        } catch (IOException rejected) {
             return Verdict.BAD;
         }
     }

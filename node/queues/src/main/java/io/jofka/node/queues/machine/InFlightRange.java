@@ -1,0 +1,132 @@
+package io.jofka.node.queues.machine;
+
+import io.jofka.node.queues.proto.OpenRun;
+import io.jofka.node.queues.proto.Range;
+import io.jofka.node.queues.proto.State;
+import java.util.Comparator;
+
+/** Consecutive open records in the same state. Only {@link OpenRecords} changes one that it has. */
+final class InFlightRange {
+    /**
+     * Who got the records last.
+     *
+     * @param holder 0 unless it is a member of the Kafka protocol
+     */
+    record Lock(long id, long holder, int node) {
+        static final Lock NONE = new Lock(0, 0, 0);
+    }
+
+    static final Comparator<InFlightRange> BY_OFFSET = (a, b) -> Long.compare(a.first, b.first);
+    static final Comparator<InFlightRange> DELIVERY_ORDER = (a, b) -> a.isExpedited == b.isExpedited
+            ? Long.compare(a.first, b.first)
+            : Boolean.compare(b.isExpedited, a.isExpedited);
+    static final Comparator<InFlightRange> BY_KEY =
+            (a, b) -> a.keyHash == b.keyHash ? Long.compare(a.first, b.first) : Long.compare(a.keyHash, b.keyHash);
+    static final Comparator<InFlightRange> BY_TIME =
+            (a, b) -> a.timeMs == b.timeMs ? Integer.compare(a.slot, b.slot) : Long.compare(a.timeMs, b.timeMs);
+
+    /** Estimated heap size of a range, including its entries in three trees. */
+    private static final int HEAP_BYTES = 200;
+
+    final PartitionState partition;
+    final long first;
+    /** Not 0 only for a single record. */
+    final long keyHash;
+
+    int count;
+    int bytes;
+    int deliveries;
+    State state = State.READY;
+    /** Wall time at which the lock or delay ends; in other states, at which they began. */
+    long timeMs;
+
+    Lock lock = Lock.NONE;
+    String reason = "";
+    /** Whether it is dead, and the dead-letter topic has its value. */
+    boolean isCopied;
+    /** Whether a user has asked for it to be delivered next. Its next lock ends that. */
+    boolean isExpedited;
+    /** Its key in the log. */
+    int slot;
+
+    InFlightRange(PartitionState partition, long first, long keyHash) {
+        this.partition = partition;
+        this.first = first;
+        this.keyHash = keyHash;
+    }
+
+    static InFlightRange of(PartitionState partition, OpenRun stored) {
+        Range range = stored.getRange();
+        InFlightRange run = new InFlightRange(partition, range.getFirst(), stored.getKeyHash());
+        run.count = range.getCount();
+        run.bytes = range.getBytes();
+        run.deliveries = range.getDeliveries();
+        run.state = range.getState();
+        run.isCopied = range.getCopied();
+        run.isExpedited = stored.getExpedited();
+        run.timeMs = range.getTimeMs();
+        run.reason = range.getReason().isEmpty() ? "" : range.getReason();
+        if (stored.getLockId() != 0) {
+            run.lock = new Lock(stored.getLockId(), stored.getHolder(), stored.getNode());
+        }
+        return run;
+    }
+
+    /** The offset after its last record. */
+    long end() {
+        return first + count;
+    }
+
+    boolean isUnfinished() {
+        return state != State.DYING && state != State.DEAD;
+    }
+
+    int heapBytes() {
+        return HEAP_BYTES + 2 * reason.length();
+    }
+
+    /** Cuts off the records from this offset on, and returns them. */
+    InFlightRange splitAt(long at) {
+        InFlightRange rest = new InFlightRange(partition, at, keyHash);
+        rest.count = (int) (end() - at);
+        rest.bytes = (int) ((long) bytes * rest.count / count);
+        rest.deliveries = deliveries;
+        rest.state = state;
+        rest.isCopied = isCopied;
+        rest.isExpedited = isExpedited;
+        rest.timeMs = timeMs;
+        rest.lock = lock;
+        rest.reason = reason;
+        count -= rest.count;
+        bytes -= rest.bytes;
+        return rest;
+    }
+
+    Range range() {
+        return storedRange().setMaxEpoch(partition.epoch).build();
+    }
+
+    private Range.Builder storedRange() {
+        return Range.newBuilder()
+                .setPartition(partition.message)
+                .setFirst(first)
+                .setCount(count)
+                .setState(state)
+                .setDeliveries(deliveries)
+                .setTimeMs(timeMs)
+                .setBytes(bytes)
+                .setCopied(isCopied)
+                .setReason(reason);
+    }
+
+    OpenRun stored() {
+        return OpenRun.newBuilder()
+                .setRange(storedRange())
+                .setLockId(lock.id())
+                .setHolder(lock.holder())
+                .setNode(lock.node())
+                .setKeyHash(keyHash)
+                .setExpedited(isExpedited)
+                .build();
+    }
+}

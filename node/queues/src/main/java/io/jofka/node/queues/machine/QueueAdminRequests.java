@@ -1,0 +1,212 @@
+package io.jofka.node.queues.machine;
+
+import io.jofka.api.fault.Fault;
+import io.jofka.node.common.Outcome;
+import io.jofka.node.queues.proto.Description;
+import io.jofka.node.queues.proto.Hold;
+import io.jofka.node.queues.proto.Offset;
+import io.jofka.node.queues.proto.PartitionProgress;
+import io.jofka.node.queues.proto.Peek;
+import io.jofka.node.queues.proto.Range;
+import io.jofka.node.queues.proto.Reply;
+import io.jofka.node.queues.proto.Seek;
+import io.jofka.node.queues.proto.Span;
+import io.jofka.node.queues.proto.State;
+import java.util.Collection;
+import java.util.EnumSet;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Describes and lists the records of a queue, and resets it. */
+record QueueAdminRequests(QueueState queue, long nowMs) {
+    /** @param problem why records cannot be read, copied or scheduled, or empty */
+    Description.Builder counts(String problem) {
+        OpenRecords open = queue.open;
+        Description.Builder counts = Description.newBuilder()
+                .setReady(open.count(State.READY))
+                .setLocked(open.count(State.LOCKED))
+                .setDelayed(open.count(State.DELAYED))
+                .setDying(open.count(State.DYING))
+                .setDead(open.count(State.DEAD))
+                .setOpen(open.count())
+                .setExpired(queue.history.expiredInRemovedTopics)
+                .setBlocked(queue.hasCapacity() ? problem : queue.whyFull());
+        long oldestMs = nowMs;
+        for (PartitionState partition : queue.partitions.values()) {
+            long delayed = partition.spans.stream()
+                    .filter(span -> span.getDueMs() > nowMs)
+                    .mapToLong(partition::remainingIn)
+                    .sum();
+            counts.setReady(counts.getReady() + partition.backlog() - delayed)
+                    .setDelayed(counts.getDelayed() + delayed)
+                    .setUnscanned(counts.getUnscanned() + partition.unscanned())
+                    .setWaitingForKey(counts.getWaitingForKey() + partition.readyRuns - partition.available.size())
+                    .setExpired(counts.getExpired() + partition.expired)
+                    .setBlocked(counts.getBlocked().isEmpty() ? partition.problem : counts.getBlocked());
+            oldestMs = Math.min(oldestMs, readySinceMs(partition));
+        }
+        return counts.setOldestMs(nowMs - oldestMs);
+    }
+
+    private long readySinceMs(PartitionState partition) {
+        Span next = partition.spans.peekFirst();
+        long sinceMs = next == null ? nowMs : Math.max(next.getTimestampMs(), next.getDueMs());
+        sinceMs = partition.available.isEmpty() ? sinceMs : Math.min(sinceMs, partition.available.first().timeMs);
+        // records need not have a timestamp
+        return sinceMs > 0 ? sinceMs : nowMs;
+    }
+
+    Description describe(String problem) {
+        Description.Builder description =
+                counts(problem).addAllSchedules(queue.schedules.statuses()).addAllMembers(queue.members.all());
+        for (PartitionState partition : queue.partitions.values()) {
+            description.addPartitions(PartitionProgress.newBuilder()
+                    .setPartition(partition.message)
+                    .setStart(partition.start())
+                    .setScanned(partition.scanOffset)
+                    .setUnscanned(partition.unscanned())
+                    .setLag(partition.unfinished + partition.backlog())
+                    .setEnd(Math.max(partition.end, partition.scanOffset)));
+        }
+        return description.build();
+    }
+
+    /** Lists open records, and new ones as far as they are scanned. */
+    Reply.Builder peek(Peek request) {
+        Reply.Builder found = Reply.newBuilder();
+        int left = request.getMaxRecords();
+        Set<State> states =
+                EnumSet.of(request.getState(), request.getStatesList().toArray(State[]::new));
+        Collection<PartitionState> partitions = request.hasPartition()
+                ? queue.partitions.tailMap(Ids.of(request.getPartition())).values()
+                : queue.partitions.values();
+        for (PartitionState partition : partitions) {
+            long from = partition.message.equals(request.getPartition()) ? request.getOffset() : 0;
+            Iterator<Range> ranges = Stream.concat(
+                            partition.from(from).stream()
+                                    .filter(run -> states.contains(run.state))
+                                    .map(InFlightRange::range),
+                            partition.spans.stream().map(span -> range(partition, span)))
+                    .filter(range -> states.contains(range.getState()) && range.getFirst() + range.getCount() > from)
+                    .limit(left)
+                    .iterator();
+            while (left > 0 && ranges.hasNext()) {
+                Range range = ranges.next();
+                long first = Math.max(from, range.getFirst());
+                int count = (int) Math.min(left, range.getFirst() + range.getCount() - first);
+                found.addRanges(
+                        range.toBuilder().setFirst(first).setCount(count).build());
+                left -= count;
+            }
+            if (request.getOnePartition()) {
+                return found.setNext(Ids.offset(partition.id, partition.scanOffset));
+            }
+        }
+        return found;
+    }
+
+    private Range range(PartitionState partition, Span span) {
+        return Ids.range(partition.message, span, nowMs)
+                .setFirst(partition.firstOf(span))
+                .setCount(partition.remainingIn(span))
+                .build();
+    }
+
+    /** Retention and compaction keep each partition from its first record that is still needed. */
+    Hold hold() {
+        long deadMs = queue.settings().holdDeadMs();
+        Hold.Builder hold = Hold.newBuilder()
+                .setQueue(queue.id)
+                .setRevision(queue.defined().definition().getRevision());
+        for (PartitionState partition : queue.partitions.values()) {
+            hold.addFrom(Ids.offset(
+                    partition.id,
+                    partition.open.stream()
+                            .filter(run -> run.state != State.DEAD || deadMs < 0 || nowMs - run.timeMs < deadMs)
+                            .mapToLong(run -> run.first)
+                            .findFirst()
+                            .orElse(partition.position)));
+        }
+        return hold.build();
+    }
+
+    Outcome<Reply.Builder> lookUp(Offset record) {
+        PartitionState partition = queue.partitions.get(Ids.of(record.getPartition()));
+        if (partition == null) {
+            return Outcome.rejected(Fault.UNKNOWN_TOPIC_OR_PARTITION, "The partition is not one of the queue.");
+        }
+        Reply.Builder reply = Reply.newBuilder();
+        OpenRecords.between(partition, record.getOffset(), record.getOffset())
+                .forEach(run -> reply.addRanges(run.range()));
+        if (record.getOffset() >= partition.position) {
+            reply.setNext(record);
+        } else if (reply.getRangesCount() == 0) {
+            queue.history.find(partition, record.getOffset()).ifPresent(reply::setEnding);
+        }
+        return new Outcome.Ok<>(reply);
+    }
+
+    /** The record as a run of its own, if it is in this state. */
+    Optional<InFlightRange> isolateRecord(Offset record, State state) {
+        return Optional.ofNullable(queue.partitions.get(Ids.of(record.getPartition())))
+                .flatMap(partition -> OpenRecords.between(partition, record.getOffset(), record.getOffset()).stream()
+                        .filter(run -> run.state == state)
+                        .findFirst())
+                .map(run -> queue.open.splitOut(run, record.getOffset(), record.getOffset()));
+    }
+
+    /** Returns the number of open records that it has removed, and that do not come again. */
+    Outcome<Long> seek(Seek request) {
+        if (!queue.members.all().isEmpty() || !queue.open.locks.isEmpty()) {
+            return Outcome.rejected(
+                    Fault.NON_EMPTY_GROUP,
+                    "The queue has members or locked records. Pause it, stop its share consumers, and wait for the running jobs.");
+        }
+        if (!request.getOffsetsList().stream()
+                .allMatch(to -> queue.partitions.containsKey(Ids.of(to.getPartition())))) {
+            return Outcome.rejected(Fault.UNKNOWN_TOPIC_OR_PARTITION, "A partition is not one of the queue.");
+        }
+        for (Seek.To to : request.getOffsetsList()) {
+            if (!request.getIncludesCancelled() && to.getStart().getOffset() < partition(to).cancelledEnd) {
+                return Outcome.rejected(
+                        Fault.POLICY_VIOLATION,
+                        "The reset would deliver cancelled records: partition "
+                                + to.getPartition().getPartition() + " has some before offset "
+                                + partition(to).cancelledEnd
+                                + ". Resend single records instead, or pause the queue, reset it with includeCancelled (--include-cancelled), and cancel them again.");
+            }
+        }
+        // a replay never skips a record: a partition that has not reached the time yet stays where it is
+        List<Seek.To> moves = request.getOffsetsList().stream()
+                .filter(to -> !request.getReplays() || to.getStart().getOffset() <= partition(to).position)
+                .toList();
+        if (moves.size() < request.getOffsetsCount()
+                && moves.stream().allMatch(to -> to.getStart().getOffset() == partition(to).position)) {
+            return Outcome.rejected(
+                    Fault.POLICY_VIOLATION,
+                    "There is nothing to replay: the queue has not reached that time yet. To skip its earlier records, reset it to offsets or to latest.");
+        }
+        long removed = 0;
+        for (Seek.To to : moves) {
+            long offset = to.getStart().getOffset();
+            boolean keepsEarlier =
+                    request.getReplays() || (request.getKeepsEarlier() && offset <= partition(to).position);
+            if (!keepsEarlier) {
+                removed += OpenRecords.between(partition(to), 0, offset - 1).stream()
+                        .mapToLong(run -> Math.min(offset, run.end()) - run.first)
+                        .sum();
+            }
+            queue.seek(partition(to), to.getStart(), keepsEarlier ? offset : 0);
+        }
+        queue.open.dropFreeSlots();
+        return new Outcome.Ok<>(removed);
+    }
+
+    private PartitionState partition(Seek.To to) {
+        return Objects.requireNonNull(queue.partitions.get(Ids.of(to.getPartition())));
+    }
+}

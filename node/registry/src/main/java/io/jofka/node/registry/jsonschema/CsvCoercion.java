@@ -1,0 +1,122 @@
+package io.jofka.node.registry.jsonschema;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.jofka.api.json.JsonScanner;
+import io.jofka.api.json.JsonText;
+import io.jofka.node.registry.format.CsvCell;
+import io.jofka.node.registry.format.ParsedSchema;
+import io.jofka.node.rest.data.json.JsonOut;
+import io.jofka.node.rest.data.schema.InvalidValue;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Reads the strings of a CSV row as JSON where the schema allows no string. Thread-safe. */
+final class CsvCoercion {
+    private static final int MAX_COLUMNS = 1_000;
+    private static final int MAX_NAME = 100;
+
+    /** @param nullIfEmpty whether an empty cell is null; otherwise it is left out */
+    private record Column(boolean text, boolean integer, boolean nullable, boolean nullIfEmpty) {}
+
+    private final Map<String, Column> columns = new ConcurrentHashMap<>();
+    private final List<Shape> objects;
+    private final Set<String> required = new HashSet<>();
+    private final Column whole;
+
+    CsvCoercion(Subschema schema, StepBudget steps) {
+        List<Shape> shapes = Shape.of(List.of(schema), steps);
+        objects = shapes.stream()
+                .filter(shape -> shape.kind() == Shape.Kind.OBJECT)
+                .toList();
+        objects.forEach(object -> required.addAll(object.required(steps)));
+        whole = new Column(allow(shapes, Shape.Kind.STRING), isInteger(shapes), true, true);
+    }
+
+    /** @param row valid, compact JSON */
+    byte[] coerce(byte[] row, StepBudget steps) {
+        JsonScanner json = new JsonScanner(row, 0, row.length, ParsedSchema.MAX_DEPTH);
+        JsonOut out = new JsonOut(row.length);
+        if (json.take('{')) {
+            out.raw('{');
+            for (boolean more = !json.take('}'); more; more = json.more('}')) {
+                int before = out.length();
+                int start = json.position();
+                json.name();
+                out.ascii(before > 1 ? "," : "").raw(row, start, json.position());
+                String name = JsonTree.text(json);
+                try {
+                    if (!copy(row, json, column(name, steps), out)) {
+                        out.length(before);
+                    }
+                } catch (InvalidValue e) {
+                    throw e.within(name);
+                }
+            }
+            out.raw('}');
+        } else {
+            copy(row, json, whole, out);
+        }
+        return Arrays.copyOf(out.array(), out.length());
+    }
+
+    /** Returns whether the value is kept. A cell that is no JSON stays a string, for the check to reject. */
+    private static boolean copy(byte[] row, JsonScanner json, Column column, JsonOut out) {
+        int start = json.position();
+        if (column.text || json.peek() != '"') {
+            json.value();
+        } else {
+            json.string();
+            String text = JsonTree.text(json);
+            if (column.integer) {
+                CsvCell.checkInteger(text);
+            } else {
+                CsvCell.checkNumber(text);
+            }
+            byte[] cell = CsvCell.asJson(text).getBytes(UTF_8);
+            if (cell.length == 0) {
+                out.ascii("null");
+                return column.nullIfEmpty;
+            }
+            if (JsonText.isJson(cell, 0, cell.length, ParsedSchema.MAX_DEPTH)) {
+                JsonTree.compact(cell, 0, cell.length, out);
+                return true;
+            }
+        }
+        out.raw(row, start, json.position());
+        return column.nullable || row[start] != 'n';
+    }
+
+    private Column column(String name, StepBudget steps) {
+        Column column = columns.get(name);
+        if (column == null) {
+            // Alternatives that say nothing about the property do not make it a string.
+            List<Shape> shapes = objects.stream()
+                    .map(object -> object.property(name, steps))
+                    .filter(schemas -> !schemas.isEmpty())
+                    .flatMap(schemas -> Shape.of(schemas, steps).stream())
+                    .toList();
+            column = new Column(
+                    shapes.isEmpty() || allow(shapes, Shape.Kind.STRING),
+                    isInteger(shapes),
+                    shapes.isEmpty() || allow(shapes, Shape.Kind.NULL),
+                    allow(shapes, Shape.Kind.NULL) && required.contains(name));
+            if (columns.size() < MAX_COLUMNS && name.length() <= MAX_NAME) {
+                columns.put(name, column);
+            }
+        }
+        return column;
+    }
+
+    private static boolean isInteger(List<Shape> shapes) {
+        return allow(shapes, Shape.Kind.INTEGER) && !allow(shapes, Shape.Kind.NUMBER);
+    }
+
+    private static boolean allow(List<Shape> shapes, Shape.Kind kind) {
+        return shapes.stream().anyMatch(shape -> shape.kind() == kind);
+    }
+}

@@ -1,0 +1,44 @@
+package io.jofka.cli;
+
+import io.jofka.api.model.Acl;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+
+/** Finds ACLs that never match what their author means. */
+final class AclWarnings {
+    private static final Map<String, String> OPERATIONS = Map.of(
+            "topic", "read|write|create|delete|alter|describe|describeconfigs|alterconfigs|all",
+            "group", "read|delete|describe|describeconfigs|alterconfigs|all",
+            "transactionalid", "write|describe|twophasecommit|all",
+            "cluster", "create|delete|alter|describe|describeconfigs|alterconfigs|clusteraction|idempotentwrite|all");
+
+    private AclWarnings() {}
+
+    /** Returns a warning for a suspicious ACL. Throws {@link IllegalArgumentException} for one that is certainly wrong. */
+    static Optional<String> of(Acl acl) {
+        String type = acl.resourceType().toLowerCase(Locale.ROOT);
+        String name = acl.resourceName();
+        boolean isAll = name.equals("*") && !"prefixed".equals(acl.patternType());
+        Usage.rejectIf(
+                type.equals("topic") && !isAll && !name.matches("[\\w.-]{1,249}"),
+                "no topic can have the name '" + name + "'; a * counts only at the end");
+        Usage.rejectIf(
+                !acl.principal().matches("(User|Group):.*") && acl.principal().matches("(?i)(user|group):.*"),
+                "'" + acl.principal() + "' never matches; write User: or Group:");
+        if (!acl.principal().matches("User:\\*|(User|Group):[^*]+")) {
+            return Optional.of("callers are User:NAME or Group:NAME, and only User:* stands for several; "
+                    + acl.principal() + " is compared literally");
+        }
+        if (!isAll && name.matches(".*[*,].*")) {
+            return Optional.of("'" + name + "' is one name and is compared literally; a * counts only at the end");
+        }
+        return acl.operation()
+                        .toLowerCase(Locale.ROOT)
+                        .replaceAll("[-_]", "")
+                        .matches(OPERATIONS.getOrDefault(type, ".*"))
+                ? Optional.empty()
+                : Optional.of("no request needs " + acl.operation() + " on a " + acl.resourceType()
+                        + ", so this ACL has no effect");
+    }
+}

@@ -1,9 +1,0 @@
-package io.jofka.sdk.produce;
-
-/**
- * What makes batches part of a transaction.
- *
- * @param cursor names the transactional id and its owner
- * @param epoch of the owner, new in each transaction
- */
-public record TransactionMark(String cursor, long producerId, short epoch) {}

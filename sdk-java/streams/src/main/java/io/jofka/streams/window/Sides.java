@@ -1,9 +1,0 @@
-package io.jofka.streams.window;
-
-import java.util.List;
-
-/** The events of a key in a join of two streams, in the order in which they came. */
-public record Sides<V, T>(List<Held<V>> mine, List<Held<T>> theirs) {
-    /** An event that others may be joined with, and whether it has found one. */
-    public record Held<E>(long timeMs, boolean isMatched, E value) {}
-}
