@@ -120,7 +120,7 @@ class MemoryBudgetIT {
         }
         Await.until(DEADLINE, "the cache has remote records", () -> {
             for (int offset = 0; offset < 40; offset++) {
-                var _ = api.get("/topics/old/partitions/0/records?limit=1&maxValueBytes=1&offset=" + offset);
+                var _ = api.get("/topics/old/partitions/0/records?maxRecords=1&maxValueBytes=1&offset=" + offset);
             }
             return used(api, "remote_cache") > 20 * MIB;
         });

@@ -138,11 +138,7 @@ class PagesIT {
     }
 
     @Test
-    @Page({
-        "docs/operate/cluster.md",
-        "docs/operate/replicas.md",
-        "docs/operate/upgrade.md",
-        "docs/operate/failures.md"
+    @Page({"docs/operate/cluster.md", "docs/operate/replicas.md", "docs/operate/upgrade.md", "docs/operate/failures.md"
     })
     void operate(TestInfo test, @TempDir Path folder) throws IOException {
         run(test, folder);

@@ -89,6 +89,7 @@ final class SettingKeyCheck {
             "PROFILE",
             "RESTART",
             "SERVER",
+            "TOKEN",
             "URL",
             "USER",
             "VERSION");

@@ -112,6 +112,7 @@ final class SettingsTest {
         "JOFKA_PORT_9092_TCP_ADDR,10.0.0.7",
         "JOFKA_KAFKA_PORT_9092_TCP,tcp://10.0.0.7:9092",
         "JOFKA_HEAP,1g",
+        "JOFKA_TOKEN,abc",
         "JOFKA_OPTS,-Dx=y",
         "JOFKA_CONFIG,jofka.yaml",
         "JOFKA_CLUSTER,x",

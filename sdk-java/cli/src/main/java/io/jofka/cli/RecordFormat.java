@@ -45,7 +45,11 @@ interface RecordFormat {
             switch (c) {
                 case '%' -> parts.add(member(template.charAt(++i)));
                 case '\\' -> parts.add(fixed(escaped(template.charAt(++i))));
-                default -> parts.add(fixed(Character.toString(c)));
+                default -> {
+                    int codePoint = template.codePointAt(i);
+                    parts.add(fixed(Character.toString(codePoint)));
+                    i += Character.charCount(codePoint) - 1;
+                }
             }
         }
         return record -> {

@@ -25,6 +25,7 @@ class RecordFormatTest {
     @CsvSource({
         "%t-%p@%o:%T, orders-2@41:1000",
         "%k=%s, =v",
+        "😀%s, 😀v",
         "%K %S %h, -1 1 a=b",
         "100 %%\\t|, '100 %\t|'",
         "value, 'v\n'",

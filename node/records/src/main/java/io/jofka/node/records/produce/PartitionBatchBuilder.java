@@ -78,7 +78,10 @@ public final class PartitionBatchBuilder {
         if (closed.isEmpty()) {
             return open.build(0, -1);
         }
-        close();
+        // the open batch is empty if the last record was too large
+        if (open.recordCount() > 0) {
+            close();
+        }
         ByteBuffer all = ByteBuffer.allocate(closedBytes);
         for (ByteBuffer batch : closed) {
             all.put(batch);

@@ -17,6 +17,7 @@ import java.net.Socket;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -149,5 +150,14 @@ class NdjsonProduceTest {
         assertThat(response.body(), containsString("{\"line\":2,\"problem\":{"));
         assertThat(response.body(), containsString("\"code\":\"STORAGE_OFFLINE\""));
         assertThat(response.body(), containsString("\"stored\":1,\"failed\":1"));
+    }
+
+    @Test
+    void aLastLineThatIsTooLargeForTheTopicFailsAlone() {
+        server.images.topic("small", 1, Map.of("max.message.bytes", "1000"));
+        String body = "{\"value\":1}\n{\"value\":\"" + "x".repeat(2_000) + "\"}\n";
+        assertThat(
+                server.post("/topics/small/records", body, TYPE).body(),
+                containsString("{\"lines\":2,\"stored\":1,\"failed\":1}"));
     }
 }

@@ -106,7 +106,7 @@ final class PlainJsonDecoder implements RecordDecoder {
                 rule.isTyped() && rule.hasOneSubject() ? lookup.catalog.versions(rule.subject()) : List.of();
         if (versions.isEmpty() || !JsonText.isJson(json, 0, json.length, ParsedSchema.MAX_DEPTH)) {
             return NO_SCHEMA;
-        } else if (!mayDescribe.test(rule.subject())) {
+        } else if (!mayDescribe.test(origin)) {
             throw new InvalidValue("Its defaults require the right to describe subject '" + rule.subject() + "'.");
         }
         ByteBuffer completed = untyped.computeIfAbsent(
