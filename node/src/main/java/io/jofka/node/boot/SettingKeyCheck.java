@@ -101,13 +101,43 @@ final class SettingKeyCheck {
     private static final List<String> RETENTION_VARIABLES =
             List.of("LOG_RETENTION_MS", "LOG_RETENTION_BYTES", "LOG_CLEANUP_POLICY");
 
+    private static final Pattern OF_LIBRARIES = Pattern.compile(
+            "(java|javax|jdk|sun|com|org|io|mp|helidon|user|file|os|native|stdout|stderr|https?|socks|networkaddress|launcher)\\..*|Zstd.*|jofka\\.config");
+
+    /** What a key is to the node. */
+    enum Kind {
+        SETTING,
+        /** A broker setting of Kafka. {@link IneffectiveSettings} warns if it has no effect. */
+        KAFKA,
+        WEB_SERVER,
+        /** It stops the start, and {@link #fault} says why. */
+        MISSPELLED,
+        /** A property of the JVM or of a library. */
+        LIBRARY,
+        FOREIGN
+    }
+
     private SettingKeyCheck() {}
+
+    static Kind classify(String key) {
+        if (KNOWN.contains(key) || key.equals(NodeConfigKeys.SECURITY_MODE)) {
+            return Kind.SETTING;
+        } else if (IneffectiveSettings.isKafkaKey(key)) {
+            return Kind.KAFKA;
+        } else if (misspelling(key).isPresent()) {
+            return Kind.MISSPELLED;
+        } else if (key.startsWith("server.")) {
+            return Kind.WEB_SERVER;
+        }
+        return OF_LIBRARIES.matcher(key).matches() ? Kind.LIBRARY : Kind.FOREIGN;
+    }
 
     /** Why a key is wrong; empty if it is known or may belong to something else. */
     static Optional<String> fault(String key) {
-        if (KNOWN.contains(key) || IneffectiveSettings.isKafkaKey(key)) {
-            return Optional.empty();
-        }
+        return classify(key) == Kind.MISSPELLED ? misspelling(key) : Optional.empty();
+    }
+
+    private static Optional<String> misspelling(String key) {
         if (!escapeInvisible(key).equals(key)
                 && key.codePoints().anyMatch(letter -> letter != ' ' && Character.isSpaceChar(letter))) {
             return Optional.of(
@@ -139,14 +169,6 @@ final class SettingKeyCheck {
     /** Whether a node that goes on without this setting may lose data or let strangers in. */
     static boolean isCritical(String key) {
         return CRITICAL.matcher(key).matches();
-    }
-
-    /** Whether the key is a setting, or some other check reports it. */
-    static boolean isChecked(String key) {
-        return KNOWN.contains(key)
-                || IneffectiveSettings.isKafkaKey(key)
-                || key.equals(NodeConfigKeys.SECURITY_MODE)
-                || fault(key).isPresent();
     }
 
     /** The setting that a key or variable stands for if it lacks its first parts, has others in front, or is spelled in another style. */
@@ -208,10 +230,6 @@ final class SettingKeyCheck {
 
     static String environmentName(String key) {
         return key.replaceAll("[^A-Za-z0-9]", "_").toUpperCase(Locale.ROOT);
-    }
-
-    static boolean isOfWebServer(String key) {
-        return key.startsWith("server.") && !isOurServerKey(key);
     }
 
     private static boolean isOurServerKey(String key) {

@@ -14,8 +14,6 @@ import java.util.stream.Stream;
  * the setting, and otherwise a warning.
  */
 final class StraySettings {
-    private static final Pattern OF_LIBRARIES = Pattern.compile(
-            "(java|javax|jdk|sun|com|org|io|mp|helidon|user|file|os|native|stdout|stderr|https?|socks|networkaddress|launcher)\\..*|Zstd.*|jofka\\.config");
     private static final Pattern OTHER_FILE = Pattern.compile("(?i)jofka\\.(ya?ml|properties|conf)(\\.txt)?");
 
     private final List<String> faults = new ArrayList<>();
@@ -35,9 +33,10 @@ final class StraySettings {
 
     /** A key of the settings file or of the command line. */
     void key(String key, String source) {
-        if (SettingKeyCheck.isOfWebServer(key)) {
+        SettingKeyCheck.Kind kind = SettingKeyCheck.classify(key);
+        if (kind == SettingKeyCheck.Kind.WEB_SERVER) {
             ofWebServer(key, source);
-        } else if (!SettingKeyCheck.isChecked(key) && !OF_LIBRARIES.matcher(key).matches()) {
+        } else if (kind == SettingKeyCheck.Kind.FOREIGN) {
             Optional<String> meant = SettingKeyCheck.intendedKey(key);
             report(
                     meant.orElse(""),

@@ -263,4 +263,15 @@ class TypedReadersIT {
             assertThat(records.next(), allOf(containsString("valueError"), not(containsString("salary"))));
         }
     }
+
+    @Test
+    void theRightToATopicCoversTheDefaultsOfItsUntypedRecords() {
+        var _ = withOneOrder("earlier");
+        acl("allow", "earlier");
+        String body = "{'valueFields':['n:int'],'records':[{'valueBase64':'"
+                + base64("{\"n\":2}".getBytes(StandardCharsets.UTF_8)) + "'}]}";
+        assertThat(
+                as("ann", "earlier").post("/schemas/decode", body).orFail().text(),
+                is(as("admin", "earlier").post("/schemas/decode", body).orFail().text()));
+    }
 }
