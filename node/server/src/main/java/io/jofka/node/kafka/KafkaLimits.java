@@ -79,7 +79,7 @@ public record KafkaLimits(
                 /* idleMs= */ 600_000,
                 /* frameMs= */ 30_000,
                 /* writeStallMs= */ 30_000,
-                /* answerMs= */ 180_000,
+                /* responseMs= */ 180_000,
                 /* maxFetchBytes= */ 55 * MIB,
                 /* maxFetchWaitMs= */ 60_000,
                 /* adminTimeoutMs= */ 120_000);
