@@ -12,7 +12,7 @@ import { QueryClient, QueryClientProvider } from '@tanstack/react-query';
 import { RouterProvider } from '@tanstack/react-router';
 import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
-import { isFinal } from './api/client';
+import { isNonRetriable } from './api/client';
 import { router } from './app/router';
 import { showTheme } from './app/theme';
 
@@ -22,7 +22,7 @@ const queries = new QueryClient({
   defaultOptions: {
     queries: {
       // Retry once, unless the node says that a retry cannot succeed.
-      retry: (failures, error) => failures < 1 && !isFinal(error),
+      retry: (failures, error) => failures < 1 && !isNonRetriable(error),
       retryDelay: 500,
       staleTime: 1_000,
     },

@@ -3,13 +3,13 @@ import { getRouteApi } from '@tanstack/react-router';
 import { useState } from 'react';
 import { api } from '../api/client';
 import { useApiMutation } from '../api/mutation';
-import { allPages, PAGE } from '../api/pages';
+import { allPages, PAGE_SIZE } from '../api/pages';
 import { Action } from '../ui/Action';
 import { AsyncContent, EmptyState } from '../ui/AsyncContent';
 import { ShowRequest } from '../ui/Curl';
 import { Dialog } from '../ui/Dialog';
 import { Input } from '../ui/Field';
-import { grouped } from '../ui/numbers';
+import { groupDigits } from '../ui/numbers';
 import { ProblemNotice } from '../ui/Problem';
 import { CreateAcls } from './AclForm';
 import { Denials } from './Denials';
@@ -19,8 +19,8 @@ import { Why } from './Why';
 const route = getRouteApi('/access');
 
 /** The browser can render this many cells quickly. The filter finds the others. */
-const MOST_ROWS = 200;
-const MOST_PRINCIPALS = 40;
+const MAX_ROWS = 200;
+const MAX_PRINCIPALS = 40;
 
 interface Cell {
   row: Row;
@@ -36,7 +36,8 @@ export function AccessScreen() {
     queryKey: ['acls'],
     queryFn: () =>
       allPages(
-        (pageToken) => (fetch) => api.GET('/api/v1/acls', { params: { query: { limit: PAGE, pageToken } }, fetch }),
+        (pageToken) => (fetch) =>
+          api.GET('/api/v1/acls', { params: { query: { limit: PAGE_SIZE, pageToken } }, fetch }),
       ),
   });
   const current =
@@ -49,7 +50,7 @@ export function AccessScreen() {
     <div className="page">
       <div className="head">
         <h1>Access</h1>
-        {query.data && <span className="quiet">{grouped(query.data.total)} ACLs</span>}
+        {query.data && <span className="quiet">{groupDigits(query.data.total)} ACLs</span>}
         <div className="push bar">
           <ShowRequest of={[(fetch) => api.GET('/api/v1/acls', { fetch })]} />
           <Action needs={['alter', 'cluster']} primary onClick={() => setCreating({})}>
@@ -90,8 +91,8 @@ export function AccessScreen() {
 }
 
 function Grid({ matrix, open }: { matrix: Matrix; open: (cell: Cell) => void }) {
-  const principals = matrix.principals.slice(0, MOST_PRINCIPALS);
-  const rows = matrix.rows.slice(0, MOST_ROWS);
+  const principals = matrix.principals.slice(0, MAX_PRINCIPALS);
+  const rows = matrix.rows.slice(0, MAX_ROWS);
   const used = Object.entries(letters).filter(([operation]) =>
     rows.some(({ cells }) => [...cells.values()].flat().some((acl) => acl.operation === operation)),
   );
@@ -145,8 +146,8 @@ function Grid({ matrix, open }: { matrix: Matrix; open: (cell: Cell) => void }) 
         </span>
         {(matrix.rows.length > rows.length || matrix.principals.length > principals.length) && (
           <span>
-            Showing {rows.length} of {grouped(matrix.rows.length)} resources and {principals.length} of{' '}
-            {grouped(matrix.principals.length)} principals. Use the filter to find others.
+            Showing {rows.length} of {groupDigits(matrix.rows.length)} resources and {principals.length} of{' '}
+            {groupDigits(matrix.principals.length)} principals. Use the filter to find others.
           </span>
         )}
       </p>

@@ -3,7 +3,7 @@ import { api, type Call, type Schema } from '../api/client';
 import { useApiMutation } from '../api/mutation';
 import { Curl } from '../ui/Curl';
 import { Dialog } from '../ui/Dialog';
-import { Check, Choice, Field, Input, Select } from '../ui/Field';
+import { Checkbox, Choice, Field, Input, Select } from '../ui/Field';
 import { ProblemNotice } from '../ui/Problem';
 import type { Acl, AclOperation } from './matrix';
 
@@ -96,9 +96,9 @@ export function CreateAcls({ like, close }: { like?: Partial<Acl>; close: () => 
       <fieldset className="checks">
         <legend>Operations</legend>
         {operations[type].map((operation) => (
-          <Check key={operation} checked={chosen.includes(operation)} change={(on) => toggle(operation, on)}>
+          <Checkbox key={operation} checked={chosen.includes(operation)} change={(on) => toggle(operation, on)}>
             {operation}
-          </Check>
+          </Checkbox>
         ))}
       </fieldset>
       <Curl of={call} />

@@ -3,12 +3,12 @@ import { useApiMutation } from '../api/mutation';
 import { useApiQuery } from '../api/query';
 import { Action } from '../ui/Action';
 import { AsyncContent } from '../ui/AsyncContent';
-import { clock, grouped } from '../ui/numbers';
+import { formatTime, groupDigits } from '../ui/numbers';
 import { Panel } from '../ui/Panel';
 import { ProblemNotice } from '../ui/Problem';
 import { nameOf } from './matrix';
 
-const MOST = 20;
+const MAX_DENIALS = 20;
 
 /** These callers should log in instead of getting ACLs. */
 const ANONYMOUS = 'User:ANONYMOUS';
@@ -16,7 +16,7 @@ const ANONYMOUS = 'User:ANONYMOUS';
 /** The last requests that ACLs denied, or would deny if they were enforced. */
 export function Denials() {
   const query = useApiQuery(['denials'], (fetch) =>
-    api.GET('/api/v1/denials', { params: { query: { limit: MOST } }, fetch }),
+    api.GET('/api/v1/denials', { params: { query: { limit: MAX_DENIALS } }, fetch }),
   );
   const mutation = useApiMutation<Schema['AclList']>();
   return (
@@ -44,10 +44,10 @@ export function Denials() {
                 <tbody>
                   {items.map(({ lastAt, node, count, principal, address, request, rule, missing }) => (
                     <tr key={`${lastAt} ${node} ${principal} ${address} ${request} ${(rule ?? missing)?.resourceName}`}>
-                      <td>{clock(Date.parse(lastAt))}</td>
+                      <td>{formatTime(Date.parse(lastAt))}</td>
                       <td title={address}>{principal}</td>
                       <td>{request}</td>
-                      <td className="number">{grouped(count)}</td>
+                      <td className="number">{groupDigits(count)}</td>
                       <td>{cause(rule, missing)}</td>
                       <td>
                         {missing && principal !== ANONYMOUS && (

@@ -66,12 +66,12 @@ export function Why() {
           Explain
         </button>
       </form>
-      {question && <Answer question={question} />}
+      {question && <CheckResult question={question} />}
     </Panel>
   );
 }
 
-function Answer({ question }: { question: Question }) {
+function CheckResult({ question }: { question: Question }) {
   const query = useApiQuery(['why', question], (fetch) => api.POST('/api/v1/acls/check', { body: question, fetch }));
   const mutation = useApiMutation<Schema['AclList']>();
   return (

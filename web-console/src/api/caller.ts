@@ -34,12 +34,12 @@ export const useCaller = () =>
 export const forgetCaller = (queries: QueryClient) => queries.resetQueries({ queryKey: KEY });
 
 /** Whether anyone may use the node without a login. */
-export const isOpen = (caller: Caller | null | undefined) => caller?.mechanism === '';
+export const needsNoLogin = (caller: Caller | null | undefined) => caller?.mechanism === '';
 
 export const logIn = async (user: string, password: string) =>
   api.POST('/api/v1/session', { body: { user, password }, fetch: send });
 
-/** A response that is still on its way could store the session again, so this checks. */
+/** Logs out and verifies it, because a response in flight could restore the session. */
 export async function logOut() {
   for (let attempt = 0; attempt < 3; attempt++) {
     await api.DELETE('/api/v1/session', { fetch: send });

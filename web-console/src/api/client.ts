@@ -15,7 +15,7 @@ export const api = createClient<paths, 'application/json'>({
 });
 
 /** Default request timeout. */
-const PATIENCE_MS = 20_000;
+const TIMEOUT_MS = 20_000;
 
 /** A failed request. `problem` is undefined if the node did not respond, or responded as the schema registry. */
 export class Failure extends Error {
@@ -37,25 +37,25 @@ export class RegistryFailure extends Failure {
   }
 }
 
-export const isFinal = (error: Error) =>
+export const isNonRetriable = (error: Error) =>
   error instanceof RegistryFailure
     ? error.status < 500
     : error instanceof Failure && error.problem?.retriable === false;
 
-const patient =
-  (patienceMs: number): Fetch =>
+const fetchWithTimeout =
+  (timeoutMs: number): Fetch =>
   (request) => {
     // So that the browser does not ask for a password: the console has its own login.
     request.headers.set('X-Requested-With', 'XMLHttpRequest');
-    return fetch(request, { signal: AbortSignal.timeout(patienceMs) });
+    return fetch(request, { signal: AbortSignal.timeout(timeoutMs) });
   };
 
 /** Sends a request as it is. `run` also handles errors. */
-export const send = patient(PATIENCE_MS);
+export const send = fetchWithTimeout(TIMEOUT_MS);
 
-export async function run<T>(call: Call<T>, patienceMs = PATIENCE_MS): Promise<T> {
+export async function run<T>(call: Call<T>, timeoutMs = TIMEOUT_MS): Promise<T> {
   const login = loginNumber();
-  const { data, error, response } = await call(patient(patienceMs)).catch((cause: unknown) => {
+  const { data, error, response } = await call(fetchWithTimeout(timeoutMs)).catch((cause: unknown) => {
     throw new Failure(
       cause instanceof DOMException && cause.name === 'TimeoutError'
         ? 'The node did not respond in time. The change may have been applied.'

@@ -2,16 +2,16 @@ import { useMutation, useQueryClient } from '@tanstack/react-query';
 import { type Call, run } from './client';
 
 /** Long enough to restart a node on a slow machine. */
-const PATIENCE_MS = 90_000;
+const TIMEOUT_MS = 90_000;
 
 /** Sends a change and then refetches all queries on the screen. */
-export function useApiMutation<T>(done?: (answer: T) => void) {
+export function useApiMutation<T>(done?: (response: T) => void) {
   const queries = useQueryClient();
   return useMutation({
-    mutationFn: (call: Call<T>) => run(call, PATIENCE_MS),
-    onSuccess: (answer) => {
+    mutationFn: (call: Call<T>) => run(call, TIMEOUT_MS),
+    onSuccess: (response) => {
       void queries.invalidateQueries();
-      done?.(answer);
+      done?.(response);
     },
   });
 }

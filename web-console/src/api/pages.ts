@@ -7,19 +7,19 @@ interface Page<T> {
 }
 
 /** Maximum page size of the REST API. */
-export const PAGE = 1_000;
+export const PAGE_SIZE = 1_000;
 
-/** Fetches all pages of a list, up to about `most` items. `total` counts all items. */
-export async function allPages<T>(page: (pageToken?: string) => Call<Page<T>>, most = 20_000) {
+/** Fetches all pages of a list, up to about `maxItems` items. `total` counts all items. */
+export async function allPages<T>(page: (pageToken?: string) => Call<Page<T>>, maxItems = 20_000) {
   const items: T[] = [];
   let token: string | undefined;
   let total = 0;
   do {
-    const answer = await run(page(token));
-    items.push(...answer.items);
-    total = answer.total;
-    token = answer.nextPageToken;
-  } while (token && items.length < most);
+    const response = await run(page(token));
+    items.push(...response.items);
+    total = response.total;
+    token = response.nextPageToken;
+  } while (token && items.length < maxItems);
   return { items, total };
 }
 
@@ -30,9 +30,9 @@ export async function allAfter<T extends { id: number }>(
 ): Promise<T[]> {
   const items: T[] = [];
   for (let from = after; ; from = items.at(-1)?.id ?? from) {
-    const answer = await run(page(from));
-    items.push(...answer.items);
-    if (answer.items.length < PAGE) {
+    const response = await run(page(from));
+    items.push(...response.items);
+    if (response.items.length < PAGE_SIZE) {
       return items;
     }
   }

@@ -1,4 +1,4 @@
-import { isOpen, useCaller } from './caller';
+import { needsNoLogin, useCaller } from './caller';
 import { api, type Schema } from './client';
 import { useApiQuery } from './query';
 
@@ -6,7 +6,7 @@ import { useApiQuery } from './query';
 export type Right = readonly [operation: Schema['AclOperation'], type: 'cluster' | 'topic' | 'group', name?: string];
 
 /** Returns the right in words if the user of this page lacks it and the node would therefore reject the request. */
-export function useMissing([operation, resourceType, name]: Right): string | undefined {
+export function useMissingRight([operation, resourceType, name]: Right): string | undefined {
   const caller = useCaller();
   const question = {
     principal: `User:${caller?.name}`,
@@ -19,7 +19,7 @@ export function useMissing([operation, resourceType, name]: Right): string | und
     (fetch) => api.POST('/api/v1/acls/check', { body: question, fetch }),
     {
       everyMs: 60_000,
-      enabled: Boolean(caller) && !isOpen(caller),
+      enabled: Boolean(caller) && !needsNoLogin(caller),
     },
   );
   return data && !data.allowed && data.enforced

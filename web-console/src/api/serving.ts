@@ -2,13 +2,13 @@ import { useQuery } from '@tanstack/react-query';
 import { api, run, type Schema } from './client';
 
 /** The node that serves this page, and all nodes. */
-export interface Serving {
+export interface ServingNode {
   self: number;
   nodes: Schema['Node'][];
 }
 
 /** Keeps the last data if the node stops responding. */
-export function useServing(): Serving | undefined {
+export function useServingNode(): ServingNode | undefined {
   return useQuery({
     queryKey: ['self'],
     refetchInterval: 10_000,

@@ -1,7 +1,7 @@
 import { IconLogin2, IconUser } from '@tabler/icons-react';
 import { useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
-import { forgetCaller, isOpen, logOut, useCaller } from '../api/caller';
+import { forgetCaller, needsNoLogin, logOut, useCaller } from '../api/caller';
 import { setLogin } from '../api/login';
 import { Dialog } from '../ui/Dialog';
 import { PasswordDialog } from '../users/PasswordDialog';
@@ -10,7 +10,7 @@ import { PasswordDialog } from '../users/PasswordDialog';
 export function Account() {
   const caller = useCaller();
   const [open, setOpen] = useState(false);
-  if (caller === undefined || isOpen(caller)) {
+  if (caller === undefined || needsNoLogin(caller)) {
     return null;
   }
   if (caller === null) {

@@ -1,9 +1,9 @@
-import { useServing } from '../api/serving';
+import { useServingNode } from '../api/serving';
 import { useDisconnectedSince } from '../live/feed';
 import { Pill } from '../ui/Pill';
 
 export function Connection() {
-  const known = useServing();
+  const known = useServingNode();
   const disconnected = useDisconnectedSince() !== undefined;
   return known ? (
     <Pill tone={disconnected ? 'down' : 'ok'} title="The node that serves this page">

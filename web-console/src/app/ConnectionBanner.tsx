@@ -1,7 +1,7 @@
 import { IconX } from '@tabler/icons-react';
 import { useEffect, useState } from 'react';
 import { useLogin } from '../api/login';
-import { type Serving, useServing } from '../api/serving';
+import { type ServingNode, useServingNode } from '../api/serving';
 import { useDisconnectedSince } from '../live/feed';
 import { duration } from '../ui/numbers';
 import { type FailoverTarget, failoverTargets, findTarget, handoverHash, responds } from './failover';
@@ -10,7 +10,7 @@ import { theme } from './theme';
 import { hasUnsavedInput } from './unsavedInput';
 
 /** Interval between attempts to find an available node. */
-const LOOK_MS = 500;
+const PROBE_INTERVAL_MS = 500;
 
 /** Warns that the node of this page is not responding, and switches to another node. */
 export function ConnectionBanner() {
@@ -22,8 +22,8 @@ export function ConnectionBanner() {
 }
 
 function Disconnected({ since }: { since: number }) {
-  const known = useServing();
-  useEffect(() => (known ? follow(known) : undefined), [known]);
+  const known = useServingNode();
+  useEffect(() => (known ? startFailover(known) : undefined), [known]);
   const others = known ? failoverTargets(known, location) : [];
   return (
     <div className="silence" role="alert">
@@ -43,13 +43,13 @@ function Disconnected({ since }: { since: number }) {
   );
 }
 
-const pageAt = (other: FailoverTarget, { self }: Serving) => other.page + handoverHash(self, theme());
+const pageAt = (other: FailoverTarget, { self }: ServingNode) => other.page + handoverHash(self, theme());
 
 /** Switches to the first available node when this one stops responding, unless unsaved input would be lost. */
-function follow(known: Serving): () => void {
+function startFailover(known: ServingNode): () => void {
   let timer = 0;
   let over = false;
-  const look = async () => {
+  const probe = async () => {
     const next = await findTarget(failoverTargets(known, location), responds);
     if (over) {
       return;
@@ -57,9 +57,9 @@ function follow(known: Serving): () => void {
     if (next && !hasUnsavedInput()) {
       location.replace(pageAt(next, known));
     }
-    timer = window.setTimeout(look, LOOK_MS);
+    timer = window.setTimeout(probe, PROBE_INTERVAL_MS);
   };
-  void look();
+  void probe();
   return () => {
     over = true;
     clearTimeout(timer);
@@ -68,7 +68,7 @@ function follow(known: Serving): () => void {
 
 function FailoverNotice() {
   const [closed, setClosed] = useState(false);
-  const self = useServing()?.self;
+  const self = useServingNode()?.self;
   return previousNode === undefined || self === undefined || closed ? null : (
     <div className="silence moved" role="status">
       <strong>Node {previousNode} stopped responding.</strong>

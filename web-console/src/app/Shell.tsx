@@ -2,7 +2,7 @@ import { IconApi, IconMenu2, IconMoon, IconSearch, IconSun, IconSunMoon } from '
 import { Link, Outlet, useLocation } from '@tanstack/react-router';
 import { Fragment, useCallback, useEffect, useState } from 'react';
 import { useLogin } from '../api/login';
-import { useMissing } from '../api/right';
+import { useMissingRight } from '../api/right';
 import { root } from '../api/root';
 import { startFeed, WATCH } from '../live/feed';
 import { Account } from './Account';
@@ -22,7 +22,7 @@ export function Shell() {
   const help = useCallback(() => setOpen('help'), []);
   const close = useCallback(() => setOpen(undefined), []);
   useShortcuts({ palette, help });
-  const mayWatch = useMissing(WATCH) === undefined;
+  const mayWatch = useMissingRight(WATCH) === undefined;
   useEffect(() => (mayWatch ? startFeed() : undefined), [mayWatch]);
   const login = useLogin();
   const path = useLocation({ select: ({ pathname }) => pathname });

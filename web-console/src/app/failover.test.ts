@@ -1,11 +1,15 @@
 import { expect, test } from 'vitest';
-import type { Serving } from '../api/serving';
+import type { ServingNode } from '../api/serving';
 import { failoverTargets, findTarget, handoverHash, parseHandover } from './failover';
 
 const node = (id: number, port: number, fenced = false) =>
-  ({ id, fenced, endpoints: [{ listener: 'rest', host: '10.0.0.7', port }] }) as unknown as Serving['nodes'][number];
+  ({
+    id,
+    fenced,
+    endpoints: [{ listener: 'rest', host: '10.0.0.7', port }],
+  }) as unknown as ServingNode['nodes'][number];
 
-const serving = (...nodes: Serving['nodes']): Serving => ({ self: 2, nodes });
+const serving = (...nodes: ServingNode['nodes']): ServingNode => ({ self: 2, nodes });
 
 const at = (address: string) => new URL(address) as unknown as Location;
 

@@ -1,5 +1,5 @@
 import { rootOf } from '../api/root';
-import type { Serving } from '../api/serving';
+import type { ServingNode } from '../api/serving';
 
 /** Another node that can serve this page. The URL contains the complete state of the page. */
 export interface FailoverTarget {
@@ -13,7 +13,7 @@ export interface FailoverTarget {
  * available node.
  */
 export function failoverTargets(
-  { self, nodes }: Serving,
+  { self, nodes }: ServingNode,
   { protocol, port, pathname, search }: Location,
 ): FailoverTarget[] {
   const places = nodes.flatMap(({ id, fenced, endpoints }) => {
@@ -47,11 +47,15 @@ export async function findTarget(
   return undefined;
 }
 
-const PATIENCE_MS = 1_500;
+const PROBE_TIMEOUT_MS = 1_500;
 
 /** Whether a node responds. CORS hides the response from this page, but receiving one is enough. */
 export const responds = (origin: string) =>
-  fetch(`${origin}/health/live`, { mode: 'no-cors', cache: 'no-store', signal: AbortSignal.timeout(PATIENCE_MS) }).then(
+  fetch(`${origin}/health/live`, {
+    mode: 'no-cors',
+    cache: 'no-store',
+    signal: AbortSignal.timeout(PROBE_TIMEOUT_MS),
+  }).then(
     () => true,
     () => false,
   );

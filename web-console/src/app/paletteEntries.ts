@@ -12,7 +12,7 @@ import type { ComponentType } from 'react';
 import { api } from '../api/client';
 import { useApiQuery } from '../api/query';
 import { root } from '../api/root';
-import { PAGE } from '../api/pages';
+import { PAGE_SIZE } from '../api/pages';
 import { matches } from '../ui/filter';
 import { screens } from './screens';
 import { setTheme } from './theme';
@@ -24,7 +24,7 @@ export interface Entry {
   go: () => void;
 }
 
-const MOST = 8;
+const MAX_RESULTS = 8;
 
 export function usePaletteEntries(text: string, help: () => void): Entry[] {
   const navigate = useNavigate();
@@ -33,7 +33,7 @@ export function usePaletteEntries(text: string, help: () => void): Entry[] {
     .trim()
     .split(/\s+/)
     .sort((a, b) => b.length - a.length);
-  const query = { limit: others.length > 0 ? PAGE : MOST, ...(longest && { nameContains: longest }) };
+  const query = { limit: others.length > 0 ? PAGE_SIZE : MAX_RESULTS, ...(longest && { nameContains: longest }) };
   const options = { everyMs: false, keep: true } as const;
   const topics = useApiQuery(
     ['palette', 'topics', text],
@@ -72,7 +72,7 @@ export function usePaletteEntries(text: string, help: () => void): Entry[] {
         go: () => void navigate({ to: '/nodes/$node', params: { node: String(id) } }),
       }))
       .filter(isMatch)
-      .slice(0, MOST),
+      .slice(0, MAX_RESULTS),
     ...(topics.data?.items ?? [])
       .map(({ name }) => ({
         kind: 'Topic',
@@ -81,7 +81,7 @@ export function usePaletteEntries(text: string, help: () => void): Entry[] {
         go: () => void navigate({ to: '/topics/$topic', params: { topic: name } }),
       }))
       .filter(isMatch)
-      .slice(0, MOST),
+      .slice(0, MAX_RESULTS),
     ...(groups.data?.items ?? [])
       .map(({ name }) => ({
         kind: 'Group',
@@ -90,6 +90,6 @@ export function usePaletteEntries(text: string, help: () => void): Entry[] {
         go: () => void navigate({ to: '/groups/$group', params: { group: name } }),
       }))
       .filter(isMatch)
-      .slice(0, MOST),
+      .slice(0, MAX_RESULTS),
   ];
 }

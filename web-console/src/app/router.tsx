@@ -2,7 +2,7 @@ import { createRootRoute, createRoute, createRouter, lazyRouteComponent, redirec
 import { root as nodeRoot } from '../api/root';
 import { ErrorPage } from './ErrorPage';
 import { NotFound } from './NotFound';
-import { plainSearch, searchText, texts } from './search';
+import { parseSearchParams, formatSearchParams, stringParams } from './search';
 import { Shell } from './Shell';
 
 const root = createRootRoute({ component: Shell, notFoundComponent: NotFound });
@@ -18,14 +18,14 @@ const home = createRoute({
 const live = createRoute({
   getParentRoute: () => root,
   path: '/live',
-  validateSearch: texts('at', 'speed', 'node'),
+  validateSearch: stringParams('at', 'speed', 'node'),
   component: lazyRouteComponent(() => import('../live/LiveScreen'), 'LiveScreen'),
 });
 
 const topics = createRoute({
   getParentRoute: () => root,
   path: '/topics',
-  validateSearch: texts('q', 'sort', 'internal', 'create'),
+  validateSearch: stringParams('q', 'sort', 'internal', 'create'),
   component: lazyRouteComponent(() => import('../topics/TopicsScreen'), 'TopicsScreen'),
 });
 
@@ -46,7 +46,7 @@ const topicHome = createRoute({
 const messages = createRoute({
   getParentRoute: () => topic,
   path: '/messages',
-  validateSearch: texts(
+  validateSearch: stringParams(
     'from',
     'partition',
     'where',
@@ -93,7 +93,7 @@ const topicSchemas = createRoute({
 const configuration = createRoute({
   getParentRoute: () => topic,
   path: '/configuration',
-  validateSearch: texts('q'),
+  validateSearch: stringParams('q'),
   beforeLoad: ({ params, search }) => {
     throw redirect({ to: '/topics/$topic/settings', params, search });
   },
@@ -102,56 +102,56 @@ const configuration = createRoute({
 const settings = createRoute({
   getParentRoute: () => topic,
   path: '/settings',
-  validateSearch: texts('q'),
+  validateSearch: stringParams('q'),
   component: lazyRouteComponent(() => import('../topics/SettingsTab'), 'SettingsTab'),
 });
 
 const groups = createRoute({
   getParentRoute: () => root,
   path: '/groups',
-  validateSearch: texts('q', 'sort'),
+  validateSearch: stringParams('q', 'sort'),
   component: lazyRouteComponent(() => import('../groups/GroupsScreen'), 'GroupsScreen'),
 });
 
 const group = createRoute({
   getParentRoute: () => root,
   path: '/groups/$group',
-  validateSearch: texts('reset'),
+  validateSearch: stringParams('reset'),
   component: lazyRouteComponent(() => import('../groups/GroupScreen'), 'GroupScreen'),
 });
 
 const queues = createRoute({
   getParentRoute: () => root,
   path: '/queues',
-  validateSearch: texts('q', 'sort', 'create'),
+  validateSearch: stringParams('q', 'sort', 'create'),
   component: lazyRouteComponent(() => import('../queues/QueuesScreen'), 'QueuesScreen'),
 });
 
 const queue = createRoute({
   getParentRoute: () => root,
   path: '/queues/$queue',
-  validateSearch: texts('state'),
+  validateSearch: stringParams('state'),
   component: lazyRouteComponent(() => import('../queues/QueueScreen'), 'QueueScreen'),
 });
 
 const schemas = createRoute({
   getParentRoute: () => root,
   path: '/schemas',
-  validateSearch: texts('q', 'sort', 'deleted', 'id'),
+  validateSearch: stringParams('q', 'sort', 'deleted', 'id'),
   component: lazyRouteComponent(() => import('../schemas/SchemasScreen'), 'SchemasScreen'),
 });
 
 const subject = createRoute({
   getParentRoute: () => root,
   path: '/schemas/$subject',
-  validateSearch: texts('version', 'compare'),
+  validateSearch: stringParams('version', 'compare'),
   component: lazyRouteComponent(() => import('../schemas/SubjectScreen'), 'SubjectScreen'),
 });
 
 const transactions = createRoute({
   getParentRoute: () => root,
   path: '/transactions',
-  validateSearch: texts('q', 'sort'),
+  validateSearch: stringParams('q', 'sort'),
   component: lazyRouteComponent(() => import('../transactions/TransactionsScreen'), 'TransactionsScreen'),
 });
 
@@ -164,14 +164,14 @@ const transaction = createRoute({
 const streams = createRoute({
   getParentRoute: () => root,
   path: '/streams',
-  validateSearch: texts('q', 'sort'),
+  validateSearch: stringParams('q', 'sort'),
   component: lazyRouteComponent(() => import('../streams/StreamsScreen'), 'StreamsScreen'),
 });
 
 const application = createRoute({
   getParentRoute: () => root,
   path: '/streams/$application',
-  validateSearch: texts('table', 'key'),
+  validateSearch: stringParams('table', 'key'),
   component: lazyRouteComponent(() => import('../streams/ApplicationScreen'), 'ApplicationScreen'),
 });
 
@@ -190,28 +190,28 @@ const node = createRoute({
 const raft = createRoute({
   getParentRoute: () => root,
   path: '/raft',
-  validateSearch: texts('from', 'type', 'index'),
+  validateSearch: stringParams('from', 'type', 'index'),
   component: lazyRouteComponent(() => import('../raft/RaftScreen'), 'RaftScreen'),
 });
 
 const metrics = createRoute({
   getParentRoute: () => root,
   path: '/metrics',
-  validateSearch: texts('node', 'minutes'),
+  validateSearch: stringParams('node', 'minutes'),
   component: lazyRouteComponent(() => import('../metrics/MetricsScreen'), 'MetricsScreen'),
 });
 
 const users = createRoute({
   getParentRoute: () => root,
   path: '/users',
-  validateSearch: texts('q', 'sort'),
+  validateSearch: stringParams('q', 'sort'),
   component: lazyRouteComponent(() => import('../users/UsersScreen'), 'UsersScreen'),
 });
 
 const access = createRoute({
   getParentRoute: () => root,
   path: '/access',
-  validateSearch: texts('q'),
+  validateSearch: stringParams('q'),
   component: lazyRouteComponent(() => import('../access/AccessScreen'), 'AccessScreen'),
 });
 
@@ -253,8 +253,8 @@ export const router = createRouter({
     about,
   ]),
   basepath: `${nodeRoot}/console`,
-  parseSearch: plainSearch,
-  stringifySearch: searchText,
+  parseSearch: parseSearchParams,
+  stringifySearch: formatSearchParams,
   scrollRestoration: true,
   defaultPreload: 'intent',
   defaultErrorComponent: ErrorPage,

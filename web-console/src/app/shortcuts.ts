@@ -13,12 +13,12 @@ const typing = (target: EventTarget | null) =>
 export const isShortcut = (event: KeyboardEvent) =>
   !(event.ctrlKey || event.metaKey || event.altKey || typing(event.target) || document.querySelector('dialog[open]'));
 
-interface Wanted {
+interface ShortcutHandlers {
   palette: () => void;
   help: () => void;
 }
 
-export function useShortcuts({ palette, help }: Wanted) {
+export function useShortcuts({ palette, help }: ShortcutHandlers) {
   const navigate = useNavigate();
   useEffect(() => {
     let chordUntil = 0;

@@ -1,10 +1,10 @@
 import { type ReactNode, useState } from 'react';
 import type { Call, Schema } from '../api/client';
-import { Check, Field, Input, Select } from '../ui/Field';
-import { grouped, plural } from '../ui/numbers';
+import { Checkbox, Field, Input, Select } from '../ui/Field';
+import { groupDigits, plural } from '../ui/numbers';
 import { PlanDialog } from '../ui/PlanDialog';
 import { AmountInput } from './AmountInput';
-import { amountOf, readable, storedValue, unitsOf } from './units';
+import { amountOf, formatConfigValue, storedValue, unitsOf } from './units';
 
 type Effect = Schema['RetentionEffect'];
 
@@ -37,7 +37,7 @@ export function ConfigDialog({ entry, source, confirm, call, warning, close, chi
   const [resets, setResets] = useState(false);
   const value = resets && entry.source === source ? null : units ? storedValue(units, amount) : amount.number;
   const setText = (number: string) => setAmount({ ...amount, number });
-  const shown = (text = '') => readable(entry.name, text) || 'empty';
+  const shown = (text = '') => formatConfigValue(entry.name, text) || 'empty';
   return (
     <PlanDialog<Schema['ConfigPage']>
       title={entry.name}
@@ -71,9 +71,9 @@ export function ConfigDialog({ entry, source, confirm, call, warning, close, chi
           </Field>
         ))}
       {entry.source === source && (
-        <Check checked={resets} change={setResets}>
+        <Checkbox checked={resets} change={setResets}>
           Use the default: {shown(entry.defaultValue)}
-        </Check>
+        </Checkbox>
       )}
       {children}
     </PlanDialog>
@@ -92,7 +92,7 @@ function Plan({ effect, change }: { effect?: Effect; change: string }) {
       <span>{change}</span>
       {expiredRecords > 0 && (
         <strong>
-          Up to {grouped(expiredRecords)} of {plural(records, 'record')}
+          Up to {groupDigits(expiredRecords)} of {plural(records, 'record')}
           {topics > 1 && ` in ${plural(topics, 'topic')}`} will be deleted.
         </strong>
       )}

@@ -1,8 +1,8 @@
 import type { Schema } from '../api/client';
-import { type Right, useMissing } from '../api/right';
+import { type Right, useMissingRight } from '../api/right';
 import { EmptyState } from '../ui/AsyncContent';
 import { matches } from '../ui/filter';
-import { readable } from './units';
+import { formatConfigValue } from './units';
 
 type Entry = Schema['ConfigEntry'];
 
@@ -21,12 +21,12 @@ const who: Record<string, string> = {
   cluster: 'all nodes',
 };
 
-/** The configurations that most people look for. */
+/** Whether this is one of the most commonly used configurations. */
 const isCommon = ({ name }: Entry) => /^(log\.)?(retention\.(ms|bytes)|cleanup\.policy)$/.test(name);
 
 /** Lists configurations with their description and source. Changed and common ones come first. */
 export function ConfigTable({ items, filter = '', needs, edit }: ConfigTableProps) {
-  const missing = useMissing(needs);
+  const missing = useMissingRight(needs);
   const rows = items
     .filter(({ name, documentation }) => matches(`${name} ${documentation}`, filter))
     .sort((a, b) => Number(a.isDefault) - Number(b.isDefault) || Number(isCommon(b)) - Number(isCommon(a)));
@@ -57,12 +57,12 @@ export function ConfigTable({ items, filter = '', needs, edit }: ConfigTableProp
               </td>
               <td className="mono" title={entry.value}>
                 {entry.isDefault ? (
-                  readable(entry.name, entry.value)
+                  formatConfigValue(entry.name, entry.value)
                 ) : (
-                  <strong>{readable(entry.name, entry.value)}</strong>
+                  <strong>{formatConfigValue(entry.name, entry.value)}</strong>
                 )}
                 {!entry.isDefault && entry.defaultValue !== undefined && (
-                  <small>default: {readable(entry.name, entry.defaultValue) || 'empty'}</small>
+                  <small>default: {formatConfigValue(entry.name, entry.defaultValue) || 'empty'}</small>
                 )}
               </td>
               <td className="quiet">{who[entry.source] ?? entry.source}</td>

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { amountOf, durationUnits, readable, storedValue } from './units';
+import { amountOf, durationUnits, formatConfigValue, storedValue } from './units';
 
 test('durations and sizes are shown exactly, in their largest unit', () => {
   const values = {
@@ -11,7 +11,7 @@ test('durations and sizes are shown exactly, in their largest unit', () => {
     'local.retention.ms': '-2',
     'min.insync.replicas': '60000',
   };
-  expect(Object.entries(values).map(([name, value]) => readable(name, value))).toEqual([
+  expect(Object.entries(values).map(([name, value]) => formatConfigValue(name, value))).toEqual([
     '30 days',
     '1 hour',
     '90 seconds',

@@ -1,4 +1,4 @@
-import { grouped } from '../ui/numbers';
+import { groupDigits } from '../ui/numbers';
 
 /** From the largest to the smallest. */
 const DURATIONS = [
@@ -40,7 +40,7 @@ const MAX_LONG = '9223372036854775807';
 /** The value in the largest unit that keeps it exact. */
 export function amountOf(units: Units, value: string): Amount {
   const exact = /^[1-9]\d*$/.test(value) ? units.find(([, factor]) => BigInt(value) % factor === 0n) : undefined;
-  // Next to a value such as -1, a number that is typed gets a unit that deletes little.
+  // For special values such as -1, preselect a large unit, so that a typed retention deletes little data.
   return exact
     ? { number: String(BigInt(value) / exact[1]), unit: exact[0] }
     : { number: value, unit: units === DURATIONS ? 'days' : 'GiB' };
@@ -58,7 +58,7 @@ export function storedValue(units: Units, { number, unit }: Amount): string | un
 }
 
 /** A value as people read it, such as 30 days. */
-export function readable(name: string, value: string): string {
+export function formatConfigValue(name: string, value: string): string {
   const units = unitsOf(name);
   if (!units || !/^-?\d+$/.test(value)) {
     return value;
@@ -70,5 +70,5 @@ export function readable(name: string, value: string): string {
     return value;
   }
   const { number, unit } = amountOf(units, value);
-  return `${grouped(BigInt(number))} ${number === '1' ? unit.replace(/s$/, '') : unit}`;
+  return `${groupDigits(BigInt(number))} ${number === '1' ? unit.replace(/s$/, '') : unit}`;
 }

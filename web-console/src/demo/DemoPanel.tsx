@@ -6,7 +6,7 @@ import { useApiMutation } from '../api/mutation';
 import { useApiQuery } from '../api/query';
 import { Action } from '../ui/Action';
 import { AsyncContent } from '../ui/AsyncContent';
-import { duration, grouped } from '../ui/numbers';
+import { duration, groupDigits } from '../ui/numbers';
 import { Panel } from '../ui/Panel';
 import { ProblemNotice } from '../ui/Problem';
 import { DemoDialog } from './DemoDialog';
@@ -29,7 +29,7 @@ export function DemoPanel() {
               {running.map((load) => (
                 <RunningLoad key={load.id} load={load} />
               ))}
-              {ended && <Figures load={ended} />}
+              {ended && <LoadStats load={ended} />}
               {running.length === 0 && !ended && <p>Start producers and a consumer group to see records move.</p>}
               <div className="bar">
                 {running.length === 0 && (
@@ -60,7 +60,7 @@ function RunningLoad({ load }: { load: Load }) {
   const stop = useApiMutation<Load>();
   return (
     <>
-      <Figures load={load} />
+      <LoadStats load={load} />
       <div className="bar">
         <button
           type="button"
@@ -79,7 +79,7 @@ function RunningLoad({ load }: { load: Load }) {
   );
 }
 
-function Figures({ load }: { load: Load }) {
+function LoadStats({ load }: { load: Load }) {
   const { topic = 'demo', group = 'demo' } = load.spec;
   return (
     <dl className="facts">
@@ -91,12 +91,12 @@ function Figures({ load }: { load: Load }) {
       </dd>
       <dt>Acknowledged</dt>
       <dd data-testid="acknowledged">
-        {grouped(load.acknowledged)}
-        {load.failed > 0 && <span className="quiet">, {grouped(load.failed)} failed</span>}
+        {groupDigits(load.acknowledged)}
+        {load.failed > 0 && <span className="quiet">, {groupDigits(load.failed)} failed</span>}
       </dd>
       <dt>Consumed</dt>
       <dd>
-        {grouped(load.consumed)} by{' '}
+        {groupDigits(load.consumed)} by{' '}
         <Link to="/groups/$group" params={{ group }}>
           {group}
         </Link>
@@ -107,7 +107,8 @@ function Figures({ load }: { load: Load }) {
         <>
           <dt>Lost</dt>
           <dd>
-            {grouped(load.lost ?? 0)} <span className="quiet">of {grouped(load.checked)} acknowledged records</span>
+            {groupDigits(load.lost ?? 0)}{' '}
+            <span className="quiet">of {groupDigits(load.checked)} acknowledged records</span>
           </dd>
         </>
       )}

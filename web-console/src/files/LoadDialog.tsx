@@ -5,10 +5,10 @@ import { fieldErrors, produce } from '../messages/outgoing';
 import { useEncoding, useTopicSchemas } from '../schemas/encoding';
 import { Code } from '../ui/Curl';
 import { Dialog } from '../ui/Dialog';
-import { Check, Field, Input, Select } from '../ui/Field';
-import { grouped, plural } from '../ui/numbers';
+import { Checkbox, Field, Input, Select } from '../ui/Field';
+import { groupDigits, plural } from '../ui/numbers';
 import { ProblemNotice } from '../ui/Problem';
-import { type Format, formatOf, type Loaded, placed, recordsOf, requestsOf } from './records';
+import { type Format, formatOf, type Loaded, withTargetPartition, recordsOf, requestsOf } from './records';
 import { textOf } from './text';
 
 const formats = [
@@ -34,16 +34,16 @@ async function store(
   let count = 0;
   for (const part of requestsOf(records)) {
     const { results, failed } = await run(produce(topic, part, coerce)).catch((error) => {
-      // The node counts from the start of the request, the user from the start of the file.
+      // The node reports an index within the request. Convert it to a position in the file.
       const [invalid] = fieldErrors(error instanceof Failure ? error.problem?.errors : []);
       throw invalid
-        ? new InvalidRecord(`Record ${grouped(count + invalid.record + 1)} was rejected: ${invalid.detail}`)
+        ? new InvalidRecord(`Record ${groupDigits(count + invalid.record + 1)} was rejected: ${invalid.detail}`)
         : error;
     });
     const first = results.findIndex(({ offset }) => offset === undefined);
     stored(count + part.length - failed);
     if (failed > 0) {
-      throw new Error(`Record ${grouped(count + first + 1)} was not stored: ${results[first]?.problem?.detail}`);
+      throw new Error(`Record ${groupDigits(count + first + 1)} was not stored: ${results[first]?.problem?.detail}`);
     }
     count += part.length;
   }
@@ -96,7 +96,10 @@ export default function LoadDialog({
   const records = read.loaded?.records ?? [];
   const encodes = !read.loaded?.isDump && (keys.typed || values.typed);
   const prepared = (record: Schema['RecordInput']) =>
-    placed(encodes ? { ...record, ...(record.key ? keys.members : {}), ...values.members } : record, partitions);
+    withTargetPartition(
+      encodes ? { ...record, ...(record.key ? keys.members : {}), ...values.members } : record,
+      partitions,
+    );
   const load = useMutation({
     mutationFn: () => store(topic, records.map(prepared), encodes && format === 'csv', setStored),
     onSettled: () => queries.invalidateQueries(),
@@ -157,9 +160,9 @@ export default function LoadDialog({
       {!read.loaded?.isDump && keyField && keys.fields}
       {!read.loaded?.isDump && values.fields}
       {ambiguous && (
-        <Check checked={hasDecimalPoints} change={setDecimalPoints}>
+        <Checkbox checked={hasDecimalPoints} change={setDecimalPoints}>
           The point in numbers such as {ambiguous} does not separate thousands, although the file has semicolons
-        </Check>
+        </Checkbox>
       )}
       {error && (
         <div className="notice down" role="alert">
@@ -178,7 +181,7 @@ export default function LoadDialog({
       <ProblemNotice error={load.error} />
       {!load.isIdle && (
         <div className={`notice ${load.isSuccess ? 'ok' : ''}`} role="status">
-          Stored {grouped(stored)} of {plural(records.length, 'record')}
+          Stored {groupDigits(stored)} of {plural(records.length, 'record')}
         </div>
       )}
       <footer>

@@ -18,7 +18,7 @@ export const COLUMNS = [
   'valueBase64',
 ];
 
-/** With apostrophes in front too, so that reading can remove exactly one. */
+/** Matches spreadsheet formulas, also after leading apostrophes, so that an import can always remove exactly one. */
 const FORMULA = /^'*([\t\r\n]|\s*[-=+@＝＋－＠])/;
 
 function cell(text: string): string {
@@ -78,7 +78,7 @@ export function fromCsvRow(row: string[]): Input {
   };
 }
 
-/** kcat prints names and values in turn. */
+/** Parses headers, including kcat's flat array of alternating names and values. */
 function headersOf(json: string): Input['headers'] {
   const items = JSON.parse(json) as unknown[] | null;
   return typeof items?.[0] === 'string'
@@ -100,7 +100,7 @@ const KEPT = [
   'valueMessage',
 ];
 
-/** The records in a value of a dump by the command line, REST or kcat: one, those of a page, or none. */
+/** Parses one JSON value of a CLI, REST or kcat dump. It may hold one record, a page of records, or none. */
 export function fromJson(json: string): Input[] {
   const members = rawMembers(json);
   if (members.has('records') || members.has('cursor')) {

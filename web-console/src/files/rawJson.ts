@@ -1,7 +1,7 @@
 export const TOKEN = /"[^"\\]*(?:\\.[^"\\]*)*"|[{}[\],:]|[^\s{}[\],:"]+|"/g;
 
-/** The values that follow each other in a text, without white space. Numbers would lose digits in JSON.parse. */
-function sequence(text: string): string[] {
+/** Splits a text into consecutive JSON values without white space. JSON.parse would round large numbers. */
+function splitValues(text: string): string[] {
   const values: string[] = [];
   let value = '';
   let depth = 0;
@@ -18,7 +18,7 @@ function sequence(text: string): string[] {
   return values;
 }
 
-const parts = (json: string) => sequence(json.trim().slice(1, -1));
+const parts = (json: string) => splitValues(json.trim().slice(1, -1));
 
 /** The members of an object as they are written. */
 export function rawMembers(json: string): Map<string, string> {
@@ -35,7 +35,7 @@ export const plain = (json = 'null') =>
 export const rawItems = parts;
 
 /** Why a text is not JSON. */
-export function problemOf(json: string): string | undefined {
+export function jsonErrorOf(json: string): string | undefined {
   try {
     JSON.parse(json);
     return undefined;
@@ -46,17 +46,17 @@ export function problemOf(json: string): string | undefined {
 
 /** The elements of an array, a single value, or one value for each line. */
 export function valuesOf(text: string): string[] {
-  const whole = problemOf(text);
+  const whole = jsonErrorOf(text);
   if (!whole) {
-    return text.trimStart().startsWith('[') ? parts(text) : sequence(text);
+    return text.trimStart().startsWith('[') ? parts(text) : splitValues(text);
   }
   const lines = text.split('\n').map((line) => line.trim());
-  const wrong = lines.findIndex((line) => line && problemOf(line));
+  const wrong = lines.findIndex((line) => line && jsonErrorOf(line));
   if (wrong >= 0) {
     throw new Error(
       wrong === 0
         ? `The file is not JSON: ${whole}`
-        : `Line ${wrong + 1} is not JSON: ${problemOf(lines[wrong] ?? '')}`,
+        : `Line ${wrong + 1} is not JSON: ${jsonErrorOf(lines[wrong] ?? '')}`,
     );
   }
   return lines.filter(Boolean);

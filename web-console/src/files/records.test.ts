@@ -2,7 +2,7 @@ import { gzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
 import { bodyOf } from '../messages/outgoing';
 import { COLUMNS, csvRow } from './dump';
-import { formatOf, placed, recordsOf, requestsOf } from './records';
+import { formatOf, withTargetPartition, recordsOf, requestsOf } from './records';
 import { textOf } from './text';
 
 const values = (text: string) => recordsOf(text, 'csv').records.map(({ value }) => value);
@@ -39,7 +39,7 @@ test('dumps of kcat and REST give their records', () => {
   const text =
     '{"partition":4,"offset":0,"ts":5,"tstype":"create","headers":["h","1"],"key":null,"payload":"v"}\n{"cursor":"c","atEnd":true}\n';
   expect(formatOf('dump', text)).toBe('json');
-  const records = recordsOf(text, 'json').records.map((record) => placed(record, 3));
+  const records = recordsOf(text, 'json').records.map((record) => withTargetPartition(record, 3));
   expect(records).toEqual([
     { partition: 1, timestampMs: 5, headers: [{ name: 'h', value: '1' }], key: null, value: 'v' },
   ]);

@@ -88,8 +88,8 @@ function parse(text: string, format: Format, keyField: string, headerRow: number
   }
 }
 
-/** Keys choose their partitions, since the topic may have another number of them. Records without one stay together. */
-export function placed({ partition, ...record }: Input, partitions: number): Input {
+/** Drops the partition of records with a key, since the partition count may differ. Keyless records stay together. */
+export function withTargetPartition({ partition, ...record }: Input, partitions: number): Input {
   const hasKey = (record.key ?? record.keyBase64 ?? null) !== null;
   return hasKey || partition === undefined ? record : { ...record, partition: partition % partitions };
 }

@@ -12,32 +12,34 @@ export interface Table {
 const SAMPLE_ROWS = 200;
 
 /** The number of cells up to the last one that is not blank. */
-const extent = (row: string[]) => row.reduce((last, cell, at) => (cell.trim() ? at + 1 : last), 0);
+const usedCellCount = (row: string[]) => row.reduce((last, cell, at) => (cell.trim() ? at + 1 : last), 0);
 
 /** The most frequent size and how often it occurs; of equally frequent ones the largest. */
-function usual(sizes: number[]): [number, number] {
+function mostFrequent(sizes: number[]): [number, number] {
   const counts = sizes.map((size): [number, number] => [size, sizes.filter((other) => other === size).length]);
   return counts.sort((a, b) => b[1] - a[1] || b[0] - a[0])[0] ?? [0, 0];
 }
 
-/** The one with which most rows have the same number of cells. Text often has commas, so they come last. */
+/** Picks the delimiter that gives most rows the same number of cells. Commas come last, as they are common in text. */
 function delimiterOf(text: string): string {
   const scores = ['\t', ';', '|', ','].map((delimiter) => {
     const { data } = Papa.parse<string[]>(text, { delimiter, preview: SAMPLE_ROWS, skipEmptyLines: 'greedy' });
-    const [cells, rows] = usual(data.map((row) => row.length));
+    const [cells, rows] = mostFrequent(data.map((row) => row.length));
     return { delimiter, rows: cells < 2 ? 0 : rows };
   });
   return scores.reduce((best, next) => (next.rows > best.rows ? next : best), { delimiter: ',', rows: 0 }).delimiter;
 }
 
-/** A title is narrower than the table. The first column may lack a name. */
+/** Finds the header row, skipping title rows, which have fewer cells. The first column may lack a name. */
 function headerOf(rows: string[][]): number {
-  const [width] = usual(rows.slice(0, SAMPLE_ROWS).map(extent).filter(Boolean));
+  const [width] = mostFrequent(rows.slice(0, SAMPLE_ROWS).map(usedCellCount).filter(Boolean));
   const named = (row: string[]) => row.slice(1).filter((cell) => cell.trim()).length + 1;
   return (
     Math.max(
       0,
-      rows.findIndex((row) => !row[0]?.startsWith('# ') && extent(row) >= width && 2 * named(row) > extent(row)),
+      rows.findIndex(
+        (row) => !row[0]?.startsWith('# ') && usedCellCount(row) >= width && 2 * named(row) > usedCellCount(row),
+      ),
     ) + 1
   );
 }
@@ -54,11 +56,12 @@ export function tableOf(text: string, given?: number): Table {
   }
   const headerRow = given ?? headerOf(data);
   const header = data[headerRow - 1] ?? [];
-  const rows = data.slice(headerRow).filter((row) => extent(row) > 0 && row.join('\0') !== header.join('\0'));
-  const width = headerRow === 0 ? rows.reduce((most, row) => Math.max(most, extent(row)), 0) : extent(header);
+  const rows = data.slice(headerRow).filter((row) => usedCellCount(row) > 0 && row.join('\0') !== header.join('\0'));
+  const width =
+    headerRow === 0 ? rows.reduce((most, row) => Math.max(most, usedCellCount(row)), 0) : usedCellCount(header);
   const names = Array.from({ length: width }, (_, at) => header[at]?.trim() || `column${at + 1}`);
   const twice = names.find((name, at) => names.indexOf(name) !== at);
-  const long = rows.find((row) => extent(row) > width);
+  const long = rows.find((row) => usedCellCount(row) > width);
   if (given === undefined && names.some((name) => /^[-+]?\d[\d.,:/ TZ+-]*$/.test(name))) {
     throw new Error(`Row ${headerRow} looks like data. Enter the header row, or 0 if there is none.`);
   }

@@ -3,7 +3,7 @@ export const MAX_BYTES = 100 << 20;
 
 const startsWith = (bytes: Uint8Array, ...mark: number[]) => mark.every((byte, at) => bytes[at] === byte);
 
-async function unpacked(file: Blob): Promise<Uint8Array> {
+async function decompress(file: Blob): Promise<Uint8Array> {
   const isGzip = startsWith(new Uint8Array(await file.slice(0, 2).arrayBuffer()), 0x1f, 0x8b);
   let size = 0;
   const limit = new TransformStream<Uint8Array, Uint8Array>({
@@ -29,7 +29,7 @@ async function unpacked(file: Blob): Promise<Uint8Array> {
 
 /** Unpacks gzip and decodes the text. A byte order mark overrides the encoding. */
 export async function textOf(file: Blob, encoding: string): Promise<string> {
-  const bytes = await unpacked(file);
+  const bytes = await decompress(file);
   if (startsWith(bytes, 0x50, 0x4b, 3, 4) || startsWith(bytes, 0xd0, 0xcf, 0x11, 0xe0)) {
     throw new Error('This is a spreadsheet or an archive. Save it as CSV first.');
   }

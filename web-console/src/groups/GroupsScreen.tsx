@@ -3,7 +3,7 @@ import { api } from '../api/client';
 import { AsyncContent, EmptyState } from '../ui/AsyncContent';
 import { ShowRequest } from '../ui/Curl';
 import { Input } from '../ui/Field';
-import { grouped, plural } from '../ui/numbers';
+import { groupDigits, plural } from '../ui/numbers';
 import { matches } from '../ui/filter';
 import { Table } from '../ui/Table';
 import { groupColumns } from './groupColumns';
@@ -20,7 +20,7 @@ export function GroupsScreen() {
     <div className="page fill">
       <div className="head">
         <h1>Groups</h1>
-        {query.data && <span className="quiet">{grouped(query.data.total)}</span>}
+        {query.data && <span className="quiet">{groupDigits(query.data.total)}</span>}
         <div className="push bar">
           <ShowRequest of={[(fetch) => api.GET('/api/v1/groups', { params: { query: { figures: true } }, fetch })]} />
         </div>

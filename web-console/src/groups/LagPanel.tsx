@@ -2,8 +2,8 @@ import { Link } from '@tanstack/react-router';
 import type { Schema } from '../api/client';
 import { EmptyState } from '../ui/AsyncContent';
 import { Chart } from '../ui/Chart';
-import { duration, grouped, short } from '../ui/numbers';
-import { upToNow } from './trend';
+import { duration, groupDigits, abbreviate } from '../ui/numbers';
+import { withCurrentLag } from './trend';
 
 interface LagPanelProps {
   lag: Schema['GroupLag'];
@@ -13,19 +13,19 @@ interface LagPanelProps {
 }
 
 /** Maximum gap in the chart. The node takes a sample every 5 seconds. */
-const KNOWN_SECONDS = 15;
+const MAX_GAP_SECONDS = 15;
 
 /** Shows the current lag of each partition and the recent trend of the group. */
 export function LagPanel({ lag, at, samples }: LagPanelProps) {
-  const { times, lags } = upToNow(samples, lag.lagRecords, at);
+  const { times, lags } = withCurrentLag(samples, lag.lagRecords, at);
   // Scale the bars to at least 100 records, so that records in transit do not look like a backlog.
-  const most = Math.max(100, ...lag.partitions.map(({ lagRecords = 0 }) => lagRecords));
+  const maxLag = Math.max(100, ...lag.partitions.map(({ lagRecords = 0 }) => lagRecords));
   return (
     <section className="panel" aria-label="Consumer lag">
       <header>
         <h2>Consumer lag</h2>
         {lag.unavailablePartitions !== undefined && <span className="quiet">at least</span>}
-        <strong>{grouped(lag.lagRecords)}</strong>
+        <strong>{groupDigits(lag.lagRecords)}</strong>
         <span className="quiet">records, {duration(lag.lagSeconds * 1000)}</span>
       </header>
       {samples.length > 0 && (
@@ -33,9 +33,9 @@ export function LagPanel({ lag, at, samples }: LagPanelProps) {
           <Chart
             title="Last 10 minutes"
             times={times}
-            unit={short}
+            unit={abbreviate}
             height={110}
-            knownSeconds={KNOWN_SECONDS}
+            knownSeconds={MAX_GAP_SECONDS}
             lines={[{ name: 'records', colour: '--follower', values: lags }]}
           />
         </div>
@@ -72,12 +72,12 @@ export function LagPanel({ lag, at, samples }: LagPanelProps) {
                         {topic} {partition}
                       </Link>
                     </td>
-                    <td className="number">{committedOffset === undefined ? 'none' : grouped(committedOffset)}</td>
-                    <td className="number">{endOffset === undefined ? 'no leader' : grouped(endOffset)}</td>
-                    <td className="number">{lagRecords === undefined ? '' : grouped(lagRecords)}</td>
+                    <td className="number">{committedOffset === undefined ? 'none' : groupDigits(committedOffset)}</td>
+                    <td className="number">{endOffset === undefined ? 'no leader' : groupDigits(endOffset)}</td>
+                    <td className="number">{lagRecords === undefined ? '' : groupDigits(lagRecords)}</td>
                     <td className="number">{lagSeconds ? duration(lagSeconds * 1000) : ''}</td>
                     <td aria-hidden>
-                      <div className="meter" style={{ width: `${(100 * (lagRecords ?? 0)) / most}%` }} />
+                      <div className="meter" style={{ width: `${(100 * (lagRecords ?? 0)) / maxLag}%` }} />
                     </td>
                     <td className="quiet">{member ?? 'none'}</td>
                   </tr>

@@ -5,10 +5,10 @@ import { durationUnits, storedValue } from '../config/units';
 import { fromInput, toInput, useZone } from '../ui/zone';
 import { EmptyState } from '../ui/AsyncContent';
 import { Field, Input, Select } from '../ui/Field';
-import { grouped, plural } from '../ui/numbers';
+import { groupDigits, plural } from '../ui/numbers';
 import { PlanDialog } from '../ui/PlanDialog';
 
-const ways = [
+const strategies = [
   ['earliest', 'Earliest: read all records again'],
   ['latest', 'Latest: skip all existing records'],
   ['ago', 'A time ago'],
@@ -25,7 +25,7 @@ interface ResetDialogProps {
 
 export function ResetDialog({ group, lag, close }: ResetDialogProps) {
   const topics = [...new Set(lag?.partitions.map(({ topic }) => topic))];
-  const [way, setWay] = useState<(typeof ways)[number][0]>('earliest');
+  const [strategy, setStrategy] = useState<(typeof strategies)[number][0]>('earliest');
   const [topic = topics.length === 1 ? topics.join() : '', setTopic] = useState<string>();
   const [partition, setPartition] = useState('');
   const [zone] = useZone();
@@ -36,15 +36,15 @@ export function ResetDialog({ group, lag, close }: ResetDialogProps) {
   const agoMs = storedValue(durationUnits, ago);
   const [count, setCount] = useState('0');
   const to = {
-    earliest: way,
-    latest: way,
+    earliest: strategy,
+    latest: strategy,
     ago: agoMs && new Date(Math.max(0, openedMs - Number(agoMs))).toISOString(),
     time: fromInput(zone, time),
     offset: count,
     shift: count,
-  }[way];
+  }[strategy];
   const body: Schema['OffsetReset'] = {
-    ...(way === 'shift' ? { shiftBy: Number(count) } : { to }),
+    ...(strategy === 'shift' ? { shiftBy: Number(count) } : { to }),
     ...(topic && { topics: [topic] }),
     ...(topic && partition && { partitions: [Number(partition)] }),
   };
@@ -58,8 +58,8 @@ export function ResetDialog({ group, lag, close }: ResetDialogProps) {
       action="Reset"
       isIncomplete={!to}
       confirm={group}
-      // A time can lie ahead of a group that is far behind, and a shift can lack its minus sign.
-      isDestructive={({ moves }) => way !== 'latest' && moves.some(({ skipped = 0 }) => skipped > 0)}
+      // Confirm resets that skip records unexpectedly: a time after the group's position, or a forgotten minus sign.
+      isDestructive={({ moves }) => strategy !== 'latest' && moves.some(({ skipped = 0 }) => skipped > 0)}
       close={close}
       call={(dryRun) => (fetch) =>
         api.PATCH('/api/v1/groups/{group}/offsets', {
@@ -72,20 +72,20 @@ export function ResetDialog({ group, lag, close }: ResetDialogProps) {
     >
       <div className="pair">
         <Field label="Reset to">
-          <Select label="Reset to" value={way} options={ways} change={setWay} />
+          <Select label="Reset to" value={strategy} options={strategies} change={setStrategy} />
         </Field>
-        {way === 'time' && (
+        {strategy === 'time' && (
           <Field label={`Time (${zone})`}>
             <Input type="datetime-local" step="1" value={time} change={setTime} />
           </Field>
         )}
-        {(way === 'offset' || way === 'shift') && (
-          <Field label={way === 'offset' ? 'Offset' : 'Records (negative to go back)'}>
+        {(strategy === 'offset' || strategy === 'shift') && (
+          <Field label={strategy === 'offset' ? 'Offset' : 'Records (negative to go back)'}>
             <Input type="number" value={count} change={setCount} />
           </Field>
         )}
       </div>
-      {way === 'ago' && <AmountInput label="Time before now" units={durationUnits} amount={ago} change={setAgo} />}
+      {strategy === 'ago' && <AmountInput label="Time before now" units={durationUnits} amount={ago} change={setAgo} />}
       <div className="pair">
         <Field label="Topics">
           <Select
@@ -122,7 +122,7 @@ function Plan({ moves }: { moves: Schema['OffsetMove'][] }) {
     <>
       <div className={`notice ${sum('skipped') > 0 ? 'down' : 'ok'}`} role="status">
         <strong>{plural(sum('repeated'), 'record')} will be read again.</strong>
-        <strong>{grouped(sum('skipped'))} will be skipped.</strong>
+        <strong>{groupDigits(sum('skipped'))} will be skipped.</strong>
       </div>
       <div className="scroll plan" tabIndex={0}>
         <table className="grid">
@@ -141,10 +141,10 @@ function Plan({ moves }: { moves: Schema['OffsetMove'][] }) {
                 <td>
                   {topic} {partition}
                 </td>
-                <td className="number">{from === undefined ? 'none' : grouped(from)}</td>
-                <td className="number">{grouped(to)}</td>
-                <td className="number">{grouped(repeated)}</td>
-                <td className="number">{grouped(skipped)}</td>
+                <td className="number">{from === undefined ? 'none' : groupDigits(from)}</td>
+                <td className="number">{groupDigits(to)}</td>
+                <td className="number">{groupDigits(repeated)}</td>
+                <td className="number">{groupDigits(skipped)}</td>
               </tr>
             ))}
           </tbody>

@@ -1,7 +1,7 @@
 import { Link } from '@tanstack/react-router';
 import type { Schema } from '../api/client';
 import type { Column } from '../ui/columns';
-import { grouped } from '../ui/numbers';
+import { groupDigits } from '../ui/numbers';
 import { LongName } from '../ui/LongName';
 import { Pill, type Tone } from '../ui/Pill';
 import { Unknown } from '../ui/Unknown';
@@ -34,7 +34,7 @@ function Lag({ figures }: { figures: Group['figures'] }) {
   }
   const [sign, color] = signs[trendOf(figures) ?? 'steady'];
   const change = figures.lagChange ?? 0;
-  const words = `${grouped(Math.abs(change))} ${change > 0 ? 'more' : 'fewer'} than a minute ago`;
+  const words = `${groupDigits(Math.abs(change))} ${change > 0 ? 'more' : 'fewer'} than a minute ago`;
   return (
     <span title={sign && words}>
       {sign && (
@@ -42,7 +42,7 @@ function Lag({ figures }: { figures: Group['figures'] }) {
           {sign}{' '}
         </span>
       )}
-      {grouped(figures.lagRecords)}
+      {groupDigits(figures.lagRecords)}
     </span>
   );
 }
@@ -81,7 +81,7 @@ export const groupColumns: Column<Group>[] = [
     number: true,
     wideOnly: true,
     order: ({ members = 0 }) => members,
-    cell: ({ members = 0 }) => grouped(members),
+    cell: ({ members = 0 }) => groupDigits(members),
   },
   { id: 'type', title: 'Protocol', width: '80px', wideOnly: true, order: ({ type }) => type, cell: ({ type }) => type },
 ];

@@ -4,7 +4,7 @@ import { duration, plural } from '../ui/numbers';
 /** A group whose oldest unread record is this old is behind. */
 export const BEHIND_SECONDS = 60;
 
-/** What the figures of a group that is behind say about the cause. Undefined if it is not behind. */
+/** Returns the likely cause of a group's lag. Undefined if the group is not behind. */
 export function lagCause({ partitions, lagSeconds }: Schema['GroupLag'], members: number): string | undefined {
   const behind = partitions.filter((each) => (each.lagSeconds ?? 0) >= BEHIND_SECONDS);
   const [first] = behind;

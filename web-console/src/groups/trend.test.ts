@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { trendOf, upToNow } from './trend';
+import { trendOf, withCurrentLag } from './trend';
 
 test('a small change in lag is steady', () => {
   expect(trendOf({ lagRecords: 9, lagChange: 9 })).toBe('steady');
@@ -16,6 +16,6 @@ test('an unknown lag has no trend', () => {
 test('the chart ends with the current lag, even if the browser clock is behind', () => {
   const samples = [{ at: '2026-01-01T00:00:05Z', lagRecords: 7 }];
   const at = Date.parse('2026-01-01T00:00:05Z') / 1000;
-  expect(upToNow(samples, 3, (at + 4) * 1000)).toEqual({ times: [at, at + 4], lags: [7, 3] });
-  expect(upToNow(samples, 3, (at - 60) * 1000).times).toEqual([at, at + 1]);
+  expect(withCurrentLag(samples, 3, (at + 4) * 1000)).toEqual({ times: [at, at + 4], lags: [7, 3] });
+  expect(withCurrentLag(samples, 3, (at - 60) * 1000).times).toEqual([at, at + 1]);
 });

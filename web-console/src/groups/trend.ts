@@ -1,7 +1,7 @@
 import type { Schema } from '../api/client';
 
 /** Changes below this number of records, or below a tenth of the lag, are normal fluctuation. */
-const NOTABLE = 10;
+const MIN_LAG_CHANGE = 10;
 
 export type Trend = 'rises' | 'falls' | 'steady';
 
@@ -11,14 +11,14 @@ export function trendOf({ lagRecords, lagChange }: Schema['GroupFigures'] = {}):
     return undefined;
   }
   const most = Math.max(lagRecords, lagRecords - lagChange);
-  if (Math.abs(lagChange) < Math.max(NOTABLE, most / 10)) {
+  if (Math.abs(lagChange) < Math.max(MIN_LAG_CHANGE, most / 10)) {
     return 'steady';
   }
   return lagChange > 0 ? 'rises' : 'falls';
 }
 
 /** Appends the current lag to the samples. The browser clock may be behind the node clock. */
-export function upToNow(samples: readonly Schema['LagSample'][], lagRecords: number, atMs: number) {
+export function withCurrentLag(samples: readonly Schema['LagSample'][], lagRecords: number, atMs: number) {
   const times = samples.map(({ at }) => Date.parse(at) / 1000);
   return {
     times: [...times, Math.max(atMs / 1000, (times.at(-1) ?? 0) + 1)],

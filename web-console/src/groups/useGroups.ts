@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query';
 import { api } from '../api/client';
-import { allPages, PAGE } from '../api/pages';
+import { allPages, PAGE_SIZE } from '../api/pages';
 
 export function useGroups(everyMs = 10_000) {
   return useQuery({
@@ -9,7 +9,7 @@ export function useGroups(everyMs = 10_000) {
     queryFn: () =>
       allPages(
         (pageToken) => (fetch) =>
-          api.GET('/api/v1/groups', { params: { query: { limit: PAGE, pageToken, figures: true } }, fetch }),
+          api.GET('/api/v1/groups', { params: { query: { limit: PAGE_SIZE, pageToken, figures: true } }, fetch }),
       ),
   });
 }

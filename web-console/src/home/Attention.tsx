@@ -6,7 +6,7 @@ import type { Finding } from './findings';
 import { useFindings } from './useFindings';
 
 /** More lines would push the cluster out of sight. */
-const SHOWN = 6;
+const MAX_SHOWN = 6;
 
 const icons = { urgent: IconAlertOctagon, warning: IconAlertTriangle, fact: IconInfoCircle };
 
@@ -14,7 +14,7 @@ export function Attention() {
   const { problems, facts, isLoading, unchecked } = useFindings();
   const [showsAll, setShowsAll] = useState(false);
   const none = isLoading ? 'Checking…' : unchecked.length > 0 ? 'Nothing in what could be checked' : 'Nothing';
-  const toggle = problems.length > SHOWN && (
+  const toggle = problems.length > MAX_SHOWN && (
     <button type="button" className="button" aria-expanded={showsAll} onClick={() => setShowsAll(!showsAll)}>
       {showsAll ? 'Show fewer' : `Show all ${problems.length}`}
     </button>
@@ -27,7 +27,7 @@ export function Attention() {
       bare
     >
       <ul className="findings">
-        {[...(showsAll ? problems : problems.slice(0, SHOWN)), ...facts].map((finding) => (
+        {[...(showsAll ? problems : problems.slice(0, MAX_SHOWN)), ...facts].map((finding) => (
           <Line key={finding.subject + finding.text.replace(/[^a-z]/g, '').slice(0, 8)} finding={finding} />
         ))}
         {unchecked.length > 0 && <li className="quiet unchecked">Not checked: {unchecked.join('; ')}.</li>}

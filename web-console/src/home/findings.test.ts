@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Schema } from '../api/client';
-import { type Finding, ofBackups, ofNodes, ofQueues, ofRejections } from './findings';
+import { type Finding, backupFindings, nodeFindings, queueFindings, rejectionFindings } from './findings';
 
 const NOW = Date.UTC(2026, 0, 2);
 const ago = (minutes: number) => new Date(NOW - minutes * 60_000).toISOString();
@@ -15,7 +15,7 @@ test('only queues in trouble have lines', () => {
     queue('mail', { dead: 120 }),
     queue('hook', { push: { state: 'probing', lastError: 'Status 500.' } }),
   ];
-  expect(lines(ofQueues(queues))).toEqual([
+  expect(lines(queueFindings(queues))).toEqual([
     'warning: Queue mail has 120 dead jobs.',
     'urgent: Queue hook has a failing webhook. Status 500.',
   ]);
@@ -30,7 +30,7 @@ test('a topic has one line for its recent rejections', () => {
     sentence: `Topic ${topic} rejected records. ${reason}`,
     details: { topic },
   });
-  expect(lines(ofRejections([event('old', 20, 'A.'), event('a', 9, 'B.'), event('a', 2, 'C.')], NOW))).toEqual([
+  expect(lines(rejectionFindings([event('old', 20, 'A.'), event('a', 9, 'B.'), event('a', 2, 'C.')], NOW))).toEqual([
     'warning: Topic a rejected records 2 min ago. C.',
   ]);
 });
@@ -47,7 +47,7 @@ test('disks are named before they are full', () => {
     offline: 0,
     underReplicated: 0,
   } as Schema['MetricSample'];
-  expect(ofNodes(sample).map(({ level, subject }) => `${level} ${subject}`)).toEqual([
+  expect(nodeFindings(sample).map(({ level, subject }) => `${level} ${subject}`)).toEqual([
     'warning Node 2',
     'urgent Node 3',
   ]);
@@ -55,7 +55,7 @@ test('disks are named before they are full', () => {
 
 test('a backup is late after three intervals', () => {
   const status = (minutes: number) => ({ lastBackupAt: ago(minutes), intervalMs: 300_000 }) as Schema['BackupStatus'];
-  expect(lines([...ofBackups(status(4), NOW), ...ofBackups(status(16), NOW)])).toEqual([
+  expect(lines([...backupFindings(status(4), NOW), ...backupFindings(status(16), NOW)])).toEqual([
     'fact: Backups: The last backup is 4 min old.',
     'warning: Backups: The last backup is 16 min old.',
   ]);

@@ -1,7 +1,7 @@
 import type { LinkOptions } from '@tanstack/react-router';
 import type { Schema } from '../api/client';
 import { BEHIND_SECONDS } from '../groups/lagCause';
-import { bytes, duration, grouped, plural } from '../ui/numbers';
+import { bytes, duration, groupDigits, plural } from '../ui/numbers';
 
 /** One line of the home page. `fact` needs no action. */
 export interface Finding {
@@ -25,7 +25,7 @@ const WAITING_SECONDS = 15 * 60;
 
 const age = (ms: number) => (ms < MINUTE_MS ? 'less than a minute' : duration(ms - (ms % MINUTE_MS)));
 
-export function ofGroups(lags: (Schema['GroupLag'] & { members?: number })[]): Finding[] {
+export function groupFindings(lags: (Schema['GroupLag'] & { members?: number })[]): Finding[] {
   return lags
     .filter(({ lagSeconds }) => lagSeconds >= BEHIND_SECONDS)
     .sort((a, b) => b.lagSeconds - a.lagSeconds)
@@ -37,7 +37,7 @@ export function ofGroups(lags: (Schema['GroupLag'] & { members?: number })[]): F
     }));
 }
 
-export function ofQueues(queues: Schema['QueueInfo'][]): Finding[] {
+export function queueFindings(queues: Schema['QueueInfo'][]): Finding[] {
   return queues.flatMap(({ name, dead, blocked, push, ready, oldestSeconds, paused }) => {
     const line = (level: Finding['level'], state: string, text: string): Finding[] => [
       {
@@ -63,7 +63,7 @@ export function ofQueues(queues: Schema['QueueInfo'][]): Finding[] {
   });
 }
 
-export function ofRejections(events: readonly Schema['Event'][], now: number): Finding[] {
+export function rejectionFindings(events: readonly Schema['Event'][], now: number): Finding[] {
   const recent = events.filter(({ type, at }) => type === 'records.rejected' && now - Date.parse(at) < REJECTIONS_MS);
   return [...new Map(recent.map((event) => [String(event.details?.topic), event]))].map(
     ([topic, { at, sentence }]) => ({
@@ -75,7 +75,7 @@ export function ofRejections(events: readonly Schema['Event'][], now: number): F
   );
 }
 
-export function ofNodes({ nodes, offline, underReplicated }: Schema['MetricSample']): Finding[] {
+export function nodeFindings({ nodes, offline, underReplicated }: Schema['MetricSample']): Finding[] {
   const findings = nodes.flatMap(({ node, answers, fenced, load }): Finding[] => {
     const about = { subject: `Node ${node}`, link: { to: '/nodes/$node', params: { node: String(node) } } } as const;
     if (!answers || fenced) {
@@ -88,25 +88,25 @@ export function ofNodes({ nodes, offline, underReplicated }: Schema['MetricSampl
   });
   const link = { to: '/topics', search: { sort: 'health' } } as const;
   if (offline > 0) {
-    findings.push({ level: 'urgent', subject: 'Partitions', text: `without a leader: ${grouped(offline)}.`, link });
+    findings.push({ level: 'urgent', subject: 'Partitions', text: `without a leader: ${groupDigits(offline)}.`, link });
   } else if (underReplicated > 0) {
     findings.push({
       level: 'warning',
       subject: 'Partitions',
-      text: `with replicas that are not in sync: ${grouped(underReplicated)}.`,
+      text: `with replicas that are not in sync: ${groupDigits(underReplicated)}.`,
       link,
     });
   }
   return findings;
 }
 
-export function ofResilience({ hasQuorum, survivesAnyNode, summary, domains }: Schema['Resilience']): Finding[] {
-  // Whoever runs one node knows it.
+export function resilienceFindings({ hasQuorum, survivesAnyNode, summary, domains }: Schema['Resilience']): Finding[] {
+  // A single-node cluster obviously cannot survive a node failure, so that needs no warning.
   const level = !hasQuorum ? 'urgent' : survivesAnyNode || domains.length <= 1 ? 'fact' : 'warning';
   return [{ level, subject: 'Loss of a node:', text: summary, link: { to: '/nodes' } }];
 }
 
-export function ofBackups({ lastBackupAt, intervalMs, problem }: Schema['BackupStatus'], now: number): Finding[] {
+export function backupFindings({ lastBackupAt, intervalMs, problem }: Schema['BackupStatus'], now: number): Finding[] {
   const ageMs = lastBackupAt === undefined ? undefined : now - Date.parse(lastBackupAt);
   const isLate = intervalMs > 0 && ageMs !== undefined && ageMs > 3 * intervalMs;
   const none = intervalMs > 0 ? 'There is no backup yet.' : 'None are scheduled, and those to folders are not tracked.';

@@ -1,25 +1,33 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { api, Failure, run } from '../api/client';
 import { useApiQuery } from '../api/query';
-import { useMissing } from '../api/right';
+import { useMissingRight } from '../api/right';
 import { useGroups } from '../groups/useGroups';
 import { useFeed, WATCH } from '../live/feed';
 import { useQueues } from '../queues/useQueues';
 import { plural } from '../ui/numbers';
-import { type Finding, ofBackups, ofGroups, ofNodes, ofQueues, ofRejections, ofResilience } from './findings';
+import {
+  type Finding,
+  backupFindings,
+  groupFindings,
+  nodeFindings,
+  queueFindings,
+  rejectionFindings,
+  resilienceFindings,
+} from './findings';
 
-const EVERY_MS = 10_000;
+const REFETCH_MS = 10_000;
 
-/** The age of a group's unread records takes a request, so only the groups with the most are asked. */
-const MAX_ASKED_GROUPS = 40;
+/** Fetching the lag in seconds takes one request per group, so it is limited to the groups with the largest lag. */
+const MAX_QUERIED_GROUPS = 40;
 
 function useLags() {
-  const groups = useGroups(EVERY_MS);
+  const groups = useGroups(REFETCH_MS);
   // The lag of a new group is not measured yet.
   const unread = (groups.data?.items ?? [])
     .filter(({ type, figures }) => type !== 'share' && figures?.lagRecords !== 0)
     .sort((a, b) => (b.figures?.lagRecords ?? 0) - (a.figures?.lagRecords ?? 0));
-  const asked = unread.slice(0, MAX_ASKED_GROUPS);
+  const asked = unread.slice(0, MAX_QUERIED_GROUPS);
   const lags = useQuery({
     queryKey: ['lags', groups.dataUpdatedAt],
     enabled: groups.data !== undefined,
@@ -48,24 +56,24 @@ function ignoreDeleted(error: unknown): undefined {
 
 /** What needs attention, most urgent first, and what could not be checked. */
 export function useFindings() {
-  const missing = useMissing(WATCH);
-  const options = { everyMs: EVERY_MS, enabled: !missing };
+  const missing = useMissingRight(WATCH);
+  const options = { everyMs: REFETCH_MS, enabled: !missing };
   const { metrics, events } = useFeed();
   const sample = metrics.at(-1);
   const lags = useLags();
-  const queues = useQueues(EVERY_MS);
-  // An answer from before a node failed or came back must not stand beside that news.
+  const queues = useQueues(REFETCH_MS);
+  // Part of the query key, so that an outdated result is not shown after a node fails or recovers.
   const health = [sample?.nodes.map(({ answers, fenced }) => [answers, fenced]), Boolean(sample?.underReplicated)];
   const resilience = useApiQuery(['resilience', health], (fetch) => api.GET('/api/v1/resilience', { fetch }), options);
   const backups = useApiQuery(['backups'], (fetch) => api.GET('/api/v1/backups/status', { fetch }), options);
   const now = Date.now();
   const all = [
-    ...(sample ? ofNodes(sample) : []),
-    ...ofQueues(queues.data?.items ?? []),
-    ...ofGroups(lags.data ?? []),
-    ...ofRejections(events, now),
-    ...(resilience.data ? ofResilience(resilience.data) : []),
-    ...(backups.data ? ofBackups(backups.data, now) : []),
+    ...(sample ? nodeFindings(sample) : []),
+    ...queueFindings(queues.data?.items ?? []),
+    ...groupFindings(lags.data ?? []),
+    ...rejectionFindings(events, now),
+    ...(resilience.data ? resilienceFindings(resilience.data) : []),
+    ...(backups.data ? backupFindings(backups.data, now) : []),
   ];
   const sources = Object.entries({ groups: lags, queues, ...(!missing && { resilience, backups }) });
   const of = (wanted: Finding['level']) => all.filter(({ level }) => level === wanted);

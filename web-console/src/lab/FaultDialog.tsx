@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { api, type Call, type Schema } from '../api/client';
 import { useApiMutation } from '../api/mutation';
-import { useServing } from '../api/serving';
+import { useServingNode } from '../api/serving';
 import { useFeed } from '../live/feed';
 import { Curl } from '../ui/Curl';
 import { Dialog } from '../ui/Dialog';
@@ -21,7 +21,7 @@ export function FaultDialog({ verb, node, close }: FaultDialogProps) {
   const title = `${name}${verb === 'flip-bit' ? ' on' : ''} node ${node}`;
   const [seconds, setSeconds] = useState('20');
   const [delay, setDelay] = useState('200');
-  const serves = useServing()?.self === node;
+  const serves = useServingNode()?.self === node;
   const mutation = useApiMutation<Schema['Lab']>(close);
   const sample = useFeed().metrics.at(-1);
   const leads = sample?.nodes.find((each) => each.node === node)?.leaders ?? 0;

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react';
 import { api, type Schema } from '../api/client';
 import { useApiQuery } from '../api/query';
-import { clock, duration, grouped } from '../ui/numbers';
+import { formatTime, duration, groupDigits } from '../ui/numbers';
 import { Panel } from '../ui/Panel';
 import { demoLoadDuring, stepsOf } from './recoverySteps';
 
@@ -56,7 +56,7 @@ function Stopwatch({ incident, demoLoad, short }: StopwatchProps) {
         <ol>
           <li className="done">
             <span>Started</span>
-            <time>{clock(incident.at)}</time>
+            <time>{formatTime(incident.at)}</time>
           </li>
           {steps.map(({ name, ms }) => (
             <li key={name} className={ms === undefined ? undefined : 'done'}>
@@ -71,7 +71,7 @@ function Stopwatch({ incident, demoLoad, short }: StopwatchProps) {
             >
               <span>Acknowledged records lost</span>
               <time>
-                {grouped(demoLoad.lost ?? 0)} of {grouped(demoLoad.checked)}
+                {groupDigits(demoLoad.lost ?? 0)} of {groupDigits(demoLoad.checked)}
               </time>
             </li>
           )}

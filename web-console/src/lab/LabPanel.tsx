@@ -2,7 +2,7 @@ import { useState } from 'react';
 import { api, type Schema } from '../api/client';
 import { useApiMutation } from '../api/mutation';
 import { useApiQuery } from '../api/query';
-import { useServing } from '../api/serving';
+import { useServingNode } from '../api/serving';
 import { AsyncContent } from '../ui/AsyncContent';
 import { Choice } from '../ui/Field';
 import { Panel } from '../ui/Panel';
@@ -23,7 +23,7 @@ export function LabPanel({ nodes, chosen, choose }: LabPanelProps) {
   const query = useApiQuery(['lab'], (fetch) => api.GET('/api/v1/lab', { fetch }), { everyMs: 1_000 });
   const [verb, setVerb] = useState<Verb | 'link'>();
   const heal = useApiMutation<Schema['Lab']>();
-  const self = useServing()?.self;
+  const self = useServingNode()?.self;
   const node = chosen ?? defaultNode(nodes, self);
   const close = () => setVerb(undefined);
   if (node === undefined || (query.data ? !query.data.enabled : !query.error)) {

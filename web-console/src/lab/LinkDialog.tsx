@@ -3,7 +3,7 @@ import { api, type Call, type Schema } from '../api/client';
 import { useApiMutation } from '../api/mutation';
 import { Curl } from '../ui/Curl';
 import { Dialog } from '../ui/Dialog';
-import { Check, Field, Input, Select } from '../ui/Field';
+import { Checkbox, Field, Input, Select } from '../ui/Field';
 import { ProblemNotice } from '../ui/Problem';
 
 interface LinkDialogProps {
@@ -52,9 +52,9 @@ export function LinkDialog({ nodes, from: first, close }: LinkDialogProps) {
           <Input type="number" min={1} max={3600} value={seconds} change={setSeconds} />
         </Field>
       </div>
-      <Check checked={bothWays} change={setBothWays}>
+      <Checkbox checked={bothWays} change={setBothWays}>
         Both directions
-      </Check>
+      </Checkbox>
       <Curl of={call} />
       <ProblemNotice error={mutation.error} />
       <footer>

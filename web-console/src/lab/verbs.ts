@@ -42,11 +42,11 @@ type Lab = Schema['Lab'];
 /** Actions that are available for a node. Resume and heal need a fault. */
 export function verbsFor(lab: Lab, node: number) {
   const faults = lab.faults.filter((fault) => fault.node === node || fault.from === node || fault.to === node);
-  const sensible = { resume: faults.some(({ verb }) => verb === 'pause'), heal: faults.length > 0 } as Record<
+  const applicable = { resume: faults.some(({ verb }) => verb === 'pause'), heal: faults.length > 0 } as Record<
     string,
     boolean
   >;
-  return verbs.filter(({ id }) => lab.verbs.includes(id) && (sensible[id] ?? true));
+  return verbs.filter(({ id }) => lab.verbs.includes(id) && (applicable[id] ?? true));
 }
 
 export type Verb = (typeof verbs)[number]['id'];

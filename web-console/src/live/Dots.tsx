@@ -1,8 +1,8 @@
 import { useEffect, useRef } from 'react';
-import { type DotPath, dotPathsOf, LEG_MS, MOST_DOTS, positionOn } from './dotPaths';
+import { type DotPath, dotPathsOf, LEG_MS, MAX_DOTS, positionOn } from './dotPaths';
 import type { FlowSample } from './feed';
 import type { Layout } from './layout';
-import { after } from './series';
+import { indexAfter } from './series';
 
 interface DotsProps {
   flow: readonly FlowSample[];
@@ -34,7 +34,7 @@ export function Dots(props: DotsProps) {
       if (last) {
         ahead = Math.min(ahead, Date.now() - Date.parse(last.at));
         const playhead = time ?? Date.now() - ahead - DELAY_MS;
-        const due = after(flow, playhead);
+        const due = indexAfter(flow, playhead);
         // After a seek, skip older samples.
         for (const sample of flow.slice(Math.max(shown < 0 ? due : shown, due - 2), due)) {
           for (const count of sample.counts) {
@@ -43,7 +43,7 @@ export function Dots(props: DotsProps) {
         }
         shown = due;
       }
-      moving.splice(0, moving.length - MOST_DOTS);
+      moving.splice(0, moving.length - MAX_DOTS);
       circles.forEach((circle, at) => {
         const dot = moving[at];
         const age = dot ? now - dot.born : -1;
@@ -69,7 +69,7 @@ export function Dots(props: DotsProps) {
   }, []);
   return (
     <g ref={group} className="dots" aria-hidden>
-      {[...Array(MOST_DOTS).keys()].map((place) => (
+      {[...Array(MAX_DOTS).keys()].map((place) => (
         <circle key={place} style={{ display: 'none' }} />
       ))}
     </g>

@@ -1,17 +1,17 @@
 import '../styles/story.css';
 import { EmptyState, Skeleton } from '../ui/AsyncContent';
-import { clock } from '../ui/numbers';
+import { formatTime } from '../ui/numbers';
 import type { ClusterEvent } from './feed';
 import { summarizeEvents } from './eventSummary';
 import { LogPlace } from './LogPlace';
 import { toneOf } from './tones';
 
-const MOST = 120;
-const READ = 1_000;
+const MAX_SHOWN = 120;
+const MAX_READ = 1_000;
 
 /** Event log, newest first. Also the accessible alternative to the topology. */
 export function EventLog({ events, complete }: { events: readonly ClusterEvent[]; complete: boolean }) {
-  const newest = summarizeEvents(events.slice(-READ)).slice(-MOST).reverse();
+  const newest = summarizeEvents(events.slice(-MAX_READ)).slice(-MAX_SHOWN).reverse();
   return (
     <section className="panel told" aria-label="Events">
       <header>
@@ -27,7 +27,7 @@ export function EventLog({ events, complete }: { events: readonly ClusterEvent[]
           <ol>
             {newest.map(({ id, at, type, sentence, node, details }) => (
               <li key={id} className={toneOf(type)} title={`${type}, reported by node ${node}`}>
-                <time dateTime={at}>{clock(at)}</time>
+                <time dateTime={at}>{formatTime(at)}</time>
                 <span>
                   {sentence}
                   {type.startsWith('log.') && typeof details?.partition === 'string' && (

@@ -14,7 +14,7 @@ import { FeedLoading } from './FeedLoading';
 import { LoadCharts } from './LoadCharts';
 import { NodePanel } from './NodePanel';
 import { usePlayhead } from './playhead';
-import { after } from './series';
+import { indexAfter } from './series';
 import { Tiles } from './Tiles';
 import { TimeBar } from './TimeBar';
 import { Topology } from './Topology';
@@ -45,11 +45,11 @@ function Cluster() {
     () => new Set(nodes.data?.items.filter(({ roles }) => roles.includes('controller')).map(({ id }) => id)),
     [nodes.data],
   );
-  const sample = playhead.live ? metrics.at(-1) : (metrics[after(metrics, playhead.time) - 1] ?? metrics[0]);
+  const sample = playhead.live ? metrics.at(-1) : (metrics[indexAfter(metrics, playhead.time) - 1] ?? metrics[0]);
   if (!sample) {
     return <FeedLoading rows={12} />;
   }
-  const shownEvents = playhead.live ? events : events.slice(0, after(events, playhead.time));
+  const shownEvents = playhead.live ? events : events.slice(0, indexAfter(events, playhead.time));
   const chosen = search.node === undefined ? undefined : Number(search.node);
   const choose = (node?: number) => change({ node: node === undefined || node === chosen ? undefined : String(node) });
   return (

@@ -1,5 +1,5 @@
 import { Chart } from '../ui/Chart';
-import { duration, short } from '../ui/numbers';
+import { duration, abbreviate } from '../ui/numbers';
 import type { MetricSample } from './feed';
 import { lastMinutes } from './series';
 
@@ -16,7 +16,7 @@ export function LoadCharts({ metrics }: { metrics: readonly MetricSample[] }) {
       <Chart
         title="Records per second"
         times={times}
-        unit={short}
+        unit={abbreviate}
         lines={[
           { name: 'produced', colour: '--ok', values: of((total) => total.producedRecords) },
           { name: 'consumed', colour: '--follower', values: of((total) => total.fetchedRecords) },

@@ -1,6 +1,6 @@
 import { IconX } from '@tabler/icons-react';
 import { Link } from '@tanstack/react-router';
-import { bytes, grouped, short } from '../ui/numbers';
+import { bytes, groupDigits, abbreviate } from '../ui/numbers';
 import { Panel } from '../ui/Panel';
 import type { MetricSample } from './feed';
 
@@ -15,22 +15,22 @@ export function NodePanel({ node, sample, close }: NodePanelProps) {
   const facts: [string, string][] = found
     ? [
         ['Responding', found.answers ? 'yes' : 'no'],
-        ['Leader of', `${grouped(found.leaders)} partitions`],
+        ['Leader of', `${groupDigits(found.leaders)} partitions`],
         ...(found.raft
           ? ([
               ['Quorum', `${found.raft.role}, term ${found.raft.term}`],
               ['Vote', found.raft.votedFor === undefined ? 'none in this term' : `node ${found.raft.votedFor}`],
               [
                 'Metadata log',
-                `${grouped(found.raft.committedOffset)} of ${grouped(found.raft.logEndOffset)} committed`,
+                `${groupDigits(found.raft.committedOffset)} of ${groupDigits(found.raft.logEndOffset)} committed`,
               ],
             ] as [string, string][])
           : []),
         ...(found.load
           ? ([
-              ['Produced', `${short(found.load.producedRecords)} records/s`],
-              ['Consumed', `${short(found.load.fetchedRecords)} records/s`],
-              ['Connections', grouped(found.load.clients)],
+              ['Produced', `${abbreviate(found.load.producedRecords)} records/s`],
+              ['Consumed', `${abbreviate(found.load.fetchedRecords)} records/s`],
+              ['Connections', groupDigits(found.load.clients)],
               ['CPU', `${found.load.cpuPercent.toFixed(0)}%`],
               ['Heap', `${bytes(found.load.heapUsedBytes)} of ${bytes(found.load.heapMaxBytes)}`],
             ] as [string, string][])

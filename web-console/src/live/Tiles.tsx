@@ -1,4 +1,4 @@
-import { duration, grouped, short } from '../ui/numbers';
+import { duration, groupDigits, abbreviate } from '../ui/numbers';
 import type { MetricSample } from './feed';
 
 /** Health and load of the cluster at a glance. */
@@ -12,17 +12,17 @@ export function Tiles({ sample }: { sample: MetricSample }) {
       <Tile
         name="Partitions"
         bad={offline > 0}
-        value={grouped(partitions)}
+        value={groupDigits(partitions)}
         more={
           offline > 0
-            ? `${grouped(offline)} offline`
+            ? `${groupDigits(offline)} offline`
             : underReplicated > 0
-              ? `${grouped(underReplicated)} under-replicated`
+              ? `${groupDigits(underReplicated)} under-replicated`
               : 'all in sync'
         }
       />
-      <Tile name="Produced" value={short(total.producedRecords)} more="records/s" exact={total.producedRecords} />
-      <Tile name="Consumed" value={short(total.fetchedRecords)} more="records/s" exact={total.fetchedRecords} />
+      <Tile name="Produced" value={abbreviate(total.producedRecords)} more="records/s" exact={total.producedRecords} />
+      <Tile name="Consumed" value={abbreviate(total.fetchedRecords)} more="records/s" exact={total.fetchedRecords} />
       <Tile name="Produce latency" value={latency === undefined ? '–' : duration(latency)} more="p99" />
     </dl>
   );
@@ -38,7 +38,7 @@ interface TileProps {
 
 function Tile({ name, value, more, bad, exact }: TileProps) {
   return (
-    <div className={bad ? 'bad' : undefined} title={exact === undefined ? undefined : grouped(exact)}>
+    <div className={bad ? 'bad' : undefined} title={exact === undefined ? undefined : groupDigits(exact)}>
       <dt>{name}</dt>
       <dd>
         {value} <small>{more}</small>

@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
-import { grouped, short } from '../ui/numbers';
-import { useNarrow, useStill } from '../ui/media';
+import { groupDigits, abbreviate } from '../ui/numbers';
+import { useNarrow, useReducedMotion } from '../ui/media';
 import { Dots } from './Dots';
 import { flowEndpointsAt } from './flowEndpoints';
 import type { FlowSample } from './feed';
@@ -19,7 +19,7 @@ interface TopologyProps {
 
 export function Topology({ topology, flow, time, live, chosen, choose }: TopologyProps) {
   const narrow = useNarrow();
-  const still = useStill();
+  const still = useReducedMotion();
   const { nodes, controller, votes, term, committed } = topology;
   const endpoints = flowEndpointsAt(flow, time);
   const shape = JSON.stringify([
@@ -51,9 +51,9 @@ export function Topology({ topology, flow, time, live, chosen, choose }: Topolog
         <Spoke key={from} vote from={plan.nodes.get(from) ?? plan.middle} to={plan.nodes.get(to) ?? plan.middle} />
       ))}
       <g className="quorum" transform={`translate(${plan.middle.x} ${plan.middle.y})`}>
-        <text y="-6">term {grouped(term)}</text>
+        <text y="-6">term {groupDigits(term)}</text>
         <text y="12" className="quiet">
-          {controller === undefined ? 'no controller' : `committed ${grouped(committed)}`}
+          {controller === undefined ? 'no controller' : `committed ${groupDigits(committed)}`}
         </text>
       </g>
       <EndpointMarks places={plan.sources} rates={endpoints.sources} kind="source" />
@@ -94,7 +94,7 @@ function EndpointMarks({ places, rates, kind }: EndpointMarksProps) {
       <title>{`${kind === 'source' ? 'Producer' : 'Consumer'} ${name}`}</title>
       <rect x="-9" y="-9" width="18" height="18" rx={kind === 'source' ? 4 : 9} />
       <text y="25">{name.length > 16 ? `${name.slice(0, 15)}…` : name}</text>
-      <text y="40">{short(rates.get(name) ?? 0)}/s</text>
+      <text y="40">{abbreviate(rates.get(name) ?? 0)}/s</text>
     </g>
   ));
 }

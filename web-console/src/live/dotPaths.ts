@@ -1,8 +1,8 @@
 import { type FlowCount, OTHERS, sinkOf, sourceOf } from './flowEndpoints';
-import { alongCurve, bent, type Layout, type Point } from './layout';
+import { alongCurve, controlPoint, type Layout, type Point } from './layout';
 
 export const LEG_MS = 650;
-export const MOST_DOTS = 80;
+export const MAX_DOTS = 80;
 
 /** Path of a dot that stands for the records of one count. It moves from `from` to `to` after `wait` ms. */
 export interface DotPath {
@@ -29,7 +29,7 @@ export function dotPathsOf(count: FlowCount, layout: Layout): DotPath[] {
   const radius = Math.min(7, 2.2 + 1.3 * Math.log10(1 + count.records));
   return known.slice(1).map((to, leg) => {
     const from = known[leg] as Point;
-    return { kind: count.kind, from, over: bent(from, to), to, radius, wait: leg * LEG_MS };
+    return { kind: count.kind, from, over: controlPoint(from, to), to, radius, wait: leg * LEG_MS };
   });
 }
 

@@ -1,7 +1,7 @@
 import type { ClusterEvent } from './feed';
 
 /** Partition changes within this time are combined. */
-const TOGETHER_MS = 1_500;
+const MERGE_WINDOW_MS = 1_500;
 
 /** Events that are left out, because the events that follow them say the same. */
 const omitted = new Set(['lab.asked', 'lab.flipped']);
@@ -28,7 +28,7 @@ export function summarizeEvents(events: readonly ClusterEvent[]): EventSummary[]
       continue;
     }
     const run = open.get(kind);
-    if (run && Date.parse(event.at) - Date.parse(run.events[0]?.at ?? '') <= TOGETHER_MS) {
+    if (run && Date.parse(event.at) - Date.parse(run.events[0]?.at ?? '') <= MERGE_WINDOW_MS) {
       run.events.push(event);
     } else {
       open.set(kind, { place: summaries.push(event) - 1, events: [event] });

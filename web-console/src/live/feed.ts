@@ -1,7 +1,7 @@
 import { useSyncExternalStore } from 'react';
 import { api, type Schema } from '../api/client';
 import { onLogin } from '../api/login';
-import { allAfter, PAGE } from '../api/pages';
+import { allAfter, PAGE_SIZE } from '../api/pages';
 import type { Right } from '../api/right';
 import { Series } from './series';
 import { followLive } from './stream';
@@ -40,7 +40,7 @@ function publish(disconnectedSince?: number) {
 
 /** Loads what the node stored before the stream started or while the page was hidden. */
 async function catchUp() {
-  const query = (after: number) => ({ params: { query: { after, limit: PAGE } } });
+  const query = (after: number) => ({ params: { query: { after, limit: PAGE_SIZE } } });
   await Promise.all([
     allAfter(metrics.lastId, (id) => (fetch) => api.GET('/api/v1/metrics/live', { ...query(id), fetch })).then((all) =>
       metrics.take(all),
@@ -70,10 +70,10 @@ export function startFeed(): () => void {
     disconnected: () => publish(feed.disconnectedSince ?? Date.now()),
   });
   // Before the login, the node rejected the stream; that does not mean that it is not responding.
-  const forget = onLogin(() => publish());
+  const unsubscribeLogin = onLogin(() => publish());
   return () => {
     end();
-    forget();
+    unsubscribeLogin();
     publish();
   };
 }

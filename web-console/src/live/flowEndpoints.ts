@@ -1,11 +1,11 @@
 import type { FlowSample } from './feed';
-import { after } from './series';
+import { indexAfter } from './series';
 
 export type FlowCount = FlowSample['counts'][number];
 
-/** The topology shows up to `MOST` clients on each side that were active in this time window. */
+/** The topology shows up to `MAX_ENDPOINTS` clients on each side that were active in this time window. */
 const WINDOW_MS = 5_000;
-const MOST = 5;
+const MAX_ENDPOINTS = 5;
 export const OTHERS = 'others';
 
 export const sourceOf = ({ client }: FlowCount) => client ?? 'clients';
@@ -23,7 +23,7 @@ export function flowEndpointsAt(flow: readonly FlowSample[], time: number): Flow
   const sinks = new Map<string, number>();
   const add = (rates: Map<string, number>, name: string, records: number) =>
     rates.set(name, (rates.get(name) ?? 0) + (records * 1_000) / WINDOW_MS);
-  for (let at = after(flow, time) - 1; at >= 0; at--) {
+  for (let at = indexAfter(flow, time) - 1; at >= 0; at--) {
     const sample = flow[at] as FlowSample;
     if (Date.parse(sample.at) <= time - WINDOW_MS) {
       break;
@@ -41,7 +41,7 @@ export function flowEndpointsAt(flow: readonly FlowSample[], time: number): Flow
 
 function busiest(rates: Map<string, number>): Map<string, number> {
   const all = [...rates].sort(([, a], [, b]) => b - a);
-  const shown = all.length > MOST ? all.slice(0, MOST - 1) : all;
+  const shown = all.length > MAX_ENDPOINTS ? all.slice(0, MAX_ENDPOINTS - 1) : all;
   const rest = all.slice(shown.length).reduce((sum, [, rate]) => sum + rate, 0);
   return new Map([...shown.sort(([a], [b]) => (a < b ? -1 : 1)), ...(rest > 0 ? ([[OTHERS, rest]] as const) : [])]);
 }

@@ -15,7 +15,7 @@ export interface Layout {
   sinks: Map<string, Point>;
 }
 
-interface Wanted {
+interface LayoutInput {
   voters: number[];
   /** Nodes that are not voters. */
   others: number[];
@@ -27,7 +27,7 @@ interface Wanted {
 const TURN = 2 * Math.PI;
 
 /** Places voters on a ring, other brokers in rows below, and clients at the left and right, or above and below on phones. */
-export function layout({ voters, others, sources, sinks, narrow }: Wanted): Layout {
+export function layout({ voters, others, sources, sinks, narrow }: LayoutInput): Layout {
   const width = narrow ? 400 : 720;
   const many = others.length > 12;
   const radius = many || narrow ? 27 : 34;
@@ -51,8 +51,8 @@ export function layout({ voters, others, sources, sinks, narrow }: Wanted): Layo
   });
   const end = Math.max(middle.y + 30, ...[...nodes.values()].map(({ y }) => y + radius + 26));
   // One node needs only the height of its clients.
-  const least = nodes.size > 1 ? 300 : Math.min(300, 60 * (Math.max(sources.length, sinks.length) + 1));
-  const height = Math.max(narrow ? 0 : least, end + edge + 10);
+  const minHeight = nodes.size > 1 ? 300 : Math.min(300, 60 * (Math.max(sources.length, sinks.length) + 1));
+  const height = Math.max(narrow ? 0 : minHeight, end + edge + 10);
   return {
     width,
     height,
@@ -73,7 +73,7 @@ function along(names: string[], width: number, y: number): Map<string, Point> {
 }
 
 /** Control point of a slight curve, which separates the two directions. */
-export function bent(from: Point, to: Point, bend = 0.12): Point {
+export function controlPoint(from: Point, to: Point, bend = 0.12): Point {
   return { x: (from.x + to.x) / 2 - (to.y - from.y) * bend, y: (from.y + to.y) / 2 + (to.x - from.x) * bend };
 }
 

@@ -13,7 +13,7 @@ export interface Playhead {
 
 const TICK_MS = 100;
 
-interface Address {
+interface ReplayParams {
   at?: string;
   speed?: string;
 }
@@ -22,7 +22,11 @@ interface Address {
  * The URL contains the start of the replay, so that it can be shared. It does not change while the replay plays. At the end
  * of the replay, the view is live again.
  */
-export function usePlayhead({ at, speed }: Address, newest: number, change: (address: Address) => void): Playhead {
+export function usePlayhead(
+  { at, speed }: ReplayParams,
+  newest: number,
+  change: (address: ReplayParams) => void,
+): Playhead {
   const playing = speeds.find((one) => one === speed);
   const start = at ? Date.parse(at) : Number.NaN;
   // The elapsed time belongs to a start time, so that the first frame after a URL change already shows the new time.

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { after, lastMinutes, Series } from './series';
+import { indexAfter, lastMinutes, Series } from './series';
 
 const sample = (id: number) => ({ id, at: new Date(id * 1000).toISOString() });
 const ids = (series: Series<ReturnType<typeof sample>>) => series.items.map(({ id }) => id);
@@ -28,5 +28,5 @@ test('the last minutes end with the newest sample, whatever the time between sam
 
 test('finds the index of a time', () => {
   const samples = [1, 2, 3].map(sample);
-  expect([500, 1000, 2500, 3000, 9000].map((time) => after(samples, time))).toEqual([0, 1, 2, 3, 3]);
+  expect([500, 1000, 2500, 3000, 9000].map((time) => indexAfter(samples, time))).toEqual([0, 1, 2, 3, 3]);
 });

@@ -32,11 +32,11 @@ export class Series<T extends Sample> {
 /** The samples of the last minutes before the newest one. */
 export function lastMinutes<T extends Sample>(samples: readonly T[], minutes: number): readonly T[] {
   const newest = samples.at(-1);
-  return newest ? samples.slice(after(samples, Date.parse(newest.at) - minutes * 60_000)) : samples;
+  return newest ? samples.slice(indexAfter(samples, Date.parse(newest.at) - minutes * 60_000)) : samples;
 }
 
 /** Index of the first sample after a time, or the number of samples if there is none. */
-export function after(samples: readonly Sample[], time: number): number {
+export function indexAfter(samples: readonly Sample[], time: number): number {
   let low = 0;
   let high = samples.length;
   while (low < high) {

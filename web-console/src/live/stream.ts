@@ -13,11 +13,11 @@ interface Listener {
   disconnected: () => void;
 }
 
-const ADDRESS = `${root}/api/v1/live`;
+const STREAM_URL = `${root}/api/v1/live`;
 
 /** Metrics arrive every second. A paused node keeps its connections open, so a node without data for this long counts as down. */
-const PATIENCE_MS = 2_500;
-const AGAIN_MS = 1_000;
+const IDLE_TIMEOUT_MS = 2_500;
+const RECONNECT_MS = 1_000;
 
 /**
  * Streams all live data over one connection, because browsers allow only six per node for all tabs. The stream is closed
@@ -25,23 +25,23 @@ const AGAIN_MS = 1_000;
  */
 export function followLive(listener: Listener): () => void {
   let source: EventSource | undefined;
-  let watch = 0;
-  let again = 0;
-  const expect = () => {
-    clearTimeout(watch);
-    watch = window.setTimeout(listener.disconnected, PATIENCE_MS);
+  let idleTimer = 0;
+  let reconnectTimer = 0;
+  const resetIdleTimer = () => {
+    clearTimeout(idleTimer);
+    idleTimer = window.setTimeout(listener.disconnected, IDLE_TIMEOUT_MS);
   };
   const open = () => {
     close();
     if (isAskingToLogIn()) {
       return;
     }
-    source = new EventSource(ADDRESS);
+    source = new EventSource(STREAM_URL);
     let resumes = false;
     for (const kind of ['event', 'metrics', 'flow'] as const) {
       source.addEventListener(kind, ({ data }: MessageEvent<string>) => {
         listener[kind](JSON.parse(data));
-        expect();
+        resetIdleTimer();
         listener.received();
       });
     }
@@ -51,29 +51,29 @@ export function followLive(listener: Listener): () => void {
         resumes = true;
         listener.opened();
       }
-      expect();
+      resetIdleTimer();
     };
     source.onerror = () => {
-      clearTimeout(watch);
+      clearTimeout(idleTimer);
       listener.disconnected();
       if (source?.readyState === EventSource.CLOSED) {
-        again = window.setTimeout(open, AGAIN_MS);
+        reconnectTimer = window.setTimeout(open, RECONNECT_MS);
       }
     };
-    expect();
+    resetIdleTimer();
   };
   const close = () => {
-    clearTimeout(watch);
-    clearTimeout(again);
+    clearTimeout(idleTimer);
+    clearTimeout(reconnectTimer);
     source?.close();
   };
-  const looked = () => (document.hidden ? close() : open());
-  document.addEventListener('visibilitychange', looked);
-  const forget = onLogin(looked);
-  looked();
+  const syncWithVisibility = () => (document.hidden ? close() : open());
+  document.addEventListener('visibilitychange', syncWithVisibility);
+  const unsubscribeLogin = onLogin(syncWithVisibility);
+  syncWithVisibility();
   return () => {
-    document.removeEventListener('visibilitychange', looked);
-    forget();
+    document.removeEventListener('visibilitychange', syncWithVisibility);
+    unsubscribeLogin();
     close();
   };
 }

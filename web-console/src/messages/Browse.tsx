@@ -2,14 +2,14 @@ import { IconPlayerStop } from '@tabler/icons-react';
 import { Action } from '../ui/Action';
 import { AsyncContent, EmptyState } from '../ui/AsyncContent';
 import { ShowRequest } from '../ui/Curl';
-import { clock, grouped, plural } from '../ui/numbers';
+import { formatTime, groupDigits, plural } from '../ui/numbers';
 import { Pill } from '../ui/Pill';
 import { ProblemNotice } from '../ui/Problem';
 import { FailedNotice } from './FailedNotice';
 import { HeldBack, useHeldBack } from './HeldBackNotice';
-import { filtered } from './place';
+import { hasFilters } from './place';
 import { type Listing, RecordTable } from './RecordTable';
-import { type Found, pageCall, type Search } from './search';
+import { type SearchResult, pageCall, type Search } from './search';
 import { UnreadableNotices } from './UnreadableNotices';
 import { useSearch } from './useSearch';
 
@@ -24,9 +24,9 @@ export function Browse({ search, listing, produce }: BrowseProps) {
   const heldBack = useHeldBack(search.topic, search.partition, query.dataUpdatedAt);
   const newest = search.place.kind === 'newest';
   const bounded = Boolean(search.since || search.until);
-  const searched = filtered(search.filters) || bounded;
+  const searched = hasFilters(search.filters) || bounded;
   const end = bounded ? 'end of time range' : newest ? 'no older records' : 'end of log';
-  const empty = ({ unreadable, atEnd }: Found) => {
+  const empty = ({ unreadable, atEnd }: SearchResult) => {
     if (unreadable.length > 0) {
       return <EmptyState title="No readable records here" />;
     }
@@ -60,7 +60,7 @@ export function Browse({ search, listing, produce }: BrowseProps) {
             <footer className="bar foot-bar">
               <span className="quiet" role="status">
                 {plural(found.records.length, 'record')}
-                {isComplete(found) && `, ${end}`}, updated {clock(query.dataUpdatedAt).slice(0, 8)} UTC
+                {isComplete(found) && `, ${end}`}, updated {formatTime(query.dataUpdatedAt).slice(0, 8)} UTC
               </span>
               <span className="push" />
               <ShowRequest of={[pageCall(search)]} />
@@ -80,7 +80,7 @@ export function Browse({ search, listing, produce }: BrowseProps) {
   );
 }
 
-const isComplete = ({ atEnd, unreadable }: Found) => atEnd && unreadable.length === 0;
+const isComplete = ({ atEnd, unreadable }: SearchResult) => atEnd && unreadable.length === 0;
 
 function Progress({
   found,
@@ -88,7 +88,7 @@ function Progress({
   running,
   toggle,
 }: {
-  found: Found;
+  found: SearchResult;
   isHeldBack: boolean;
   running: boolean;
   toggle: () => void;
@@ -105,7 +105,7 @@ function Progress({
       )}
       {remaining > 0 && <progress aria-label="Search progress" value={scanned} max={scanned + remaining} />}
       <span className="quiet">
-        {grouped(scanned)} scanned{remaining > 0 && `, ${grouped(remaining)} remaining`}
+        {groupDigits(scanned)} scanned{remaining > 0 && `, ${groupDigits(remaining)} remaining`}
       </span>
       {!found.atEnd && (
         <button type="button" className="button push" onClick={toggle}>

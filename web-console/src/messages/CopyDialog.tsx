@@ -4,16 +4,16 @@ import { Failure } from '../api/client';
 import { TopicInput } from '../topics/TopicInput';
 import { Curl } from '../ui/Curl';
 import { Dialog } from '../ui/Dialog';
-import { Check, Field } from '../ui/Field';
+import { Checkbox, Field } from '../ui/Field';
 import { plural } from '../ui/numbers';
 import { ProblemNotice } from '../ui/Problem';
 import { EarlierReplay } from './EarlierReplay';
 import { FailedNotice } from './FailedNotice';
 import { HeldBack } from './HeldBackNotice';
 import { type LogRecord, recordKey } from './incoming';
-import { cameFrom, hasOrigins, originOf } from './origin';
+import { originFilter, hasOrigins, originOf } from './origin';
 import { copyQuery, type Search } from './search';
-import { type Copied, copyCall, useCopy } from './useCopy';
+import { type CopyTotals, copyCall, useCopy } from './useCopy';
 import { schemaFormatsOf, useView } from './view';
 
 type Place = Pick<LogRecord, 'partition' | 'offset'>;
@@ -41,7 +41,7 @@ export function CopyDialog({ search, selected, listed, close }: CopyDialogProps)
     .toSorted((a, b) => a.partition - b.partition || a.offset - b.offset)
     .map(({ partition, offset }) => ({ partition, offset }));
   // A dead-letter topic may be shared, and the list shows only its newest records.
-  const origin = !isSelection && hasOrigins(listed) ? cameFrom(target) : undefined;
+  const origin = !isSelection && hasOrigins(listed) ? originFilter(target) : undefined;
   const others = skipped.map(({ partition, offset }) => `partition != ${partition} || offset != ${offset}`);
   const query = isSelection
     ? {}
@@ -89,13 +89,13 @@ export function CopyDialog({ search, selected, listed, close }: CopyDialogProps)
       </Field>
       <fieldset className="stack" disabled={isRunning || hasBegun} onChange={reset}>
         {origin && (
-          <Check checked={isOnlyOrigin} change={setOnlyOrigin}>
+          <Checkbox checked={isOnlyOrigin} change={setOnlyOrigin}>
             Only the dead letters that came from {target || 'the target'}
-          </Check>
+          </Checkbox>
         )}
-        <Check checked={keepPartitions} change={setKeepPartitions}>
+        <Checkbox checked={keepPartitions} change={setKeepPartitions}>
           Keep the partitions; otherwise {hasOrigins(listed) ? 'dead letters return to theirs' : 'the keys choose them'}
-        </Check>
+        </Checkbox>
       </fieldset>
       {origin && target && !hasBegun && <EarlierReplay target={target} />}
       <Curl of={copyCall(request)} />
@@ -142,7 +142,7 @@ function CopyProgress({
   isFiltered,
   close,
 }: {
-  of: Copied;
+  of: CopyTotals;
   target: string;
   isRunning: boolean;
   isFiltered: boolean;

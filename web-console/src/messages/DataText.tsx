@@ -1,4 +1,4 @@
-import { type Data, type Decoder, decode, isByNode, visible } from './decoders';
+import { type Data, type Decoder, decode, isDecodedByNode, escapeInvisible } from './decoders';
 import { withoutEscapes } from './jsonTree';
 
 /** More would not fit a cell. */
@@ -22,7 +22,7 @@ export function DataText({
     return <i className="quiet">{decoded ? 'empty' : absent}</i>;
   }
   const start = decoded.text.slice(0, CELL_CHARACTERS);
-  const text = visible(isByNode(decoder) && /^[{[]/.test(start) ? withoutEscapes(start) : start, true);
+  const text = escapeInvisible(isDecodedByNode(decoder) && /^[{[]/.test(start) ? withoutEscapes(start) : start, true);
   const isBinary = decoded.decoder === 'hex';
   return (
     <span

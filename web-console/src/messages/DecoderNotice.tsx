@@ -1,5 +1,5 @@
-import { typedAs } from './decoders';
-import { allOf, type Filters, hasBytes } from './place';
+import { inputFormatOf } from './decoders';
+import { allOf, type Filters, bytesFilter } from './place';
 import { useView } from './view';
 
 /** The text search sees stored bytes. If the browser decodes them, this says so and offers the search that works. */
@@ -13,13 +13,13 @@ export function DecoderNotice({
   change: (filters: Filters) => void;
 }) {
   const [view] = useView(topic);
-  const parts = (['key', 'value'] as const).filter((part) => typedAs(view[part]) !== 'text');
+  const parts = (['key', 'value'] as const).filter((part) => inputFormatOf(view[part]) !== 'text');
   if (!text || parts.length === 0) {
     return null;
   }
   const offer = (part: 'key' | 'value') => {
     try {
-      const condition = hasBytes(part, view[part], text);
+      const condition = bytesFilter(part, view[part], text);
       return (
         <button
           key={part}
@@ -33,7 +33,7 @@ export function DecoderNotice({
         </button>
       );
     } catch {
-      // the text is no such number, so no record can show it
+      // The text is not valid for this decoder, so no record can match it.
       return null;
     }
   };

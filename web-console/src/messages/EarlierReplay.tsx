@@ -1,12 +1,12 @@
 import { api } from '../api/client';
 import { useApiQuery } from '../api/query';
 import { duration } from '../ui/numbers';
-import { cameFrom } from './origin';
+import { originFilter } from './origin';
 
 /** Replayed dead letters keep their headers, so their target shows whether anyone has replayed some before. */
 export function EarlierReplay({ target }: { target: string }) {
   const query = {
-    where: cameFrom(target),
+    where: originFilter(target),
     order: 'newest',
     maxRecords: 1,
     maxValueBytes: 1,

@@ -1,7 +1,7 @@
 import { useQuery } from '@tanstack/react-query';
 import { useId } from 'react';
 import { api } from '../api/client';
-import { allPages, PAGE } from '../api/pages';
+import { allPages, PAGE_SIZE } from '../api/pages';
 import { plural } from '../ui/numbers';
 
 /** The offsets that waited for open transactions when a read began. A new `read` asks again. */
@@ -12,7 +12,7 @@ export function useHeldBack(topic: string, partition?: number, read?: unknown): 
       allPages(
         (pageToken) => (fetch) =>
           api.GET('/api/v1/topics/{topic}/partitions', {
-            params: { path: { topic }, query: { limit: PAGE, pageToken } },
+            params: { path: { topic }, query: { limit: PAGE_SIZE, pageToken } },
             fetch,
           }),
       ),

@@ -4,10 +4,10 @@ import { api, type Call, Failure, run } from '../api/client';
 import { EmptyState } from '../ui/AsyncContent';
 import { Curl } from '../ui/Curl';
 import { Dialog } from '../ui/Dialog';
-import { Check, Field, Input } from '../ui/Field';
-import { grouped } from '../ui/numbers';
+import { Checkbox, Field, Input } from '../ui/Field';
+import { groupDigits } from '../ui/numbers';
 import { ProblemNotice } from '../ui/Problem';
-import { typedAs } from './decoders';
+import { inputFormatOf } from './decoders';
 import { HeldBackNotice } from './HeldBackNotice';
 import { asText, type LogRecord } from './incoming';
 import { partOf } from './outgoing';
@@ -56,7 +56,7 @@ export function LatestDialog({
 }) {
   const [view] = useView(topic);
   const [form, setForm] = useState<Lookup & { key: string }>({ key: initialKey });
-  const format = typedAs(view.key);
+  const format = inputFormatOf(view.key);
   const { members, error } = partOf('key', format, form.key);
   const lookup = { ...members, partition: form.partition };
   const [asked, setAsked] = useState<{ lookup: Lookup; at: number }>();
@@ -84,12 +84,12 @@ export function LatestDialog({
       >
         <Input value={form.key} change={(key) => setForm({ ...form, key })} />
       </Field>
-      <Check
+      <Checkbox
         checked={form.partition === 'all'}
         change={(all) => setForm({ ...form, partition: all ? 'all' : undefined })}
       >
         Compare all partitions, in case the key was written to more than one
-      </Check>
+      </Checkbox>
       <Curl of={latest(topic, lookup)} />
       {asked && <HeldBackNotice key={asked.at} topic={topic} />}
       {searching && <p role="status">Searching…</p>}
@@ -101,7 +101,7 @@ export function LatestDialog({
       {query.data && (
         <>
           <h3>
-            Partition {query.data.partition}, offset {grouped(query.data.offset)}
+            Partition {query.data.partition}, offset {groupDigits(query.data.offset)}
           </h3>
           <RecordDetails topic={topic} record={query.data} />
         </>

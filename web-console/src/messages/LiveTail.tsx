@@ -3,7 +3,7 @@ import { useState } from 'react';
 import { api } from '../api/client';
 import { useApiQuery } from '../api/query';
 import { EmptyState } from '../ui/AsyncContent';
-import { grouped } from '../ui/numbers';
+import { groupDigits } from '../ui/numbers';
 import { Pill } from '../ui/Pill';
 import { ProblemNotice } from '../ui/Problem';
 import { FailedNotice } from './FailedNotice';
@@ -53,9 +53,9 @@ export function LiveTail({ topic, partition, filters, preview, listing }: LiveTa
           <Pill tone="down">{tail.state === 'ended' ? 'Disconnected' : 'Connecting'}</Pill>
         )}
         <span className="quiet" data-seen={tail.seen}>
-          {grouped(tail.seen)} received
-          {tail.seen > tail.records.length + tail.waiting && `, newest ${grouped(tail.records.length)} shown`}
-          {tail.waiting > 0 && `, ${grouped(tail.waiting)} new`}
+          {groupDigits(tail.seen)} received
+          {tail.seen > tail.records.length + tail.waiting && `, newest ${groupDigits(tail.records.length)} shown`}
+          {tail.waiting > 0 && `, ${groupDigits(tail.waiting)} new`}
         </span>
         <button type="button" className="button push" onClick={() => setPaused(!paused)}>
           {paused ? <IconPlayerPlay size={15} aria-hidden /> : <IconPlayerPause size={15} aria-hidden />}

@@ -2,7 +2,7 @@ import { IconDownload, IconFilter, IconKey, IconUpload } from '@tabler/icons-rea
 import { useState } from 'react';
 import { Choice, Field, Input, Select } from '../ui/Field';
 import { fromInput, toInput, useZone } from '../ui/zone';
-import { type Filters, placeOf } from './place';
+import { type Filters, parseStartPosition } from './place';
 
 type MessageSearch = Filters & {
   from?: string;
@@ -28,7 +28,7 @@ const places = [
 ] as const;
 
 export function MessageBar({ search, change, partitions }: MessageBarProps) {
-  const place = placeOf(search.from);
+  const place = parseStartPosition(search.from);
   const [zone] = useZone();
   const [more, setMore] = useState(
     Boolean(search.key || search.header || search.pointer || search.since || search.until),

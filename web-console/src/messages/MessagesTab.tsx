@@ -11,7 +11,7 @@ import { LatestDialog } from './LatestDialog';
 import { LiveTail } from './LiveTail';
 import { MessageBar } from './MessageBar';
 import { ProduceDialog } from './ProduceDialog';
-import { placeOf, withDecoder } from './place';
+import { parseStartPosition, withDecoder } from './place';
 import { RecordPanel } from './RecordPanel';
 import type { Listing } from './RecordTable';
 import { ResendDialog } from './ResendDialog';
@@ -29,7 +29,7 @@ export function MessagesTab() {
   return <Messages key={topic} topic={topic} />;
 }
 
-/** The selected records belong to one search, so that none of them is hidden. */
+/** The selection is cleared when the search changes, so that it never contains hidden records. */
 function useSelection(search: Omit<Search, 'preview'>) {
   const scope = JSON.stringify(search);
   const [state, setState] = useState({ scope, records: new Map<string, LogRecord>() });
@@ -58,7 +58,7 @@ function Messages({ topic }: { topic: string }) {
   );
   const [view] = useView(topic);
   const preview = previewOf(view);
-  const place = placeOf(search.from);
+  const place = parseStartPosition(search.from);
   const partition = search.partition === undefined ? undefined : Number(search.partition);
   const { where, key, text, header, pointer, equals, since, until } = search;
   const { filters, error } = withDecoder({ where, key, text, header, pointer, equals }, view.key);

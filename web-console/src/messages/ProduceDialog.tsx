@@ -6,11 +6,11 @@ import { useTopicSchemas } from '../schemas/encoding';
 import { TopicInput } from '../topics/TopicInput';
 import { Curl } from '../ui/Curl';
 import { Dialog } from '../ui/Dialog';
-import { Area, Check, Field, Input, Select } from '../ui/Field';
-import { grouped } from '../ui/numbers';
+import { TextArea, Checkbox, Field, Input, Select } from '../ui/Field';
+import { groupDigits } from '../ui/numbers';
 import { ProblemNotice } from '../ui/Problem';
 import { DataText } from './DataText';
-import { typedAs } from './decoders';
+import { inputFormatOf } from './decoders';
 import { parseHeaders } from './headers';
 import { pretty } from './json';
 import { fieldErrors, produce } from './outgoing';
@@ -43,9 +43,9 @@ export function ProduceDialog({ topic: source, original, close, open }: ProduceD
     api.GET('/api/v1/topics/{topic}', { params: { path: { topic } }, fetch }),
   );
   const draftOf = (part: 'key' | 'value', example: string): Draft => {
-    const format = typedAs(view[part]);
+    const format = inputFormatOf(view[part]);
     const stored = original?.[part];
-    // Another typed topic encodes with a schema of its own.
+    // A different target topic with schema validation uses its own schema.
     const usesOwn = topic !== source && (schemas.data?.[part].validation ?? 'off') !== 'off';
     return stored
       ? { ...stored, schema: usesOwn ? undefined : stored.schema }
@@ -123,7 +123,7 @@ export function ProduceDialog({ topic: source, original, close, open }: ProduceD
       </Field>
       {key.schemaFields}
       <Field label="Value" error={errorOf('value')}>
-        <Area
+        <TextArea
           rows={original ? 10 : example ? 8 : 6}
           disabled={tombstone || (!original && schemas.isPending)}
           value={value.text}
@@ -132,9 +132,9 @@ export function ProduceDialog({ topic: source, original, close, open }: ProduceD
         />
       </Field>
       {value.schemaFields}
-      <Check checked={tombstone} change={setTombstone}>
+      <Checkbox checked={tombstone} change={setTombstone}>
         Tombstone: no value, deletes the key in a compacted topic
-      </Check>
+      </Checkbox>
       <div className="pair thirds">
         <Field label="Format of the key">{key.formatSelect}</Field>
         <Field label="Format of the value">{value.formatSelect}</Field>
@@ -143,7 +143,7 @@ export function ProduceDialog({ topic: source, original, close, open }: ProduceD
         </Field>
       </div>
       {original?.headers.map(({ name, value: text, valueBase64: base64 }, at) => (
-        <Check
+        <Checkbox
           // biome-ignore lint/suspicious/noArrayIndexKey: headers may share a name, and never move
           key={at}
           checked={!dropped.includes(at)}
@@ -152,14 +152,14 @@ export function ProduceDialog({ topic: source, original, close, open }: ProduceD
           <span className="one-line">
             Keep header {name}: <DataText data={{ text, base64 }} />
           </span>
-        </Check>
+        </Checkbox>
       ))}
       <Field
         label={original ? 'More headers' : 'Headers'}
         hint="One per line as name: value, or a JSON object"
         error={added.error}
       >
-        <Area rows={2} value={headerText} change={setHeaderText} />
+        <TextArea rows={2} value={headerText} change={setHeaderText} />
       </Field>
       <Curl of={call} />
       <div className="pinned">
@@ -168,7 +168,7 @@ export function ProduceDialog({ topic: source, original, close, open }: ProduceD
           <div className="notice ok" role="status">
             <strong>Acknowledged</strong>
             <button type="button" className="text" onClick={() => open(sentTo, `${stored.partition}:${stored.offset}`)}>
-              partition {stored.partition}, offset {grouped(stored.offset)}
+              partition {stored.partition}, offset {groupDigits(stored.offset)}
             </button>
           </div>
         )}

@@ -2,13 +2,22 @@ import { useMutation } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
 import { useMemo } from 'react';
 import { run, type Schema } from '../api/client';
-import { problemOf } from '../files/rawJson';
+import { jsonErrorOf } from '../files/rawJson';
 import { Code } from '../ui/Curl';
 import { Select } from '../ui/Field';
 import { bytes, plural } from '../ui/numbers';
 import { ProblemNotice } from '../ui/Problem';
 import { fullTime, useZone } from '../ui/zone';
-import { bytesOf, type Data, type Decoder, decode, decoders, isByNode, readings, visible } from './decoders';
+import {
+  bytesOf,
+  type Data,
+  type Decoder,
+  decode,
+  decoders,
+  isDecodedByNode,
+  alternativeDecodings,
+  escapeInvisible,
+} from './decoders';
 import { asText, contentOf, isDecoded, keyOf, type LogRecord, readOne, recordKey, sizeOf } from './incoming';
 import { JsonView } from './JsonView';
 import { treeOf } from './jsonTree';
@@ -65,7 +74,7 @@ export function RecordDetails({ topic, record }: { topic: string; record: LogRec
 function Value({ record, decoder }: { record: LogRecord; decoder: Decoder }) {
   const decoded = useMemo(() => decode(decoder, contentOf(record)), [decoder, record]);
   const tree = useMemo(
-    () => (decoded && isByNode(decoder) && !problemOf(decoded.text) ? treeOf(decoded.text) : undefined),
+    () => (decoded && isDecodedByNode(decoder) && !jsonErrorOf(decoded.text) ? treeOf(decoded.text) : undefined),
     [decoded, decoder],
   );
   if (!decoded?.text) {
@@ -83,16 +92,16 @@ function Value({ record, decoder }: { record: LogRecord; decoder: Decoder }) {
             <JsonView value={tree} />
           </div>
         ) : (
-          visible(decoded.text)
+          escapeInvisible(decoded.text)
         )}
       </Code>
-      {decoded.decoder === 'hex' && <Readings data={contentOf(record)} />}
+      {decoded.decoder === 'hex' && <AlternativeDecodings data={contentOf(record)} />}
     </>
   );
 }
 
-function Readings({ data }: { data: Data }) {
-  return readings(data).map(({ text, decoder }) => (
+function AlternativeDecodings({ data }: { data: Data }) {
+  return alternativeDecodings(data).map(({ text, decoder }) => (
     <span key={decoder} className="quiet">
       {' '}
       As {decoder}: {text}
@@ -106,13 +115,13 @@ function Folded({ data, decoder, absent }: { data: Data; decoder: Decoder; absen
   if (!decoded?.text) {
     return <i className="quiet">{decoded ? 'empty' : absent}</i>;
   }
-  const text = visible(decoded.text);
+  const text = escapeInvisible(decoded.text);
   const lines = text.split('\n');
   if (text.length <= SHORT_CHARACTERS && lines.length === 1) {
     return (
       <>
         <span className="mono folded">{text}</span>
-        {decoded.decoder === 'hex' && <Readings data={data} />}
+        {decoded.decoder === 'hex' && <AlternativeDecodings data={data} />}
       </>
     );
   }
@@ -139,7 +148,7 @@ function Headers({ topic, headers }: { topic: string; headers: Schema['RecordHea
           return (
             // biome-ignore lint/suspicious/noArrayIndexKey: headers may share a name, and never move
             <div key={at}>
-              <dt>{visible(name, true)}</dt>
+              <dt>{escapeInvisible(name, true)}</dt>
               <dd>
                 <Folded data={data} decoder={decoder} absent="null" />
                 {(decoder !== 'auto' || decode('auto', data)?.decoder === 'hex') && (

@@ -4,7 +4,7 @@ import { useApiQuery } from '../api/query';
 import { isShortcut } from '../app/shortcuts';
 import { AsyncContent, EmptyState } from '../ui/AsyncContent';
 import { ShowRequest } from '../ui/Curl';
-import { grouped } from '../ui/numbers';
+import { groupDigits } from '../ui/numbers';
 import { asText, type LogRecord, readOne, recordKey } from './incoming';
 import { RecordDetails, SHOWN_BYTES } from './RecordDetails';
 import { formatsOf, useView } from './view';
@@ -53,7 +53,7 @@ export function RecordPanel({ topic, at, listed, go, edit, copy }: RecordPanelPr
     <section className="panel record-panel" aria-label="Record">
       <header>
         <h2>
-          Partition {partition}, offset {grouped(offset)}
+          Partition {partition}, offset {groupDigits(offset)}
         </h2>
         <span className="push" />
         <ShowRequest of={[call]} />
@@ -88,15 +88,15 @@ export function RecordPanel({ topic, at, listed, go, edit, copy }: RecordPanelPr
               <>
                 {record.offset !== offset && (
                   <p className="quiet">
-                    There is no record at this offset. Showing the next one, {grouped(record.offset)}.
+                    There is no record at this offset. Showing the next one, {groupDigits(record.offset)}.
                   </p>
                 )}
                 <RecordDetails topic={topic} record={record} />
               </>
             ) : (
               <EmptyState title="No record at this offset">
-                The partition contains the offsets from {grouped(logStartOffset)} up to, but not including,{' '}
-                {grouped(highWatermark)}.
+                The partition contains the offsets from {groupDigits(logStartOffset)} up to, but not including,{' '}
+                {groupDigits(highWatermark)}.
               </EmptyState>
             )
           }

@@ -6,7 +6,7 @@ import { type LogRecord, recordKey } from './incoming';
 import { recordColumns } from './recordColumns';
 import { useView } from './view';
 
-/** What the tab of a topic tells its list of records, and learns from it. */
+/** The state and callbacks that the messages tab passes to its record list. */
 export interface Listing {
   /** partition:offset of the record in the side panel. */
   opened?: string;

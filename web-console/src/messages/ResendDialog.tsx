@@ -67,8 +67,8 @@ async function readOriginal(topic: string, listed: LogRecord, view: View): Promi
       [originOf([stored]) ?? topic, originPartition(stored)],
       [topic, stored.partition],
     ]),
-    key: typed('key') ?? untyped(view.key, keyOf(stored), false),
-    value: typed('value') ?? untyped(view.value, contentOf(stored), true),
+    key: typed('key') ?? schemalessDraft(view.key, keyOf(stored), false),
+    value: typed('value') ?? schemalessDraft(view.value, contentOf(stored), true),
     headers: stored.headers ?? [],
   };
 }
@@ -90,8 +90,8 @@ async function readJson(topic: string, record: LogRecord, view: View): Promise<M
   return rawMembers(rawItems(rawMembers(page).get('records') ?? '[]')[0] ?? '');
 }
 
-/** Unless the user changes it, this gives the same bytes again. */
-function untyped(decoder: Decoder, data: Data, isValue: boolean): Draft | undefined {
+/** Creates a draft without a schema. If left unedited, it encodes to the original bytes. */
+function schemalessDraft(decoder: Decoder, data: Data, isValue: boolean): Draft | undefined {
   const shown = decode(decoder, data);
   return (
     shown && {

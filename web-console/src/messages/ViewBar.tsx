@@ -2,9 +2,9 @@ import { IconColumns3, IconSend } from '@tabler/icons-react';
 import { useState } from 'react';
 import { EmptyState } from '../ui/AsyncContent';
 import { Dialog } from '../ui/Dialog';
-import { Check, Choice, Input, Select } from '../ui/Field';
+import { Checkbox, Choice, Input, Select } from '../ui/Field';
 import { matches } from '../ui/filter';
-import { grouped } from '../ui/numbers';
+import { groupDigits } from '../ui/numbers';
 import { useZone } from '../ui/zone';
 import { decoders } from './decoders';
 import type { LogRecord } from './incoming';
@@ -57,7 +57,7 @@ export function ViewBar({ topic, listed, selected, copy, deselect }: ViewBarProp
         </button>
       )}
       <button type="button" className="button" disabled={!copy} onClick={copy}>
-        <IconSend size={15} aria-hidden /> {selected > 0 ? `Send ${grouped(selected)} selected` : 'Send all'} to a
+        <IconSend size={15} aria-hidden /> {selected > 0 ? `Send ${groupDigits(selected)} selected` : 'Send all'} to a
         topic…
       </button>
       {isChoosing && <ColumnsDialog topic={topic} listed={listed} close={() => setChoosing(false)} />}
@@ -84,7 +84,7 @@ function ColumnsDialog({ topic, listed, close }: { topic: string; listed: LogRec
         <EmptyState title="No such field in the listed records">Values that are JSON objects have fields.</EmptyState>
       )}
       {offered.slice(0, OFFERED_FIELDS).map(([id, path]) => (
-        <Check
+        <Checkbox
           key={id}
           checked={chosen.has(id)}
           change={(isChosen) =>
@@ -92,10 +92,10 @@ function ColumnsDialog({ topic, listed, close }: { topic: string; listed: LogRec
           }
         >
           <code className="one-line">{path.join('.')}</code>
-        </Check>
+        </Checkbox>
       ))}
       {offered.length > OFFERED_FIELDS && (
-        <p className="quiet">Filter to see the other {grouped(offered.length - OFFERED_FIELDS)} fields.</p>
+        <p className="quiet">Filter to see the other {groupDigits(offered.length - OFFERED_FIELDS)} fields.</p>
       )}
       <div className="pinned">
         <footer>

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { decode, editable, encode, readings, toBase64, visible } from './decoders';
+import { decode, editable, encode, alternativeDecodings, toBase64, escapeInvisible } from './decoders';
 
 const seven = { text: '\0\0\0\0\0\0\0\x07' };
 
@@ -13,7 +13,7 @@ test('control characters and invalid UTF-8 mean binary', () => {
 test('a decoder that does not fit the length shows hex', () => {
   expect(decode('int64', seven)?.text).toBe('7');
   expect(decode('int32', seven)?.decoder).toBe('hex');
-  expect(readings(seven)).toEqual([{ text: '7', decoder: 'int64' }]);
+  expect(alternativeDecodings(seven)).toEqual([{ text: '7', decoder: 'int64' }]);
 });
 
 test.each([
@@ -40,8 +40,8 @@ test.each([
 });
 
 test('invisible characters can be seen', () => {
-  expect(visible('a\u200b\u202e\n', true)).toBe('a\\u200b\\u202e\\n');
-  expect(visible('a\n\0')).toBe('a\n\\u0000');
+  expect(escapeInvisible('a\u200b\u202e\n', true)).toBe('a\\u200b\\u202e\\n');
+  expect(escapeInvisible('a\n\0')).toBe('a\n\\u0000');
 });
 
 test.each([true, false])('carriage returns survive an edit; line feeds are kept: %s', (keepsLineFeeds) => {

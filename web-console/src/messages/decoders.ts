@@ -26,10 +26,10 @@ export interface Decoded {
 }
 
 /** Whether the node decodes: with the schemas of the topic, or with any whose id the bytes name. */
-export const isByNode = (decoder: Decoder) => decoder === 'auto' || decoder === 'schema';
+export const isDecodedByNode = (decoder: Decoder) => decoder === 'auto' || decoder === 'schema';
 
 /** The format in which a user types what this decoder shows. */
-export const typedAs = (decoder: Decoder) => (isByNode(decoder) ? 'text' : decoder);
+export const inputFormatOf = (decoder: Decoder) => (isDecodedByNode(decoder) ? 'text' : decoder);
 
 const SIZES: Partial<Record<Decoder, number>> = { int32: 4, int64: 8, double: 8, uuid: 16 };
 
@@ -57,7 +57,7 @@ export function decode(decoder: Decoder, data: Data): Decoded | undefined {
   if ((data.text ?? data.base64) === undefined) {
     return undefined;
   }
-  if (isByNode(decoder) || decoder === 'text') {
+  if (isDecodedByNode(decoder) || decoder === 'text') {
     const text = data.base64 === undefined ? String(data.text) : utf8(fromBase64(data.base64));
     return text !== undefined && (decoder === 'text' || !BINARY.test(text))
       ? { text, decoder: 'text' }
@@ -87,7 +87,7 @@ function format(decoder: Exclude<Decoded['decoder'], 'text'>, bytes: Uint8Array)
 }
 
 /** What bytes of this length would be as a number or UUID. */
-export function readings(data: Data): Decoded[] {
+export function alternativeDecodings(data: Data): Decoded[] {
   const { length } = bytesOf(data);
   return (['int32', 'int64', 'uuid'] as const)
     .filter((each) => SIZES[each] === length)
@@ -105,7 +105,7 @@ export function editable(text: string, keepsLineFeeds: boolean): { text: string;
     : { text, format: 'text' };
 }
 
-/** The bytes that a user means. Throws an error that says what is wrong. */
+/** Encodes user input as bytes. Throws a descriptive error if it is invalid. */
 export function encode(decoder: InputFormat, input: string): Uint8Array {
   const text = input.trim();
   switch (decoder) {
@@ -155,8 +155,8 @@ function integer(value: bigint, bits: number): Uint8Array {
   );
 }
 
-/** Shows characters that have no shape as escapes. Keeps line breaks and tabs unless the text has to fit one line. */
-export function visible(text: string, oneLine = false): string {
+/** Escapes invisible characters. Keeps line breaks and tabs unless the text has to fit one line. */
+export function escapeInvisible(text: string, oneLine = false): string {
   const named: Record<string, string> = { '\n': '\\n', '\r': '\\r', '\t': '\\t' };
   return text.replace(/(?!\u200d)[\p{Cc}\p{Cf}]/gu, (char) => {
     const name = named[char];

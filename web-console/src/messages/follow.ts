@@ -1,10 +1,10 @@
 /** Delay before reopening a stream. The browser does not retry after a status other than 200. */
-const AGAIN_MS = 1_000;
+const RECONNECT_MS = 1_000;
 
 /** Opens the live tail at a URL with a query. The browser resumes broken connections at the last record. */
 export function followRecords(address: string, listen: (source: EventSource) => void) {
   let last = '';
-  let again: ReturnType<typeof setTimeout> | undefined;
+  let reconnectTimer: ReturnType<typeof setTimeout> | undefined;
   let source: EventSource;
   const open = () => {
     source = new EventSource(last ? `${address}&cursor=${encodeURIComponent(last)}` : address);
@@ -13,7 +13,7 @@ export function followRecords(address: string, listen: (source: EventSource) => 
     });
     source.onerror = () => {
       if (source.readyState === EventSource.CLOSED) {
-        again = setTimeout(open, AGAIN_MS);
+        reconnectTimer = setTimeout(open, RECONNECT_MS);
       }
     };
     listen(source);
@@ -22,7 +22,7 @@ export function followRecords(address: string, listen: (source: EventSource) => 
   return {
     readyState: () => source.readyState,
     close: () => {
-      clearTimeout(again);
+      clearTimeout(reconnectTimer);
       source.close();
     },
   };

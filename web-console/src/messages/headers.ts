@@ -1,10 +1,10 @@
 import type { Schema } from '../api/client';
-import { plain, problemOf, rawMembers } from '../files/rawJson';
+import { plain, jsonErrorOf, rawMembers } from '../files/rawJson';
 
 /** Parses a JSON object, or one header per line as name: value. Without a colon, the value is null. */
 export function parseHeaders(text: string): { headers: Schema['HeaderInput'][]; error?: string } {
   if (/^\s*[{["]/.test(text)) {
-    const error = problemOf(text) ?? (text.trimStart().startsWith('{') ? undefined : 'It is not an object.');
+    const error = jsonErrorOf(text) ?? (text.trimStart().startsWith('{') ? undefined : 'It is not an object.');
     return error
       ? { headers: [], error: `Write a JSON object, or one name: value on each line. ${error}` }
       : { headers: [...rawMembers(text)].map(([name, value]) => ({ name, value: plain(value) ?? undefined })) };

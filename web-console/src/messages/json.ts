@@ -1,8 +1,8 @@
-import { problemOf, TOKEN } from '../files/rawJson';
+import { jsonErrorOf, TOKEN } from '../files/rawJson';
 
 /** Formats JSON token by token, because numbers would lose digits in JSON.parse. */
 export function pretty(text: string): string {
-  if (problemOf(text)) {
+  if (jsonErrorOf(text)) {
     return text;
   }
   const tokens = text.match(TOKEN) ?? [];

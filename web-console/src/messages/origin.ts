@@ -15,7 +15,7 @@ export function originOf(records: LogRecord[]): string | undefined {
 export const hasOrigins = (records: LogRecord[]) => records.some(originHeader);
 
 /** The expression for the dead letters from a topic. */
-export const cameFrom = (topic: string) =>
+export const originFilter = (topic: string) =>
   `${JSON.stringify(ORIGIN_HEADERS)}.exists(name, name in headers && headers[name] == ${JSON.stringify(topic)})`;
 
 /** The partition that a dead letter came from. Spring Kafka writes it as four bytes, and the others as digits. */

@@ -1,5 +1,5 @@
 import { api, type Call, type Schema } from '../api/client';
-import { problemOf } from '../files/rawJson';
+import { jsonErrorOf } from '../files/rawJson';
 import { encode, type InputFormat, toBase64 } from './decoders';
 
 type Input = Schema['RecordInput'];
@@ -14,7 +14,7 @@ export class JsonText {
 }
 
 /** Text that is not JSON is sent as a string. */
-export const jsonOrString = (text: string) => (problemOf(text) ? text : new JsonText(text));
+export const jsonOrString = (text: string) => (jsonErrorOf(text) ? text : new JsonText(text));
 
 /** The members for a key or value that a user has typed. Text is sent as a string, which the node stores unchanged. */
 export function partOf(

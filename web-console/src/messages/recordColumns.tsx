@@ -1,14 +1,14 @@
 import type { Column } from '../ui/columns';
-import { bytes, grouped } from '../ui/numbers';
+import { bytes, groupDigits } from '../ui/numbers';
 import { Pill } from '../ui/Pill';
-import { clockIn, fullTime, type Zone } from '../ui/zone';
+import { formatTimeIn, fullTime, type Zone } from '../ui/zone';
 import { DataText } from './DataText';
 import { decode } from './decoders';
 import { contentOf, isDecoded, keyOf, type LogRecord, sizeOf } from './incoming';
 import { cellOf, type Json, treeOf, valueAt } from './jsonTree';
 import type { View } from './view';
 
-/** With the side panel, `isCompact` leaves out what that shows too. */
+/** Columns of the record table. `isCompact` omits those that the open side panel also shows. */
 export function recordColumns(
   view: View,
   zone: Zone,
@@ -51,7 +51,7 @@ export function recordColumns(
       cell: (record) => (
         <button type="button" className="text" onClick={() => open(record)}>
           <span className="hidden-text">Record {record.partition}:</span>
-          {grouped(record.offset)}
+          {groupDigits(record.offset)}
         </button>
       ),
     },
@@ -61,7 +61,11 @@ export function recordColumns(
       width: '156px',
       wideOnly: true,
       cell: ({ timestampMs }) =>
-        timestampMs === undefined ? '' : <time title={fullTime(zone, timestampMs)}>{clockIn(zone, timestampMs)}</time>,
+        timestampMs === undefined ? (
+          ''
+        ) : (
+          <time title={fullTime(zone, timestampMs)}>{formatTimeIn(zone, timestampMs)}</time>
+        ),
     },
     {
       id: 'key',

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { curlOf } from '../api/curl';
-import { append, type Found, pageCall, type Search } from './search';
+import { append, type SearchResult, pageCall, type Search } from './search';
 
-function page(next: string, remaining: number, firstFailure?: string): Found {
+function page(next: string, remaining: number, firstFailure?: string): SearchResult {
   return {
     records: [{ partition: 0, offset: remaining }],
     progress: { scanned: 10, remaining, failed: firstFailure ? 2 : 0, firstFailure },

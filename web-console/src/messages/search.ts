@@ -1,13 +1,13 @@
 import { api, type Call, run, type Schema } from '../api/client';
 import { asText, type LogRecord } from './incoming';
-import { allOf, type Filters, filterQuery, type Place } from './place';
+import { allOf, type Filters, filterQuery, type StartPosition } from './place';
 import { damageOf, type Unreadable } from './unreadable';
 import type { Preview } from './view';
 
 /** A read of one partition or all, with or without filters. */
 export interface Search {
   topic: string;
-  place: Place;
+  place: StartPosition;
   partition?: number;
   filters: Filters;
   /** Time bounds. `since` applies to a read that starts with the newest records. */
@@ -17,7 +17,7 @@ export interface Search {
 }
 
 /** The result of one page, or of all pages so far. */
-export interface Found {
+export interface SearchResult {
   records: LogRecord[];
   progress: Schema['SearchProgress'];
   /** Position of the next page. */
@@ -28,7 +28,7 @@ export interface Found {
   unreadable: Unreadable[];
 }
 
-export const PAGE = 200;
+export const PAGE_SIZE = 200;
 
 /** How long the node scans for one page. This sets how often the progress changes, and how soon a stopped search ends. */
 const SCAN_MS = 500;
@@ -45,7 +45,7 @@ export function pageCall(
     ...filterQuery(filters),
     order: newest ? ('newest' as const) : undefined,
     to: until,
-    maxRecords: PAGE,
+    maxRecords: PAGE_SIZE,
     timeoutMs: SCAN_MS,
     ...preview,
   };
@@ -80,7 +80,7 @@ export function copyQuery(
   return { ...filterQuery({ ...filters, where }), ...(from && { from }), ...(until && { to: until }) };
 }
 
-export async function readPage(search: Search, next?: string): Promise<Found> {
+export async function readPage(search: Search, next?: string): Promise<SearchResult> {
   const page = await run(asText(pageCall(search, next))).catch((error) => damageOf(search.partition, error));
   if (Array.isArray(page)) {
     return { records: [], progress: NO_PROGRESS, next, atEnd: false, unreadable: page };
@@ -97,7 +97,7 @@ export async function readPage(search: Search, next?: string): Promise<Found> {
       };
 }
 
-export function append(found: Found, page: Found): Found {
+export function append(found: SearchResult, page: SearchResult): SearchResult {
   return {
     ...page,
     records: page.records.length > 0 ? [...found.records, ...page.records] : found.records,
@@ -107,7 +107,10 @@ export function append(found: Found, page: Found): Found {
   };
 }
 
-export function addProgress(before: Found['progress'], page: Found['progress']): Found['progress'] {
+export function addProgress(
+  before: SearchResult['progress'],
+  page: SearchResult['progress'],
+): SearchResult['progress'] {
   return {
     scanned: before.scanned + page.scanned,
     remaining: page.remaining,

@@ -14,7 +14,7 @@ export interface CopyRequest {
 }
 
 /** The sum of the pages so far. */
-export type Copied = Schema['CopyResult'] & {
+export type CopyTotals = Schema['CopyResult'] & {
   dryRun: boolean;
   /** The idempotency key of the next page. It stays until that page is confirmed. */
   key: string;
@@ -22,7 +22,7 @@ export type Copied = Schema['CopyResult'] & {
 
 export function copyCall(
   { topic, query, body }: CopyRequest,
-  { dryRun, cursor, key }: Partial<Copied> = {},
+  { dryRun, cursor, key }: Partial<CopyTotals> = {},
 ): Call<Schema['CopyResult']> {
   return (fetch) =>
     api.POST('/api/v1/topics/{topic}/records/copy', {
@@ -42,7 +42,7 @@ const newKey = () => crypto.getRandomValues(new Uint32Array(4)).join('-');
 /** Copies page after page. A copy that was stopped or has failed continues without repeating a record. */
 export function useCopy(request: CopyRequest) {
   const queries = useQueryClient();
-  const [state, setState] = useState<{ copied?: Copied; isRunning: boolean; error: Error | null }>({
+  const [state, setState] = useState<{ copied?: CopyTotals; isRunning: boolean; error: Error | null }>({
     isRunning: false,
     error: null,
   });
@@ -89,7 +89,7 @@ export function useCopy(request: CopyRequest) {
   };
 }
 
-function add(before: Copied, page: Schema['CopyResult']): Copied {
+function add(before: CopyTotals, page: Schema['CopyResult']): CopyTotals {
   return {
     ...page,
     dryRun: before.dryRun,

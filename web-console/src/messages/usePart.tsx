@@ -1,9 +1,9 @@
 import { useState } from 'react';
 import type { Schema } from '../api/client';
-import { problemOf, rawItems } from '../files/rawJson';
+import { jsonErrorOf, rawItems } from '../files/rawJson';
 import { useEncoding } from '../schemas/encoding';
 import { Select } from '../ui/Field';
-import { decoders, type InputFormat, isByNode } from './decoders';
+import { decoders, type InputFormat, isDecodedByNode } from './decoders';
 import { JsonText, partOf } from './outgoing';
 
 /** What a key or value is before the user changes it. */
@@ -15,7 +15,7 @@ export interface Draft {
 }
 
 const formats = [
-  ...decoders.flatMap(([id, name]) => (isByNode(id) ? [] : [[id, name] as const])),
+  ...decoders.flatMap(([id, name]) => (isDecodedByNode(id) ? [] : [[id, name] as const])),
   ['escaped', 'Text with \\r and \\n'],
 ] as const;
 
@@ -25,7 +25,7 @@ export function usePart(part: 'key' | 'value', schema: Schema['TopicSchema'] | u
   const [format = draft.format, setFormat] = useState<Draft['format']>();
   const encoding = useEncoding(part, schema, draft.schema);
   const isJson = encoding.typed && format === 'text';
-  const problem = isJson ? problemOf(text) : undefined;
+  const problem = isJson ? jsonErrorOf(text) : undefined;
   const input: { members: object; error?: string } = isJson
     ? {
         members: { [part]: problem ? text : new JsonText(rawItems(`[${text}]`).join()), ...encoding.members },

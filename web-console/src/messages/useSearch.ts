@@ -1,11 +1,11 @@
 import { useQuery } from '@tanstack/react-query';
 import { useEffect, useState } from 'react';
-import { append, type Found, PAGE, readPage, type Search } from './search';
+import { append, type SearchResult, PAGE_SIZE, readPage, type Search } from './search';
 import { whileRepairing } from './unreadable';
 
 interface Run {
   search: Search;
-  found: Found;
+  found: SearchResult;
   /** Pages are read until this many records are found. 0 after Stop or an error. */
   goal: number;
   error?: Error;
@@ -17,10 +17,10 @@ export function useSearch(search: Search) {
   const latest = (first?: Run) => (later && later.first === first ? later.run : first);
   const query = useQuery<Run>({
     queryKey: ['records', search],
-    queryFn: async () => ({ search, found: await readPage(search), goal: PAGE }),
+    queryFn: async () => ({ search, found: await readPage(search), goal: PAGE_SIZE }),
     refetchInterval: ({ state }) => whileRepairing(latest(state.data)?.found.unreadable),
     refetchOnWindowFocus: false,
-    // Results outlast a new login.
+    // Keep existing results after a new login instead of searching again.
     refetchOnReconnect: ({ state }) => state.data === undefined,
     structuralSharing: false,
     gcTime: 0,
@@ -50,6 +50,6 @@ export function useSearch(search: Search) {
     /** Why a later page failed. */
     error: run?.error ?? null,
     stop: () => aim(0),
-    resume: () => aim((run?.found.records.length ?? 0) + PAGE),
+    resume: () => aim((run?.found.records.length ?? 0) + PAGE_SIZE),
   };
 }

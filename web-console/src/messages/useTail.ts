@@ -3,13 +3,13 @@ import type { Problem, Schema } from '../api/client';
 import { root } from '../api/root';
 import { followRecords } from './follow';
 import { type LogRecord, quoteData } from './incoming';
-import { type Filters, filtered, filterQuery } from './place';
+import { type Filters, hasFilters, filterQuery } from './place';
 import { Tail } from './tail';
 import { isDamage, type Unreadable } from './unreadable';
 import type { Preview } from './view';
 
 /** Refresh interval of the list, independent of the rate of records. */
-const SHOW_MS = 200;
+const REFRESH_MS = 200;
 
 interface TailState {
   records: LogRecord[];
@@ -41,7 +41,7 @@ export function useTail(
   still.current = paused;
   const address = `${root}/api/v1/topics/${topic}/records?${new URLSearchParams({
     ...filterQuery(filters),
-    ...(filtered(filters) && { progress: 'true' }),
+    ...(hasFilters(filters) && { progress: 'true' }),
     ...preview,
     maxValueBytes: String(preview.maxValueBytes),
   })}`;
@@ -91,7 +91,7 @@ export function useTail(
           ? before
           : { records, seen: tail.seen, waiting, state, note, progress, unreadable };
       });
-    }, SHOW_MS);
+    }, REFRESH_MS);
     return () => {
       clearInterval(timer);
       source.close();

@@ -36,13 +36,13 @@ export const formatsOf = ({ key, value }: View) => ({
 
 const formatOf = (decoder: Decoder) => (decoder === 'schema' ? decoder : ('base64' as const));
 
-/** The same for only the parts that the node decodes with any schema. */
+/** Format parameters for only the keys or values that use the schema decoder. */
 export const schemaFormatsOf = ({ key, value }: View) => ({
   ...(key === 'schema' && { keyFormat: key }),
   ...(value === 'schema' && { valueFormat: value }),
 });
 
-/** The same for lists. The node truncates values, so that no record is too large for the browser. */
+/** Read parameters for record lists. The node truncates values, so that no record is too large for the browser. */
 export const previewOf = (view: View) => ({
   ...formatsOf(view),
   maxValueBytes: view.fields.length > 0 ? 16_384 : 2_048,

@@ -8,7 +8,7 @@ import { lastMinutes } from '../live/series';
 import { Chart, type Line } from '../ui/Chart';
 import { ShowRequest } from '../ui/Curl';
 import { Choice, Select } from '../ui/Field';
-import { bytes, duration, short } from '../ui/numbers';
+import { bytes, duration, abbreviate } from '../ui/numbers';
 
 const route = getRouteApi('/metrics');
 
@@ -22,7 +22,7 @@ const charts: {
 }[] = [
   {
     title: 'Records per second',
-    unit: short,
+    unit: abbreviate,
     lines: [
       ['produced', '--ok', (load) => load.producedRecords],
       ['consumed', '--follower', (load) => load.fetchedRecords],
@@ -46,12 +46,12 @@ const charts: {
   },
   {
     title: 'Failed produce requests per second',
-    unit: short,
+    unit: abbreviate,
     lines: [['failed', '--down', (load) => load.failedProduces]],
   },
   { title: 'CPU', unit: (value) => `${value.toFixed(0)}%`, lines: [['used', '--follower', (load) => load.cpuPercent]] },
   { title: 'Heap', unit: bytes, lines: [['used', '--follower', (load) => load.heapUsedBytes]] },
-  { title: 'Client connections', unit: short, lines: [['open', '--follower', (load) => load.clients]] },
+  { title: 'Client connections', unit: abbreviate, lines: [['open', '--follower', (load) => load.clients]] },
   { title: 'Disk', unit: bytes, lines: [['used', '--follower', (load) => load.diskUsedBytes]] },
 ];
 
@@ -112,7 +112,7 @@ export function MetricsScreen() {
           ))}
           <Chart
             title="Partitions"
-            unit={short}
+            unit={abbreviate}
             times={times}
             height={170}
             lines={[

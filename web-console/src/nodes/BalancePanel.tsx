@@ -6,7 +6,7 @@ import { useApiQuery } from '../api/query';
 import { Action } from '../ui/Action';
 import { AsyncContent } from '../ui/AsyncContent';
 import { ShowRequest } from '../ui/Curl';
-import { bytes, grouped, plural } from '../ui/numbers';
+import { bytes, groupDigits, plural } from '../ui/numbers';
 import { Panel } from '../ui/Panel';
 import { Pill } from '../ui/Pill';
 import { PlanDialog } from '../ui/PlanDialog';
@@ -189,7 +189,7 @@ function Listing({ title, total, children }: { title: string; total?: number; ch
     <Panel
       title={title}
       bare
-      aside={<span className="quiet">{total > SHOWN ? `first ${SHOWN} of ${grouped(total)}` : total}</span>}
+      aside={<span className="quiet">{total > SHOWN ? `first ${SHOWN} of ${groupDigits(total)}` : total}</span>}
     >
       {children}
     </Panel>

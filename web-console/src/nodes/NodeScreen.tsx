@@ -7,7 +7,7 @@ import { useFeed } from '../live/feed';
 import { Action } from '../ui/Action';
 import { AsyncContent } from '../ui/AsyncContent';
 import { ShowRequest } from '../ui/Curl';
-import { bytes, grouped, plural } from '../ui/numbers';
+import { bytes, groupDigits, plural } from '../ui/numbers';
 import { Panel } from '../ui/Panel';
 import { PlanDialog } from '../ui/PlanDialog';
 import { NodeConfigs } from './NodeConfigs';
@@ -65,7 +65,7 @@ export function NodeScreen() {
 function Facts({ node }: { node: Schema['Node'] }) {
   const facts: [string, string][] = [
     ['Roles', node.roles.join(', ')],
-    ['Partitions', `leader of ${grouped(node.leaders)}, replica of ${grouped(node.replicas)}`],
+    ['Partitions', `leader of ${groupDigits(node.leaders)}, replica of ${groupDigits(node.replicas)}`],
     ...node.endpoints.map(({ listener, host, port }): [string, string] => [`Listener ${listener}`, `${host}:${port}`]),
     ...(node.rack ? ([['Rack', node.rack]] as [string, string][]) : []),
     ['Incarnation', node.incarnation],

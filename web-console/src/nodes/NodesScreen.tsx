@@ -4,7 +4,7 @@ import { useApiQuery } from '../api/query';
 import { useFeed } from '../live/feed';
 import { AsyncContent } from '../ui/AsyncContent';
 import { ShowRequest } from '../ui/Curl';
-import { bytes, grouped, short } from '../ui/numbers';
+import { bytes, groupDigits, abbreviate } from '../ui/numbers';
 import { Pill } from '../ui/Pill';
 import { Sparkline } from '../ui/Sparkline';
 import { BalancePanel } from './BalancePanel';
@@ -103,13 +103,13 @@ function NodeCard({ node, controller, samples }: NodeCardProps) {
         <dd>{node.roles.join(', ')}</dd>
         <dt>Partitions</dt>
         <dd>
-          leader of {grouped(node.leaders)}, replica of {grouped(node.replicas)}
+          leader of {groupDigits(node.leaders)}, replica of {groupDigits(node.replicas)}
         </dd>
         {load && (
           <>
             <dt>Produced, consumed</dt>
             <dd>
-              {short(load.producedRecords)}, {short(load.fetchedRecords)} records/s
+              {abbreviate(load.producedRecords)}, {abbreviate(load.fetchedRecords)} records/s
             </dd>
             <dt>CPU</dt>
             <dd>{load.cpuPercent.toFixed(0)}%</dd>

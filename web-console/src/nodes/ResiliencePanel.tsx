@@ -2,7 +2,7 @@ import { api, type Call, type Schema } from '../api/client';
 import { useApiQuery } from '../api/query';
 import { AsyncContent } from '../ui/AsyncContent';
 import { ShowRequest } from '../ui/Curl';
-import { grouped } from '../ui/numbers';
+import { groupDigits } from '../ui/numbers';
 import { Panel } from '../ui/Panel';
 import { Pill } from '../ui/Pill';
 
@@ -25,7 +25,7 @@ export function ResiliencePanel() {
               <details>
                 <summary>
                   What to repair (
-                  {totalRisks > risks.length ? `the first ${risks.length} of ${grouped(totalRisks)}` : totalRisks})
+                  {totalRisks > risks.length ? `the first ${risks.length} of ${groupDigits(totalRisks)}` : totalRisks})
                 </summary>
                 {risks.map(({ detail, command }) => (
                   <p key={detail}>

@@ -5,7 +5,7 @@ import { useApiMutation } from '../api/mutation';
 import { TopicInput } from '../topics/TopicInput';
 import { Curl } from '../ui/Curl';
 import { Dialog } from '../ui/Dialog';
-import { Check, Field, Input, Select } from '../ui/Field';
+import { Checkbox, Field, Input, Select } from '../ui/Field';
 import { ProblemNotice } from '../ui/Problem';
 import { useQueues } from './useQueues';
 
@@ -24,7 +24,7 @@ export function CreateQueue({ close }: { close: () => void }) {
   const mutation = useApiMutation<Schema['QueueInfo']>(
     () => void navigate({ to: '/queues/$queue', params: { queue }, search: { state: 'ready' } }),
   );
-  // The same request would change an existing queue.
+  // Needed to reject duplicate names, because the create request would update an existing queue.
   const queues = useQueues(2_000);
   const exists = queues.data?.items.some(({ name }) => name === queue);
   const configs = {
@@ -50,9 +50,9 @@ export function CreateQueue({ close }: { close: () => void }) {
           <Input type="number" required min={1} value={attempts} change={setAttempts} />
         </Field>
       </div>
-      <Check checked={isOrdered} change={setOrdered}>
+      <Checkbox checked={isOrdered} change={setOrdered}>
         Run jobs with the same key one after the other
-      </Check>
+      </Checkbox>
       <Curl of={call} />
       <ProblemNotice error={mutation.error ?? queues.error} />
       <footer>

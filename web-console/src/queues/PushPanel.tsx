@@ -2,7 +2,7 @@ import { api, type Schema } from '../api/client';
 import { useApiMutation } from '../api/mutation';
 import { useApiQuery } from '../api/query';
 import { Action } from '../ui/Action';
-import { clock, duration, plural } from '../ui/numbers';
+import { formatTime, duration, plural } from '../ui/numbers';
 import { Panel } from '../ui/Panel';
 import { ProblemNotice } from '../ui/Problem';
 
@@ -44,11 +44,11 @@ export function PushPanel({
         <dd>{where ?? 'none'}</dd>
         <dt>State</dt>
         <dd>
-          {throttledUntil ? `${state} until ${clock(throttledUntil)}` : state}
+          {throttledUntil ? `${state} until ${formatTime(throttledUntil)}` : state}
           {failures > 0 && `, ${plural(failures, 'failure')} in a row`}
         </dd>
         <dt>Last success</dt>
-        <dd>{lastSuccess ? clock(lastSuccess) : 'none'}</dd>
+        <dd>{lastSuccess ? formatTime(lastSuccess) : 'none'}</dd>
         <dt>Last error</dt>
         <dd>{lastError ?? 'none'}</dd>
         <dt>Recent attempts</dt>
@@ -59,7 +59,7 @@ export function PushPanel({
               : 'a deleted record';
             return (
               <div key={`${one.time} ${record}`}>
-                {clock(one.time)}, {record}: {result(one)}
+                {formatTime(one.time)}, {record}: {result(one)}
               </div>
             );
           })}

@@ -3,12 +3,12 @@ import { Fragment, useEffect, useState } from 'react';
 import { api, type Call, type Schema } from '../api/client';
 import { useApiMutation } from '../api/mutation';
 import { useApiQuery } from '../api/query';
-import { readable } from '../config/units';
+import { formatConfigValue } from '../config/units';
 import { Action } from '../ui/Action';
 import { AsyncContent } from '../ui/AsyncContent';
 import { Chart } from '../ui/Chart';
 import { ShowRequest } from '../ui/Curl';
-import { duration, plural, short } from '../ui/numbers';
+import { duration, plural, abbreviate } from '../ui/numbers';
 import { Panel } from '../ui/Panel';
 import { ProblemNotice } from '../ui/Problem';
 import { JobPanel } from './JobPanel';
@@ -110,7 +110,7 @@ function History({ of: queue, at }: { of: Queue; at: number }) {
         <Chart
           title="Records"
           times={times}
-          unit={short}
+          unit={abbreviate}
           lines={[
             line('ready', '--follower'),
             line('locked', '--ok'),
@@ -155,7 +155,7 @@ function Details({ of: { topics, members, coordinator, configs } }: { of: Queue 
         {Object.entries(configs).map(([key, value]) => (
           <Fragment key={key}>
             <dt>{key}</dt>
-            <dd>{readable(key, value) || 'none'}</dd>
+            <dd>{formatConfigValue(key, value) || 'none'}</dd>
           </Fragment>
         ))}
       </dl>

@@ -4,7 +4,7 @@ import { api } from '../api/client';
 import { AsyncContent, EmptyState } from '../ui/AsyncContent';
 import { ShowRequest } from '../ui/Curl';
 import { Input } from '../ui/Field';
-import { grouped, plural } from '../ui/numbers';
+import { groupDigits, plural } from '../ui/numbers';
 import { matches } from '../ui/filter';
 import { Table } from '../ui/Table';
 import { CreateQueue } from './CreateQueue';
@@ -34,7 +34,7 @@ export function QueuesScreen() {
     <div className="page fill">
       <div className="head">
         <h1>Queues</h1>
-        {query.data && <span className="quiet">{grouped(query.data.total)}</span>}
+        {query.data && <span className="quiet">{groupDigits(query.data.total)}</span>}
         <div className="push bar">
           <ShowRequest of={[(fetch) => api.GET('/api/v1/queues', { fetch })]} />
           {creation}

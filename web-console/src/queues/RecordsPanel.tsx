@@ -8,7 +8,7 @@ import { useView } from '../messages/view';
 import { AsyncContent, EmptyState } from '../ui/AsyncContent';
 import { Choice, Input } from '../ui/Field';
 import { LongName } from '../ui/LongName';
-import { clock, grouped } from '../ui/numbers';
+import { formatTime, groupDigits } from '../ui/numbers';
 import { Panel } from '../ui/Panel';
 import { type Change, ChangeButtons, ChangeDialog } from './changes';
 
@@ -53,7 +53,8 @@ export function RecordsPanel({ of: queue, state, setState }: RecordsPanelProps) 
     ),
     { everyMs: 2_000 },
   );
-  const count = (one: State) => `${queue.estimated && one === 'ready' ? 'about ' : ''}${grouped(queue[one])} ${one}`;
+  const count = (one: State) =>
+    `${queue.estimated && one === 'ready' ? 'about ' : ''}${groupDigits(queue[one])} ${one}`;
   const options = states.filter((one) => one !== 'dying' || queue.dying > 0).map((one) => [one, count(one)] as const);
   const actions = (
     <>
@@ -174,7 +175,7 @@ function Rows({
               <Contents record={record} />
               <td className="number">{record.deliveryCount}</td>
               <td className="reason">{record.reason}</td>
-              <td>{clock(record.lockedUntil ?? record.deliverAt ?? record.since ?? 0)}</td>
+              <td>{formatTime(record.lockedUntil ?? record.deliverAt ?? record.since ?? 0)}</td>
               {action && <td>{action(record)}</td>}
             </tr>
           ))}

@@ -1,7 +1,7 @@
 import { Link } from '@tanstack/react-router';
 import type { Schema } from '../api/client';
 import type { Column } from '../ui/columns';
-import { duration, grouped } from '../ui/numbers';
+import { duration, groupDigits } from '../ui/numbers';
 import { LongName } from '../ui/LongName';
 import { Pill, type Tone } from '../ui/Pill';
 
@@ -31,7 +31,7 @@ const count = (id: 'ready' | 'locked' | 'delayed' | 'dead', title: string, wideO
   number: true,
   wideOnly,
   order: (queue) => queue[id],
-  cell: (queue) => `${queue.estimated && id === 'ready' ? '~' : ''}${grouped(queue[id])}`,
+  cell: (queue) => `${queue.estimated && id === 'ready' ? '~' : ''}${groupDigits(queue[id])}`,
 });
 
 export const queueColumns: Column<Queue>[] = [

@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query';
 import { api } from '../api/client';
-import { allPages, PAGE } from '../api/pages';
+import { allPages, PAGE_SIZE } from '../api/pages';
 
 export function useQueues(everyMs = 10_000) {
   return useQuery({
@@ -10,7 +10,8 @@ export function useQueues(everyMs = 10_000) {
     staleTime: everyMs,
     queryFn: () =>
       allPages(
-        (pageToken) => (fetch) => api.GET('/api/v1/queues', { params: { query: { limit: PAGE, pageToken } }, fetch }),
+        (pageToken) => (fetch) =>
+          api.GET('/api/v1/queues', { params: { query: { limit: PAGE_SIZE, pageToken } }, fetch }),
       ),
   });
 }

@@ -1,8 +1,8 @@
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { api } from '../api/client';
-import { allPages, PAGE } from '../api/pages';
-import { readable } from '../config/units';
+import { allPages, PAGE_SIZE } from '../api/pages';
+import { formatConfigValue } from '../config/units';
 import { Action } from '../ui/Action';
 import { AsyncContent, EmptyState } from '../ui/AsyncContent';
 import { ShowRequest } from '../ui/Curl';
@@ -16,7 +16,8 @@ export function QuotasScreen() {
     refetchInterval: 5_000,
     queryFn: () =>
       allPages(
-        (pageToken) => (fetch) => api.GET('/api/v1/quotas', { params: { query: { limit: PAGE, pageToken } }, fetch }),
+        (pageToken) => (fetch) =>
+          api.GET('/api/v1/quotas', { params: { query: { limit: PAGE_SIZE, pageToken } }, fetch }),
       ),
   });
   return (
@@ -58,7 +59,7 @@ export function QuotasScreen() {
                             ([limit, label]) =>
                               quota.limits[limit] !== undefined && (
                                 <div key={limit}>
-                                  {label}: <strong>{readable(limit, String(quota.limits[limit]))}</strong>
+                                  {label}: <strong>{formatConfigValue(limit, String(quota.limits[limit]))}</strong>
                                 </div>
                               ),
                           )}

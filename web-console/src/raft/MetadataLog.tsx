@@ -3,7 +3,7 @@ import { api } from '../api/client';
 import { useApiQuery } from '../api/query';
 import { AsyncContent, EmptyState } from '../ui/AsyncContent';
 import { Input, Select } from '../ui/Field';
-import { grouped } from '../ui/numbers';
+import { groupDigits } from '../ui/numbers';
 import { Panel } from '../ui/Panel';
 
 const route = getRouteApi('/raft');
@@ -67,7 +67,7 @@ export function MetadataLog() {
           <>
             {items.length === 0 ? (
               <EmptyState title="No matching records">
-                This node keeps the records from {grouped(firstIndex)} to {grouped(endIndex)}.
+                This node keeps the records from {groupDigits(firstIndex)} to {groupDigits(endIndex)}.
               </EmptyState>
             ) : (
               <div className="scroll" tabIndex={0}>
@@ -83,7 +83,7 @@ export function MetadataLog() {
                   <tbody>
                     {(from ? items : [...items].reverse()).map((record) => (
                       <tr key={record.index}>
-                        <td className="number mono">{grouped(record.index)}</td>
+                        <td className="number mono">{groupDigits(record.index)}</td>
                         <td className="number wide-only">{record.term}</td>
                         <td className="mono wide-only">{record.type}</td>
                         <td title={JSON.stringify(record.details)}>{record.sentence}</td>
@@ -94,7 +94,7 @@ export function MetadataLog() {
               </div>
             )}
             <footer className="bar foot-bar">
-              <span className="quiet">Committed up to {grouped(endIndex)}</span>
+              <span className="quiet">Committed up to {groupDigits(endIndex)}</span>
               {from ? (
                 <button
                   type="button"

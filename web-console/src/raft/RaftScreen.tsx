@@ -2,7 +2,7 @@ import { api, type Call, type Schema } from '../api/client';
 import { useApiQuery } from '../api/query';
 import { AsyncContent } from '../ui/AsyncContent';
 import { ShowRequest } from '../ui/Curl';
-import { grouped } from '../ui/numbers';
+import { groupDigits } from '../ui/numbers';
 import { MetadataLog } from './MetadataLog';
 import { Snapshots } from './Snapshots';
 import { Voters } from './Voters';
@@ -31,10 +31,10 @@ export function RaftScreen() {
             <dl className="tiles">
               {(
                 [
-                  ['Term', grouped(raft.term)],
+                  ['Term', groupDigits(raft.term)],
                   ['Leader', raft.leader === undefined ? 'none' : `node ${raft.leader}`],
-                  ['Committed', grouped(raft.committedOffset)],
-                  ['Uncommitted', grouped(raft.logEndOffset - raft.committedOffset)],
+                  ['Committed', groupDigits(raft.committedOffset)],
+                  ['Uncommitted', groupDigits(raft.logEndOffset - raft.committedOffset)],
                 ] as const
               ).map(([name, value]) => (
                 <div key={name}>

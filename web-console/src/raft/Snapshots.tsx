@@ -3,7 +3,7 @@ import { useApiMutation } from '../api/mutation';
 import { useApiQuery } from '../api/query';
 import { Action } from '../ui/Action';
 import { AsyncContent, EmptyState } from '../ui/AsyncContent';
-import { bytes, clock, grouped } from '../ui/numbers';
+import { bytes, formatTime, groupDigits } from '../ui/numbers';
 import { Panel } from '../ui/Panel';
 import { ProblemNotice } from '../ui/Problem';
 
@@ -44,10 +44,10 @@ export function Snapshots() {
                 <tbody>
                   {items.map(({ index, term, sizeBytes, takenAt, store }) => (
                     <tr key={`${store} ${index}`}>
-                      <td className="number mono">{grouped(index)}</td>
+                      <td className="number mono">{groupDigits(index)}</td>
                       <td className="number wide-only">{term}</td>
                       <td className="number">{bytes(sizeBytes)}</td>
-                      <td>{takenAt && clock(takenAt)}</td>
+                      <td>{takenAt && formatTime(takenAt)}</td>
                       <td className="mono">{store}</td>
                     </tr>
                   ))}

@@ -3,7 +3,7 @@ import { api, type Call, type Schema } from '../api/client';
 import { useApiMutation } from '../api/mutation';
 import { Curl } from '../ui/Curl';
 import { Dialog } from '../ui/Dialog';
-import { duration, grouped } from '../ui/numbers';
+import { duration, groupDigits } from '../ui/numbers';
 import { Panel } from '../ui/Panel';
 import { Pill } from '../ui/Pill';
 import { ProblemNotice } from '../ui/Problem';
@@ -46,8 +46,8 @@ export function Voters({ raft }: { raft: Schema['RaftStatus'] }) {
                     <Pill tone={voter ? 'follower' : 'neutral'}>{voter ? 'Follower' : 'Observer'}</Pill>
                   )}
                 </td>
-                <td className="number wide-only">{logEndOffset === undefined ? '' : grouped(logEndOffset)}</td>
-                <td className="number">{lagRecords === undefined ? '' : grouped(lagRecords)}</td>
+                <td className="number wide-only">{logEndOffset === undefined ? '' : groupDigits(logEndOffset)}</td>
+                <td className="number">{lagRecords === undefined ? '' : groupDigits(lagRecords)}</td>
                 <td className="number wide-only">
                   {node === raft.leader || lastFetchMsAgo === undefined ? '' : `${duration(lastFetchMsAgo)} ago`}
                 </td>

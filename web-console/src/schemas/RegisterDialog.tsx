@@ -6,7 +6,7 @@ import { useApiMutation } from '../api/mutation';
 import { pretty } from '../messages/json';
 import { Curl } from '../ui/Curl';
 import { Dialog } from '../ui/Dialog';
-import { Area, Choice, Field, Input, Select } from '../ui/Field';
+import { TextArea, Choice, Field, Input, Select } from '../ui/Field';
 import { ProblemNotice } from '../ui/Problem';
 import { Diff } from './Diff';
 import { schemaTypes, type Version } from './subjects';
@@ -88,7 +88,7 @@ export function RegisterDialog({ subject: given, base, close, done }: RegisterDi
           change={setView}
         />
       </div>
-      <Area aria-label="Schema" hidden={view !== 'edit'} rows={16} value={schema} change={setSchema} />
+      <TextArea aria-label="Schema" hidden={view !== 'edit'} rows={16} value={schema} change={setSchema} />
       {view === 'edit' && <References of={references} change={setReferences} />}
       {view === 'changes' && base && <Diff older={base} newer={body} />}
       {view === 'command' && <Curl of={call} />}

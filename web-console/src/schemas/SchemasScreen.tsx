@@ -7,7 +7,7 @@ import { AsyncContent, EmptyState } from '../ui/AsyncContent';
 import type { Column } from '../ui/columns';
 import { ShowRequest } from '../ui/Curl';
 import { Choice, Input } from '../ui/Field';
-import { grouped, plural } from '../ui/numbers';
+import { groupDigits, plural } from '../ui/numbers';
 import { matches } from '../ui/filter';
 import { Table } from '../ui/Table';
 import { SubjectLink, Usages } from './links';
@@ -83,7 +83,7 @@ export function SchemasScreen() {
     <div className="page fill">
       <div className="head">
         <h1>Schemas</h1>
-        {query.data && <span className="quiet">{grouped(query.data.length)}</span>}
+        {query.data && <span className="quiet">{groupDigits(query.data.length)}</span>}
         <div className="push bar">
           <ShowRequest of={[call]} />
           <button type="button" className="button primary" onClick={() => setRegistering(true)}>

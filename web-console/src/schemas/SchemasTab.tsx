@@ -2,7 +2,7 @@ import { getRouteApi, Link } from '@tanstack/react-router';
 import { useState } from 'react';
 import { api, type Call, type Schema } from '../api/client';
 import { useApiQuery } from '../api/query';
-import { useMissing } from '../api/right';
+import { useMissingRight } from '../api/right';
 import { pretty } from '../messages/json';
 import { Action } from '../ui/Action';
 import { AsyncContent, EmptyState } from '../ui/AsyncContent';
@@ -43,7 +43,7 @@ function topicSetting(topic: string, name: string) {
 export function SchemasTab() {
   const { topic } = route.useParams();
   const schemas = useTopicSchemas(topic, 5_000);
-  const mayDescribe = useMissing(['describeConfigs', 'topic', topic]) === undefined;
+  const mayDescribe = useMissingRight(['describeConfigs', 'topic', topic]) === undefined;
   const configs = useApiQuery(
     ['topic', topic, 'configs'],
     (fetch) => api.GET('/api/v1/topics/{topic}/configs', { params: { path: { topic } }, fetch }),

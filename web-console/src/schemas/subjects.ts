@@ -32,7 +32,7 @@ export const useVersion = (subject: string, version: number | string, deleted = 
 /** Turns "not found" into a result. */
 export function orElse<T, A>(call: Call<T>, absent: A): Call<T | A> {
   return async (fetch) => {
-    const answer = await call(fetch);
-    return answer.response.status === 404 ? { data: absent, response: new Response() } : answer;
+    const result = await call(fetch);
+    return result.response.status === 404 ? { data: absent, response: new Response() } : result;
   };
 }

@@ -3,7 +3,7 @@ import { api, type Call, type Schema } from '../api/client';
 import { useApiQuery } from '../api/query';
 import { AsyncContent } from '../ui/AsyncContent';
 import { ShowRequest } from '../ui/Curl';
-import { grouped, plural, short } from '../ui/numbers';
+import { groupDigits, plural, abbreviate } from '../ui/numbers';
 import { Panel } from '../ui/Panel';
 import { DiagramView } from './DiagramView';
 import { RowsPanel } from './RowsPanel';
@@ -71,7 +71,7 @@ function Summary({ of: summary }: { of: Schema['StreamsSummary'] }) {
       <ApplicationState of={summary} />
       <span className="quiet">
         {plural(members, 'member')}
-        {recordsPerSecond !== undefined && `, ${short(recordsPerSecond)} records/s`}, lag {grouped(lag)}
+        {recordsPerSecond !== undefined && `, ${abbreviate(recordsPerSecond)} records/s`}, lag {groupDigits(lag)}
       </span>
     </>
   );

@@ -1,8 +1,8 @@
 import { IconLayoutList, IconTable } from '@tabler/icons-react';
 import { Link } from '@tanstack/react-router';
 import type { Schema } from '../api/client';
-import { grouped, plural, short } from '../ui/numbers';
-import { BOX, type Box, curveOf, diagramOf, labelOf, type Line } from './diagram';
+import { groupDigits, plural, abbreviate } from '../ui/numbers';
+import { BOX, type Box, curveOf, diagramOf, labelPosition, type Line } from './diagram';
 
 interface DiagramViewProps {
   application: Schema['StreamsApplication'];
@@ -11,7 +11,7 @@ interface DiagramViewProps {
   choose: (table: string) => void;
 }
 
-/** The topology with the events a second on its arrows, and the lag at its topics. */
+/** Draws the topology, with events per second on its arrows and the lag on its topics. */
 export function DiagramView({ application, table, choose }: DiagramViewProps) {
   const { width, height, boxes, lines } = diagramOf(application.steps, application.arrows);
   return (
@@ -55,14 +55,14 @@ export function DiagramView({ application, table, choose }: DiagramViewProps) {
 }
 
 function Arrow({ line }: { line: Line }) {
-  const label = labelOf(line);
+  const label = labelPosition(line);
   const isBusy = !line.lookup && Boolean(line.rate);
   return (
     <g className={line.lookup ? 'lookup' : isBusy ? 'busy' : undefined}>
       <path d={curveOf(line)} markerEnd={isBusy ? 'url(#busy)' : 'url(#tip)'} />
       {(line.lookup || line.rate !== undefined) && (
         <text x={label.x} y={label.y}>
-          {line.lookup ? 'looks up' : `${short(line.rate ?? 0)}/s`}
+          {line.lookup ? 'looks up' : `${abbreviate(line.rate ?? 0)}/s`}
         </text>
       )}
     </g>
@@ -106,8 +106,8 @@ function StepBox({ box: { step, at }, application, chosen, choose }: StepBoxProp
           {plural(errors, 'error')}
         </Link>
       ) : lag !== undefined ? (
-        <small className={lag > 0 ? 'behind' : undefined} title={`${grouped(lag)} records are not handled yet`}>
-          lag {short(lag)}
+        <small className={lag > 0 ? 'behind' : undefined} title={`${groupDigits(lag)} records are not handled yet`}>
+          lag {abbreviate(lag)}
         </small>
       ) : (
         operation && operation !== name && <small title={operation}>{operation}</small>

@@ -15,18 +15,18 @@ interface RowsPanelProps {
   change: (search: { table?: string; key?: string }) => void;
 }
 
-const MOST = 20;
+const MAX_ROWS = 20;
 
 /** Looks up a key in a table, or shows some of its rows. */
 export function RowsPanel({ application, tables, table, searched, change }: RowsPanelProps) {
   const [typed, setTyped] = useState(searched);
   const [followed, setFollowed] = useState(searched);
   if (followed !== searched) {
-    // another table was chosen, or the address changed; the input stays, and with it the focus
+    // The table or the URL changed. Update the input without remounting it, so that it keeps the focus.
     setFollowed(searched);
     setTyped(searched);
   }
-  const params = { path: { group: application, table }, query: searched ? { key: searched } : { limit: MOST } };
+  const params = { path: { group: application, table }, query: searched ? { key: searched } : { limit: MAX_ROWS } };
   const call: Call<Schema['StreamsRowPage']> = (fetch) =>
     api.GET('/api/v1/streams/{group}/tables/{table}/rows', { params, fetch });
   const query = useApiQuery(['streams', application, 'rows', table, searched], call, { everyMs: 2_000 });

@@ -1,7 +1,7 @@
 import type { Schema } from '../api/client';
 import { letterOf } from '../groups/strips';
 import { EmptyState } from '../ui/AsyncContent';
-import { bytes, clock, grouped, plural } from '../ui/numbers';
+import { bytes, formatTime, groupDigits, plural } from '../ui/numbers';
 import { Panel } from '../ui/Panel';
 import { Pill } from '../ui/Pill';
 import { Unknown } from '../ui/Unknown';
@@ -49,11 +49,11 @@ export function TasksPanel({ of: { tasks, members, summary } }: { of: Schema['St
                   <td>
                     <TaskState state={state} restoredPercent={restoredPercent} />
                   </td>
-                  <td className="number">{grouped(lag)}</td>
-                  <td className="number">{grouped(rows)}</td>
+                  <td className="number">{groupDigits(lag)}</td>
+                  <td className="number">{groupDigits(rows)}</td>
                   <td className="number wide-only">{bytes(stateBytes)}</td>
                   <td className="number wide-only">
-                    {eventTimeMs === undefined ? <Unknown /> : clock(eventTimeMs).replace(/\.\d+$/, '')}
+                    {eventTimeMs === undefined ? <Unknown /> : formatTime(eventTimeMs).replace(/\.\d+$/, '')}
                   </td>
                 </tr>
               ))}

@@ -8,7 +8,7 @@ export interface Point {
   y: number;
 }
 
-/** A step at its place; `at` is the middle of its box. */
+/** A positioned step; `at` is the center of its box. */
 export interface Box {
   step: Step;
   number: number;
@@ -35,7 +35,7 @@ const GAP = 24;
 const ROW = 86;
 const SWEEPS = 40;
 
-/** A step that only writes a topic says no more than its arrow, unless it has errors. */
+/** Hides a step that only writes to a topic, because its arrow already shows that. Steps with errors stay visible. */
 function isHidden(step: Step, number: number, steps: Step[], arrows: Arrow[]): boolean {
   const after = arrows.filter(({ from }) => from === number);
   return (
@@ -66,7 +66,7 @@ export function edgesOf(steps: Step[], arrows: Arrow[]): Edge[] {
         from,
         to: hidden.has(to) ? (arrows.find((next) => next.from === to)?.to ?? to) : to,
         lookup,
-        // a branch passes everything on to both of its ways, which take what is theirs
+        // A branch forwards every event to both outputs, and each output keeps only the events that match.
         rate: lookup
           ? undefined
           : writes
@@ -78,8 +78,8 @@ export function edgesOf(steps: Step[], arrows: Arrow[]): Edge[] {
     });
 }
 
-/** Leaves out the edges that close a circle, such as of an application that reads what it has written. */
-function withoutCircles(edges: Edge[], nodes: number[]): Edge[] {
+/** Removes edges that close a cycle, for example when an application reads its own output. */
+function withoutCycles(edges: Edge[], nodes: number[]): Edge[] {
   const left: Edge[] = [];
   const done = new Set<number>();
   const open = new Set<number>();
@@ -133,13 +133,13 @@ const mean = (values: number[]) => values.reduce((sum, value) => sum + value, 0)
 function columnsOf(rows: string[][], neighbours: Map<string, string[]>): Map<string, number> {
   const step = BOX.width + GAP;
   const x = new Map(rows.flatMap((row) => row.map((key, at) => [key, (at - (row.length - 1) / 2) * step] as const)));
-  const wish = (key: string) => {
+  const preferredX = (key: string) => {
     const near = neighbours.get(key) ?? [];
     return near.length ? mean(near.map((other) => x.get(other) ?? 0)) : (x.get(key) ?? 0);
   };
   for (let sweep = 0; sweep < SWEEPS; sweep++) {
     for (const row of sweep % 2 ? [...rows].reverse() : rows) {
-      const wished = row.map((key) => [key, wish(key)] as const).sort(([, a], [, b]) => a - b);
+      const wished = row.map((key) => [key, preferredX(key)] as const).sort(([, a], [, b]) => a - b);
       let least = -Infinity;
       const placed = wished.map(([key, at]) => {
         const free = Math.max(at, least);
@@ -155,11 +155,11 @@ function columnsOf(rows: string[][], neighbours: Map<string, string[]>): Map<str
   return x;
 }
 
-/** Draws a topology from above. An arrow over several rows has a place in each of them, so that it crosses no box. */
+/** Lays out a topology from top to bottom. An arrow gets a slot in each row it spans, so that it crosses no box. */
 export function diagramOf(steps: Step[], arrows: Arrow[]): Diagram {
   const edges = edgesOf(steps, arrows);
   const nodes = steps.flatMap((step, number) => (isHidden(step, number, steps, arrows) ? [] : [number]));
-  const rowOf = rowsOf(nodes, withoutCircles(edges, nodes));
+  const rowOf = rowsOf(nodes, withoutCycles(edges, nodes));
   const rows: string[][] = Array.from({ length: 1 + Math.max(0, ...rowOf.values()) }, () => []);
   const neighbours = new Map<string, string[]>();
   const meet = (one: string, other: string) => {
@@ -221,6 +221,6 @@ export function curveOf({ points }: Line): string {
 }
 
 /** Where the rate of a line is written: beside its first part. */
-export function labelOf({ points: [from, to] }: Line): Point {
+export function labelPosition({ points: [from, to] }: Line): Point {
   return from && to ? { x: (from.x + to.x) / 2 + 7, y: (from.y + to.y) / 2 + 4 } : { x: 0, y: 0 };
 }

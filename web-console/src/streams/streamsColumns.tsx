@@ -1,7 +1,7 @@
 import { Link } from '@tanstack/react-router';
 import type { Schema } from '../api/client';
 import type { Column } from '../ui/columns';
-import { grouped, short } from '../ui/numbers';
+import { groupDigits, abbreviate } from '../ui/numbers';
 import { Pill } from '../ui/Pill';
 import { Unknown } from '../ui/Unknown';
 
@@ -41,7 +41,7 @@ export const streamsColumns: Column<Summary>[] = [
     width: '78px',
     number: true,
     order: ({ recordsPerSecond = -1 }) => recordsPerSecond,
-    cell: ({ recordsPerSecond }) => (recordsPerSecond === undefined ? <Unknown /> : short(recordsPerSecond)),
+    cell: ({ recordsPerSecond }) => (recordsPerSecond === undefined ? <Unknown /> : abbreviate(recordsPerSecond)),
   },
   {
     id: 'lag',
@@ -50,7 +50,7 @@ export const streamsColumns: Column<Summary>[] = [
     number: true,
     wideOnly: true,
     order: ({ lag }) => lag,
-    cell: ({ lag }) => grouped(lag),
+    cell: ({ lag }) => groupDigits(lag),
   },
   {
     id: 'errors',
@@ -68,7 +68,7 @@ export const streamsColumns: Column<Summary>[] = [
           params={{ topic: `${application}.errors` }}
           title="Show the records that failed"
         >
-          {grouped(errors)}
+          {groupDigits(errors)}
         </Link>
       ),
   },
@@ -79,6 +79,6 @@ export const streamsColumns: Column<Summary>[] = [
     number: true,
     wideOnly: true,
     order: ({ members }) => members,
-    cell: ({ members }) => grouped(members),
+    cell: ({ members }) => groupDigits(members),
   },
 ];

@@ -3,9 +3,9 @@ import { useState } from 'react';
 import { api, type Call, type Schema } from '../api/client';
 import { useApiMutation } from '../api/mutation';
 import { useApiQuery } from '../api/query';
-import { useMissing } from '../api/right';
-import { useServing } from '../api/serving';
-import { readable } from '../config/units';
+import { useMissingRight } from '../api/right';
+import { useServingNode } from '../api/serving';
+import { formatConfigValue } from '../config/units';
 import { Curl } from '../ui/Curl';
 import { Dialog } from '../ui/Dialog';
 import { Field, Input, Select } from '../ui/Field';
@@ -32,8 +32,8 @@ export function CreateTopic({ close }: { close: () => void }) {
   const [replicas, setReplicas] = useState('');
   const [retention, setRetention] = useState('');
   const [policy, setPolicy] = useState('');
-  const mayDescribe = useMissing(['describeConfigs', 'cluster']) === undefined;
-  const self = useServing()?.self;
+  const mayDescribe = useMissingRight(['describeConfigs', 'cluster']) === undefined;
+  const self = useServingNode()?.self;
   const defaults = useApiQuery(
     ['node', self, 'configs'],
     (fetch) => api.GET('/api/v1/nodes/{node}/configs', { params: { path: { node: String(self) } }, fetch }),
@@ -42,7 +42,7 @@ export function CreateTopic({ close }: { close: () => void }) {
   const defaultOf = (key: string) => defaults.data?.items.find((entry) => entry.name === key)?.value;
   const byDefault = (key: string) => {
     const value = defaultOf(key);
-    return value === undefined ? 'Default of the cluster' : `Default: ${readable(key, value) || 'none'}`;
+    return value === undefined ? 'Default of the cluster' : `Default: ${formatConfigValue(key, value) || 'none'}`;
   };
   const expires = (policy || (defaultOf('log.cleanup.policy') ?? 'delete')).includes('delete');
   const mutation = useApiMutation<Schema['Topic'] | Schema['TopicPlan']>(

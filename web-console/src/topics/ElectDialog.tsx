@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { api, type Schema } from '../api/client';
 import { Field, Select } from '../ui/Field';
-import { grouped } from '../ui/numbers';
+import { groupDigits } from '../ui/numbers';
 import { PlanDialog } from '../ui/PlanDialog';
 
 interface ElectDialogProps {
@@ -34,7 +34,7 @@ export function ElectDialog({ partition, close }: ElectDialogProps) {
           <strong>Node {plan.leader} will lead.</strong>
           <span>
             {plan.unclean
-              ? `Records from offset ${grouped(plan.lostFromOffset ?? 0)} on are lost if only stopped replicas have them.`
+              ? `Records from offset ${groupDigits(plan.lostFromOffset ?? 0)} on are lost if only stopped replicas have them.`
               : 'It has all acknowledged records. No data is lost.'}
           </span>
         </div>

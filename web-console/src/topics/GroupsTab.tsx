@@ -3,7 +3,7 @@ import { queueColumns } from '../queues/queueColumns';
 import { useQueues } from '../queues/useQueues';
 import { Table } from '../ui/Table';
 import { AsyncContent, EmptyState } from '../ui/AsyncContent';
-import { duration, grouped, plural } from '../ui/numbers';
+import { duration, groupDigits, plural } from '../ui/numbers';
 import { useReaders } from './useReaders';
 
 const route = getRouteApi('/topics/$topic/groups');
@@ -43,7 +43,7 @@ export function GroupsTab() {
                             </Link>
                           </td>
                           <td className="number">
-                            {grouped(partitions.reduce((sum, { lagRecords }) => sum + (lagRecords ?? 0), 0))}
+                            {groupDigits(partitions.reduce((sum, { lagRecords }) => sum + (lagRecords ?? 0), 0))}
                           </td>
                           <td className="number">
                             {duration(1000 * Math.max(...partitions.map(({ lagSeconds }) => lagSeconds ?? 0)))}

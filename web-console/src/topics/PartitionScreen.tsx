@@ -6,12 +6,12 @@ import { useApiQuery } from '../api/query';
 import { Action } from '../ui/Action';
 import { AsyncContent } from '../ui/AsyncContent';
 import { ShowRequest } from '../ui/Curl';
-import { clock } from '../ui/numbers';
+import { formatTime } from '../ui/numbers';
 import { Panel } from '../ui/Panel';
 import { Pill } from '../ui/Pill';
 import { PlanDialog } from '../ui/PlanDialog';
 import { ProblemNotice } from '../ui/Problem';
-import { damagedIn, offsetsOf } from './damage';
+import { damagedIn, formatOffsetRanges } from './damage';
 
 type Report = Schema['DamageReport'];
 
@@ -37,7 +37,7 @@ export function PartitionScreen() {
       {accepted?.partition === params.path.partition && (
         <div className="notice" role="status">
           {accepted.givenUp.length > 0
-            ? `Offsets given up: ${offsetsOf(accepted.givenUp)}.`
+            ? `Offsets given up: ${formatOffsetRanges(accepted.givenUp)}.`
             : 'No records were given up.'}
         </div>
       )}
@@ -119,7 +119,8 @@ function Replicas({ replicas }: { replicas: Schema['ReplicaDamage'][] }) {
                     <div key={`${file} ${startOffset}`} className="bar">
                       <Pill tone={lost ? 'down' : 'warning'}>{lost ? 'Lost' : 'Being repaired'}</Pill>
                       <span>
-                        {endOffset - startOffset > 1 ? 'Offsets' : 'Offset'} {offsetsOf([{ startOffset, endOffset }])}
+                        {endOffset - startOffset > 1 ? 'Offsets' : 'Offset'}{' '}
+                        {formatOffsetRanges([{ startOffset, endOffset }])}
                       </span>
                       <code>{file}</code>
                       <span className="quiet">{cause}</span>
@@ -129,7 +130,7 @@ function Replicas({ replicas }: { replicas: Schema['ReplicaDamage'][] }) {
                     (error ? <span className="quiet">Unknown. {error}</span> : <Pill tone="ok">None</Pill>)}
                 </div>
               </td>
-              <td>{scrubbing ? 'Checking…' : scrubbedMs && clock(scrubbedMs).replace(/\.\d+$/, '')}</td>
+              <td>{scrubbing ? 'Checking…' : scrubbedMs && formatTime(scrubbedMs).replace(/\.\d+$/, '')}</td>
             </tr>
           ))}
         </tbody>
@@ -138,14 +139,14 @@ function Replicas({ replicas }: { replicas: Schema['ReplicaDamage'][] }) {
   );
 }
 
-/** Names all damaged offsets, not only the lost ones: the request also gives up what only a stopped replica has. */
+/** Lists all damaged offsets, because accepting the loss also discards records that only a stopped replica has. */
 function Loss({ report }: { report: Report }) {
   const damaged = damagedIn(report);
   const silent = report.replicas.filter(({ error }) => error).map(({ node }) => `node ${node}`);
   return (
     <>
       <div className="notice down">
-        <strong>Damaged offsets: {offsetsOf(damaged) || 'none'}</strong>
+        <strong>Damaged offsets: {formatOffsetRanges(damaged) || 'none'}</strong>
         <span>
           Records that no running replica has intact are given up for good, and readers skip them. If you have a copy of
           the file, restore it instead.

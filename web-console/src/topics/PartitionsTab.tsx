@@ -1,11 +1,11 @@
 import { getRouteApi } from '@tanstack/react-router';
 import { useState } from 'react';
 import { api, type Schema } from '../api/client';
-import { allPages, PAGE } from '../api/pages';
+import { allPages, PAGE_SIZE } from '../api/pages';
 import { useQuery } from '@tanstack/react-query';
 import { AsyncContent } from '../ui/AsyncContent';
 import { Table } from '../ui/Table';
-import { useWaiting, waitingPartitions } from '../transactions/waiting';
+import { useBlockingTransactions, waitingPartitions } from '../transactions/waiting';
 import { ElectDialog } from './ElectDialog';
 import { partitionColumns } from './partitionColumns';
 
@@ -15,7 +15,7 @@ export function PartitionsTab() {
   const { topic } = route.useParams();
   const [elect, setElect] = useState<Schema['Partition']>();
   const [sort, setSort] = useState('partition');
-  const waiting = waitingPartitions(topic, useWaiting(topic));
+  const waiting = waitingPartitions(topic, useBlockingTransactions(topic));
   const query = useQuery({
     queryKey: ['partitions', topic],
     refetchInterval: 2_000,
@@ -23,7 +23,7 @@ export function PartitionsTab() {
       allPages(
         (pageToken) => (fetch) =>
           api.GET('/api/v1/topics/{topic}/partitions', {
-            params: { path: { topic }, query: { limit: PAGE, pageToken } },
+            params: { path: { topic }, query: { limit: PAGE_SIZE, pageToken } },
             fetch,
           }),
       ),

@@ -1,6 +1,6 @@
 import { IconCrown } from '@tabler/icons-react';
 import type { Schema } from '../api/client';
-import { grouped, plural } from '../ui/numbers';
+import { groupDigits, plural } from '../ui/numbers';
 
 /** One chip per replica, preferred leader first. */
 export function ReplicaChips({ partition }: { partition: Schema['Partition'] }) {
@@ -10,7 +10,7 @@ export function ReplicaChips({ partition }: { partition: Schema['Partition'] }) 
         const leads = node === partition.leader;
         const state = leads ? 'leader' : inSync ? 'follower' : 'behind';
         const more = !leads && lagRecords !== undefined ? `, ${plural(lagRecords, 'record')} behind` : '';
-        const end = logEndOffset === undefined ? '' : `, log end ${grouped(logEndOffset)}`;
+        const end = logEndOffset === undefined ? '' : `, log end ${groupDigits(logEndOffset)}`;
         const name = `Node ${node}: ${leads ? 'leader' : inSync ? 'in-sync follower' : 'not in sync'}${more}${end}`;
         return (
           <li key={node} className={state} title={name}>

@@ -7,7 +7,7 @@ import { ConfigTable } from '../config/ConfigTable';
 import { AsyncContent } from '../ui/AsyncContent';
 import { Action } from '../ui/Action';
 import { Field, Input, Select } from '../ui/Field';
-import { bytes, grouped, plural } from '../ui/numbers';
+import { bytes, groupDigits, plural } from '../ui/numbers';
 import { PlanDialog } from '../ui/PlanDialog';
 import { UnreadNotice } from './UnreadNotice';
 
@@ -136,7 +136,7 @@ function Truncate({ topic, close }: PartProps) {
       plan={(plan) => (
         <div className={`notice ${plan.deletedOffsets > 0 ? 'down' : ''}`}>
           {plural(plan.deletedOffsets, 'offset')} of partition {plan.partition} will be deleted. The partition will
-          start at offset {grouped(plan.logStartOffset)}.
+          start at offset {groupDigits(plan.logStartOffset)}.
         </div>
       )}
     >

@@ -2,7 +2,7 @@ import { IconPencilPlus } from '@tabler/icons-react';
 import { getRouteApi, Link, Outlet } from '@tanstack/react-router';
 import { api, type Call, type Schema } from '../api/client';
 import { useApiQuery } from '../api/query';
-import { useMissing } from '../api/right';
+import { useMissingRight } from '../api/right';
 import { Action } from '../ui/Action';
 import { AsyncContent } from '../ui/AsyncContent';
 import { ShowRequest } from '../ui/Curl';
@@ -25,7 +25,7 @@ export function TopicLayout() {
   const call: Call<Schema['Topic']> = (fetch) =>
     api.GET('/api/v1/topics/{topic}', { params: { path: { topic } }, fetch });
   const query = useApiQuery(['topic', topic], call);
-  const mayNotWrite = useMissing(['write', 'topic', topic]) !== undefined;
+  const mayNotWrite = useMissingRight(['write', 'topic', topic]) !== undefined;
   return (
     <div className="page fill">
       <div className="head">

@@ -3,8 +3,8 @@ import { getRouteApi } from '@tanstack/react-router';
 import { api } from '../api/client';
 import { AsyncContent, EmptyState } from '../ui/AsyncContent';
 import { ShowRequest } from '../ui/Curl';
-import { Check, Input } from '../ui/Field';
-import { grouped, plural } from '../ui/numbers';
+import { Checkbox, Input } from '../ui/Field';
+import { groupDigits, plural } from '../ui/numbers';
 import { matches } from '../ui/filter';
 import { Table } from '../ui/Table';
 import { CreateTopic } from './CreateTopic';
@@ -29,7 +29,7 @@ export function TopicsScreen() {
         <h1>Topics</h1>
         {query.data && (
           <span className="quiet">
-            {grouped(query.data.total - (internal ? 0 : query.data.items.filter((topic) => topic.internal).length))}
+            {groupDigits(query.data.total - (internal ? 0 : query.data.items.filter((topic) => topic.internal).length))}
           </span>
         )}
         <div className="push bar">
@@ -48,9 +48,9 @@ export function TopicsScreen() {
             change={(text) => change({ q: text })}
           />
         </div>
-        <Check checked={internal === 'yes'} change={(on) => change({ internal: on ? 'yes' : undefined })}>
+        <Checkbox checked={internal === 'yes'} change={(on) => change({ internal: on ? 'yes' : undefined })}>
           Internal topics
-        </Check>
+        </Checkbox>
       </div>
       <section className="panel fill" aria-label="List of topics">
         <AsyncContent of={query}>

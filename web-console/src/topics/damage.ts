@@ -1,10 +1,10 @@
 import type { Schema } from '../api/client';
-import { grouped } from '../ui/numbers';
+import { groupDigits } from '../ui/numbers';
 
 type Range = Pick<Schema['DamagedOffsets'], 'startOffset' | 'endOffset'>;
 
-/** Names offsets as people read them: both ends are included, and ranges that touch are one. */
-export function offsetsOf(ranges: readonly Range[]): string {
+/** Formats offset ranges with inclusive ends, and merges adjacent ranges. */
+export function formatOffsetRanges(ranges: readonly Range[]): string {
   const merged: Range[] = [];
   for (const { startOffset, endOffset } of ranges.toSorted((one, other) => one.startOffset - other.startOffset)) {
     const last = merged.at(-1);
@@ -17,7 +17,7 @@ export function offsetsOf(ranges: readonly Range[]): string {
   return merged
     .map(
       ({ startOffset, endOffset }) =>
-        grouped(startOffset) + (endOffset - startOffset > 1 ? ` to ${grouped(endOffset - 1)}` : ''),
+        groupDigits(startOffset) + (endOffset - startOffset > 1 ? ` to ${groupDigits(endOffset - 1)}` : ''),
     )
     .join(', ');
 }

@@ -1,7 +1,7 @@
 import { Link } from '@tanstack/react-router';
 import type { Schema } from '../api/client';
 import type { Column } from '../ui/columns';
-import { bytes, grouped } from '../ui/numbers';
+import { bytes, groupDigits } from '../ui/numbers';
 import { Pill } from '../ui/Pill';
 import { ReplicaChips } from './ReplicaChips';
 
@@ -19,7 +19,7 @@ const recordsColumn: Column<Partition> = {
   number: true,
   wideOnly: true,
   order: records,
-  cell: (row) => grouped(records(row)),
+  cell: (row) => groupDigits(records(row)),
 };
 
 const remoteColumns: Column<Partition>[] = [
@@ -36,10 +36,10 @@ const remoteColumns: Column<Partition>[] = [
           title={
             localStartOffset === undefined
               ? undefined
-              : `The leader's disk has the records from offset ${grouped(localStartOffset)} on`
+              : `The leader's disk has the records from offset ${groupDigits(localStartOffset)} on`
           }
         >
-          {grouped(logStartOffset)} – {grouped(remoteEndOffset)}
+          {groupDigits(logStartOffset)} – {groupDigits(remoteEndOffset)}
         </span>
       ) : (
         <span className="quiet">none</span>
@@ -106,7 +106,7 @@ export function partitionColumns(
       number: true,
       wideOnly: true,
       order: lagOf,
-      cell: (row) => <span title="Records by which the slowest follower is behind">{grouped(lagOf(row))}</span>,
+      cell: (row) => <span title="Records by which the slowest follower is behind">{groupDigits(lagOf(row))}</span>,
     },
     {
       id: 'offsets',
@@ -119,10 +119,10 @@ export function partitionColumns(
         row.highWatermark === undefined ? (
           <span className="quiet">unknown</span>
         ) : (
-          `${grouped(row.logStartOffset ?? 0)} – ${grouped(row.highWatermark)}`
+          `${groupDigits(row.logStartOffset ?? 0)} – ${groupDigits(row.highWatermark)}`
         ),
     },
-    // The remote columns need its space.
+    // Tiered topics omit the record count to make space for the remote storage columns.
     ...(tiered ? [] : [recordsColumn]),
     {
       id: 'size',

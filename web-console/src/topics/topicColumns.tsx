@@ -3,7 +3,7 @@ import { api, type Schema } from '../api/client';
 import { useApiQuery } from '../api/query';
 import { useQueues } from '../queues/useQueues';
 import { LongName } from '../ui/LongName';
-import { bytes, grouped, plural, short } from '../ui/numbers';
+import { bytes, groupDigits, plural, abbreviate } from '../ui/numbers';
 import type { Column } from '../ui/columns';
 import { Pill } from '../ui/Pill';
 import { Unknown } from '../ui/Unknown';
@@ -24,7 +24,7 @@ function Lag({ topic: { name, figures = {} } }: { topic: Topic }) {
       <Link
         to="/topics/$topic/groups"
         params={{ topic: name }}
-        title={queues.map((queue) => `${queue.name}: ${grouped(queue.ready)} ready`).join(', ')}
+        title={queues.map((queue) => `${queue.name}: ${groupDigits(queue.ready)} ready`).join(', ')}
       >
         {plural(queues.length, 'queue')}
       </Link>
@@ -34,9 +34,9 @@ function Lag({ topic: { name, figures = {} } }: { topic: Topic }) {
     <Unknown />
   ) : (
     <span
-      title={`${grouped(lagRecords)} records, group ${lagGroup}${groups === 1 ? '' : `, the slowest of ${groups}`}`}
+      title={`${groupDigits(lagRecords)} records, group ${lagGroup}${groups === 1 ? '' : `, the slowest of ${groups}`}`}
     >
-      {short(lagRecords)}
+      {abbreviate(lagRecords)}
     </span>
   );
 }
@@ -71,7 +71,7 @@ export const topicColumns: Column<Topic>[] = [
       figures?.records === undefined ? (
         <Unknown />
       ) : (
-        <span title={`${grouped(figures.records)} offsets in use`}>{short(figures.records)}</span>
+        <span title={`${groupDigits(figures.records)} offsets in use`}>{abbreviate(figures.records)}</span>
       ),
   },
   {
@@ -81,7 +81,8 @@ export const topicColumns: Column<Topic>[] = [
     number: true,
     largeOnly: true,
     order: ({ figures }) => figures?.recordsPerSecond ?? -1,
-    cell: ({ figures }) => (figures?.recordsPerSecond === undefined ? <Unknown /> : short(figures.recordsPerSecond)),
+    cell: ({ figures }) =>
+      figures?.recordsPerSecond === undefined ? <Unknown /> : abbreviate(figures.recordsPerSecond),
   },
   {
     id: 'size',
@@ -94,7 +95,7 @@ export const topicColumns: Column<Topic>[] = [
       figures?.sizeBytes === undefined ? (
         <Unknown />
       ) : (
-        <span title={`${grouped(figures.sizeBytes)} bytes per replica`}>{bytes(figures.sizeBytes)}</span>
+        <span title={`${groupDigits(figures.sizeBytes)} bytes per replica`}>{bytes(figures.sizeBytes)}</span>
       ),
   },
   {
@@ -113,7 +114,7 @@ export const topicColumns: Column<Topic>[] = [
     number: true,
     wideOnly: true,
     order: (topic) => topic.partitions,
-    cell: (topic) => grouped(topic.partitions),
+    cell: (topic) => groupDigits(topic.partitions),
   },
   {
     id: 'replicas',

@@ -1,5 +1,5 @@
 import { useQuery } from '@tanstack/react-query';
-import { allPages, PAGE } from '../api/pages';
+import { allPages, PAGE_SIZE } from '../api/pages';
 import { api } from '../api/client';
 
 /** Fetches all topics. Large lists take hundreds of kilobytes, so they are refreshed less often. */
@@ -10,7 +10,7 @@ export function useTopics() {
     queryFn: () =>
       allPages(
         (pageToken) => (fetch) =>
-          api.GET('/api/v1/topics', { params: { query: { limit: PAGE, pageToken, figures: true } }, fetch }),
+          api.GET('/api/v1/topics', { params: { query: { limit: PAGE_SIZE, pageToken, figures: true } }, fetch }),
       ),
   });
 }

@@ -5,10 +5,10 @@ import { useApiQuery } from '../api/query';
 import { Action } from '../ui/Action';
 import { AsyncContent, EmptyState } from '../ui/AsyncContent';
 import { ShowRequest } from '../ui/Curl';
-import { clock, duration, plural } from '../ui/numbers';
+import { formatTime, duration, plural } from '../ui/numbers';
 import { Panel } from '../ui/Panel';
 import { PlanDialog } from '../ui/PlanDialog';
-import { leftOf, openFor, seconds, TransactionState } from './transactionColumns';
+import { remainingMs, openDurationMs, seconds, TransactionState } from './transactionColumns';
 
 type Transaction = Schema['Transaction'];
 
@@ -71,8 +71,8 @@ const partitionsOf = ({ partitions = [] }: Transaction) =>
   partitions.reduce((all, topic) => all + topic.partitions.length, 0);
 
 function times(transaction: Transaction) {
-  const open = openFor(transaction);
-  const left = leftOf(transaction);
+  const open = openDurationMs(transaction);
+  const left = remainingMs(transaction);
   return [
     open !== undefined && `for ${seconds(open)}`,
     transaction.state === 'ongoing' &&
@@ -127,7 +127,7 @@ function Content({ of: transaction }: { of: Transaction }) {
           {startedAt && (
             <>
               <dt>Started</dt>
-              <dd>{clock(startedAt)}</dd>
+              <dd>{formatTime(startedAt)}</dd>
             </>
           )}
           {transaction.timeoutMs !== undefined && (

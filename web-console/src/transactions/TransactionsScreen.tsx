@@ -1,11 +1,11 @@
 import { useQuery } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
 import { api } from '../api/client';
-import { allPages, PAGE } from '../api/pages';
+import { allPages, PAGE_SIZE } from '../api/pages';
 import { AsyncContent, EmptyState } from '../ui/AsyncContent';
 import { ShowRequest } from '../ui/Curl';
 import { Input } from '../ui/Field';
-import { grouped, plural } from '../ui/numbers';
+import { groupDigits, plural } from '../ui/numbers';
 import { matches } from '../ui/filter';
 import { Table } from '../ui/Table';
 import { transactionColumns } from './transactionColumns';
@@ -22,14 +22,14 @@ export function TransactionsScreen() {
     queryFn: () =>
       allPages(
         (pageToken) => (fetch) =>
-          api.GET('/api/v1/transactions', { params: { query: { limit: PAGE, pageToken } }, fetch }),
+          api.GET('/api/v1/transactions', { params: { query: { limit: PAGE_SIZE, pageToken } }, fetch }),
       ),
   });
   return (
     <div className="page fill">
       <div className="head">
         <h1>Transactions</h1>
-        {query.data && <span className="quiet">{grouped(query.data.total)}</span>}
+        {query.data && <span className="quiet">{groupDigits(query.data.total)}</span>}
         <div className="push bar">
           <ShowRequest of={[(fetch) => api.GET('/api/v1/transactions', { fetch })]} />
         </div>

@@ -1,10 +1,12 @@
 import { Link } from '@tanstack/react-router';
-import { openFor, seconds } from './transactionColumns';
-import { useWaiting } from './waiting';
+import { openDurationMs, seconds } from './transactionColumns';
+import { useBlockingTransactions } from './waiting';
 
 /** Says which transaction keeps readers of a topic waiting for longest. */
 export function WaitingReaders({ topic }: { topic: string }) {
-  const [oldest, ...others] = useWaiting(topic).sort((one, other) => (openFor(other) ?? 0) - (openFor(one) ?? 0));
+  const [oldest, ...others] = useBlockingTransactions(topic).sort(
+    (one, other) => (openDurationMs(other) ?? 0) - (openDurationMs(one) ?? 0),
+  );
   return (
     oldest && (
       <div className="notice leader" role="status">
@@ -13,7 +15,7 @@ export function WaitingReaders({ topic }: { topic: string }) {
           <Link to="/transactions/$transaction" params={{ transaction: oldest.transaction }}>
             {oldest.transaction}
           </Link>{' '}
-          since {seconds(openFor(oldest))}
+          since {seconds(openDurationMs(oldest))}
           {others.length > 0 && (
             <>
               {' '}

@@ -21,11 +21,11 @@ export function TransactionState({ state }: { state: Schema['TransactionState'] 
 }
 
 /** Milliseconds since the transaction began; undefined if none is open. */
-export const openFor = ({ startedAt }: Transaction, now = Date.now()) =>
+export const openDurationMs = ({ startedAt }: Transaction, now = Date.now()) =>
   startedAt === undefined ? undefined : Math.max(0, now - Date.parse(startedAt));
 
 /** Milliseconds until the open transaction is aborted. */
-export const leftOf = ({ timesOutAt }: Transaction, now = Date.now()) =>
+export const remainingMs = ({ timesOutAt }: Transaction, now = Date.now()) =>
   timesOutAt === undefined ? undefined : Math.max(0, Date.parse(timesOutAt) - now);
 
 /** A duration in whole seconds; empty if there is none. */
@@ -55,8 +55,8 @@ export const transactionColumns: Column<Transaction>[] = [
     title: 'Open for',
     width: '80px',
     number: true,
-    order: (row) => openFor(row) ?? -1,
-    cell: (row) => seconds(openFor(row)),
+    order: (row) => openDurationMs(row) ?? -1,
+    cell: (row) => seconds(openDurationMs(row)),
   },
   {
     id: 'left',
@@ -64,8 +64,8 @@ export const transactionColumns: Column<Transaction>[] = [
     width: '96px',
     number: true,
     wideOnly: true,
-    order: (row) => leftOf(row) ?? Infinity,
-    cell: (row) => seconds(leftOf(row)),
+    order: (row) => remainingMs(row) ?? Infinity,
+    cell: (row) => seconds(remainingMs(row)),
   },
   {
     id: 'coordinator',

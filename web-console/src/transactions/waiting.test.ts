@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Schema } from '../api/client';
-import { leftOf, openFor } from './transactionColumns';
+import { remainingMs, openDurationMs } from './transactionColumns';
 import { waitingPartitions } from './waiting';
 
 const open: Schema['Transaction'] = {
@@ -18,9 +18,9 @@ const open: Schema['Transaction'] = {
 
 test('an open transaction has an age and some time left', () => {
   const now = Date.parse('2026-01-01T00:00:40Z');
-  expect([openFor(open, now), leftOf(open, now)]).toEqual([40_000, 20_000]);
-  expect(leftOf(open, now + 60_000)).toBe(0);
-  expect(openFor({ ...open, startedAt: undefined }, now)).toBeUndefined();
+  expect([openDurationMs(open, now), remainingMs(open, now)]).toEqual([40_000, 20_000]);
+  expect(remainingMs(open, now + 60_000)).toBe(0);
+  expect(openDurationMs({ ...open, startedAt: undefined }, now)).toBeUndefined();
 });
 
 test('readers wait only in the partitions of the transaction', () => {

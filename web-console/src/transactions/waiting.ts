@@ -2,16 +2,16 @@ import { useQuery } from '@tanstack/react-query';
 import { api, run, type Schema } from '../api/client';
 
 /** Readers hardly notice shorter transactions. */
-const LONG_MS = 10_000;
-const MOST = 20;
+const MIN_OPEN_MS = 10_000;
+const MAX_TRANSACTIONS = 20;
 
 /** Transactions that have been open for long and have records in this topic: readers of committed records wait for them. */
-export function useWaiting(topic: string): Schema['Transaction'][] {
+export function useBlockingTransactions(topic: string): Schema['Transaction'][] {
   const { data } = useQuery({
     queryKey: ['waiting', topic],
     refetchInterval: 5_000,
     queryFn: async () => {
-      const query = { olderThanMs: LONG_MS, limit: MOST };
+      const query = { olderThanMs: MIN_OPEN_MS, limit: MAX_TRANSACTIONS };
       const { items } = await run((fetch) => api.GET('/api/v1/transactions', { params: { query }, fetch }));
       const described = await Promise.allSettled(
         items.map(({ transaction }) =>

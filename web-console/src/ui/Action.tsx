@@ -1,5 +1,5 @@
 import type { ButtonHTMLAttributes } from 'react';
-import { type Right, useMissing } from '../api/right';
+import { type Right, useMissingRight } from '../api/right';
 
 interface ActionProps extends Omit<ButtonHTMLAttributes<HTMLButtonElement>, 'type' | 'className'> {
   needs: Right;
@@ -9,7 +9,7 @@ interface ActionProps extends Omit<ButtonHTMLAttributes<HTMLButtonElement>, 'typ
 
 /** Button for something that needs a right. Without it, the button stays focusable and says what is missing. */
 export function Action({ needs, primary, danger, onClick, ...rest }: ActionProps) {
-  const missing = useMissing(needs);
+  const missing = useMissingRight(needs);
   return (
     <button
       {...rest}

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import type { ApiQuery } from '../api/query';
 import { useDisconnectedSince } from '../live/feed';
-import { clock } from './numbers';
+import { formatTime } from './numbers';
 import { ProblemNotice } from './Problem';
 
 interface AsyncContentProps<T> {
@@ -26,7 +26,7 @@ export function AsyncContent<T>({ of, children }: AsyncContentProps<T>) {
         <div className="notice leader" role="status">
           <strong>Out of date</strong>
           <span>
-            {of.error.message} Last updated at {clock(of.dataUpdatedAt)} UTC.
+            {of.error.message} Last updated at {formatTime(of.dataUpdatedAt)} UTC.
           </span>
           {again}
         </div>

@@ -24,12 +24,12 @@ interface ChartProps {
 }
 
 /** Minimum top of the scale, so that small counts have integer ticks. */
-const LEAST_TOP = 5;
+const MIN_SCALE_TOP = 5;
 
 const colourOf = (token: string) => getComputedStyle(document.documentElement).getPropertyValue(token);
 
 /** A custom property returns light-dark() unresolved, so the color is read from an element that uses it. */
-function resolved(token: string, element: HTMLElement): string {
+function resolveColour(token: string, element: HTMLElement): string {
   element.style.color = `var(${token})`;
   const colour = getComputedStyle(element).color;
   element.style.color = '';
@@ -68,8 +68,8 @@ export function Chart({ title, times, lines, unit, height = 150, knownSeconds = 
   // biome-ignore lint/correctness/useExhaustiveDependencies: colors are fixed at creation, so a theme change recreates the chart
   useEffect(() => {
     const element = frame.current as HTMLDivElement;
-    const ink = resolved('--ink-2', element);
-    const grid = { stroke: resolved('--line', element), width: 1 };
+    const ink = resolveColour('--ink-2', element);
+    const grid = { stroke: resolveColour('--line', element), width: 1 };
     const axis = { stroke: ink, grid, ticks: { show: false }, font: `11px ${colourOf('--sans')}` };
     const plot = new uPlot(
       {
@@ -78,7 +78,7 @@ export function Chart({ title, times, lines, unit, height = 150, knownSeconds = 
         padding: [8, 26, 0, 0],
         legend: { show: false },
         cursor: { y: false, points: { size: 5 } },
-        scales: { y: { range: (_, __, most) => [0, Math.max(LEAST_TOP, most * 1.1)] } },
+        scales: { y: { range: (_, __, most) => [0, Math.max(MIN_SCALE_TOP, most * 1.1)] } },
         tzDate: (seconds) => uPlot.tzDate(new Date(seconds * 1000), 'Etc/UTC'),
         axes: [
           { ...axis, space: 56, incrs: TICK_SECONDS, size: 26, values: (_, ticks) => timeLabels(ticks) },
@@ -92,7 +92,7 @@ export function Chart({ title, times, lines, unit, height = 150, knownSeconds = 
           {},
           ...known.current.lines.map(({ name, colour }) => ({
             label: name,
-            stroke: resolved(colour, element),
+            stroke: resolveColour(colour, element),
             width: 1.6,
             points: { show: false },
           })),

@@ -13,7 +13,7 @@ interface DialogProps {
 }
 
 /** Initial focus: the first field, or the primary button if there is none. */
-const FIRST = '.form :is(input, select, textarea), .form footer .primary';
+const INITIAL_FOCUS = '.form :is(input, select, textarea), .form footer .primary';
 
 /** Modal dialog. The browser traps and restores the focus, and closes the dialog on Escape. */
 export function Dialog({ title, close, submit, wide, covering, children }: DialogProps) {
@@ -22,7 +22,7 @@ export function Dialog({ title, close, submit, wide, covering, children }: Dialo
   useEffect(() => {
     const element = dialog.current;
     element?.showModal();
-    (element?.querySelector<HTMLElement>(FIRST) ?? element)?.focus();
+    (element?.querySelector<HTMLElement>(INITIAL_FOCUS) ?? element)?.focus();
     return () => element?.close();
   }, []);
   const send = (event: FormEvent) => {

@@ -59,12 +59,12 @@ export function Input({ value, change, ...rest }: InputProps) {
   );
 }
 
-type AreaProps = Omit<TextareaHTMLAttributes<HTMLTextAreaElement>, 'onChange' | 'value'> & {
+type TextAreaProps = Omit<TextareaHTMLAttributes<HTMLTextAreaElement>, 'onChange' | 'value'> & {
   value: string;
   change: (value: string) => void;
 };
 
-export function Area({ value, change, ...rest }: AreaProps) {
+export function TextArea({ value, change, ...rest }: TextAreaProps) {
   return (
     <textarea
       className="input"
@@ -77,13 +77,13 @@ export function Area({ value, change, ...rest }: AreaProps) {
   );
 }
 
-interface CheckProps {
+interface CheckboxProps {
   checked: boolean;
   change: (checked: boolean) => void;
   children: ReactNode;
 }
 
-export function Check({ checked, change, children }: CheckProps) {
+export function Checkbox({ checked, change, children }: CheckboxProps) {
   return (
     <label className="check">
       <input type="checkbox" checked={checked} onChange={(event) => change(event.target.checked)} />

@@ -13,16 +13,16 @@ interface PlanDialogProps<T> {
   /** Creates the request for the change or its dry run. */
   call: (dryRun: boolean) => Call<T | undefined>;
   /** Renders the response to the dry run. */
-  plan: (answer: T) => ReactNode;
+  plan: (response: T) => ReactNode;
   action: string;
   /** Text that the user must type to confirm a destructive change. */
   confirm?: string;
   /** Whether this plan needs the confirmation. By default, all do. */
-  isDestructive?: (answer: T) => boolean;
+  isDestructive?: (response: T) => boolean;
   /** Whether the form lacks something that the request needs. */
   isIncomplete?: boolean;
   close: () => void;
-  done?: (answer?: T) => void;
+  done?: (response?: T) => void;
   children?: ReactNode;
 }
 
@@ -43,9 +43,9 @@ export function PlanDialog<T>({
   const dry = call(true);
   const command = useCommand(dry);
   const planned = useApiQuery(['plan', command], dry, { everyMs: false, enabled: command !== '' && !isIncomplete });
-  const mutation = useApiMutation<T | undefined>((answer) => {
+  const mutation = useApiMutation<T | undefined>((response) => {
     close();
-    done?.(answer);
+    done?.(response);
   });
   const confirm = !isDestructive || (planned.data && isDestructive(planned.data)) ? word : undefined;
   const isPlanned = !isIncomplete && Boolean(planned.data) && !planned.error && !planned.isFetching;
@@ -55,7 +55,7 @@ export function PlanDialog<T>({
       {children}
       {!isIncomplete && (
         <>
-          <AsyncContent of={planned}>{(answer) => answer && plan(answer)}</AsyncContent>
+          <AsyncContent of={planned}>{(response) => response && plan(response)}</AsyncContent>
           <Curl of={call(false)} />
         </>
       )}

@@ -10,7 +10,7 @@ import {
 } from 'react';
 import { useLarge, useNarrow } from './media';
 import { ColumnHandle } from './ColumnHandle';
-import { type Column, leastWidth, ordered } from './columns';
+import { type Column, minRowWidth, sortRows } from './columns';
 
 interface TableProps<T> {
   label: string;
@@ -37,7 +37,7 @@ export function Table<T>(props: TableProps<T>) {
   const narrow = useNarrow();
   const large = useLarge();
   const shown = columns.filter((column) => (!narrow || !column.wideOnly) && (large || !column.largeOnly));
-  const rows = useMemo(() => ordered(props.rows, columns, sort), [props.rows, columns, sort]);
+  const rows = useMemo(() => sortRows(props.rows, columns, sort), [props.rows, columns, sort]);
   const virtual = useVirtualizer({
     count: rows.length,
     getScrollElement: () => frame.current,
@@ -79,7 +79,7 @@ export function Table<T>(props: TableProps<T>) {
       aria-rowcount={rows.length + 1}
       tabIndex={0}
       onKeyDown={move}
-      style={{ '--columns': tracks.join(' '), '--least': resize && `${leastWidth(tracks)}px` } as CSSProperties}
+      style={{ '--columns': tracks.join(' '), '--least': resize && `${minRowWidth(tracks)}px` } as CSSProperties}
     >
       <div role="rowgroup">
         <Heads columns={shown} sort={sort} setSort={setSort} resize={narrow ? undefined : resize} />

@@ -18,17 +18,17 @@ export interface Column<T> {
 }
 
 /** The pixels that columns need at least, with the gaps and padding of a row. */
-export const leastWidth = (tracks: string[]) =>
+export const minRowWidth = (tracks: string[]) =>
   tracks.reduce((sum, track) => sum + Number(/\d+(?=px)/.exec(track) ?? 0) + 14, 14);
 
 /** Stable sort by a column id. `-id` sorts in descending order. */
-export function ordered<T>(rows: T[], columns: Column<T>[], sort?: string): T[] {
-  const down = sort?.startsWith('-');
-  const order = columns.find((column) => column.id === (down ? sort?.slice(1) : sort))?.order;
+export function sortRows<T>(rows: T[], columns: Column<T>[], sort?: string): T[] {
+  const descending = sort?.startsWith('-');
+  const order = columns.find((column) => column.id === (descending ? sort?.slice(1) : sort))?.order;
   if (!order) {
     return rows;
   }
-  const sign = down ? -1 : 1;
+  const sign = descending ? -1 : 1;
   return rows
     .map((row) => [order(row), row] as const)
     .sort(([a], [b]) => (a < b ? -sign : a > b ? sign : 0))

@@ -13,5 +13,5 @@ function useMedia(query: string): boolean {
 
 export const useNarrow = () => useMedia('(max-width: 760px)');
 export const useLarge = () => useMedia('(min-width: 1240px)');
-export const useStill = () => useMedia('(prefers-reduced-motion: reduce)');
+export const useReducedMotion = () => useMedia('(prefers-reduced-motion: reduce)');
 export const useDark = () => useMedia('(prefers-color-scheme: dark)');

@@ -1,16 +1,23 @@
 import { expect, test } from 'vitest';
-import { bytes, clock, duration, grouped, plural, short } from './numbers';
+import { bytes, formatTime, duration, groupDigits, plural, abbreviate } from './numbers';
 
 const plain = (text: string) => text.replaceAll('\u202f', ' ');
 
 test('digits are grouped without losing precision', () => {
-  expect(plain(grouped(9_007_199_254_740_993n))).toBe('9 007 199 254 740 993');
-  expect(plain(grouped(-1234))).toBe('-1 234');
-  expect(grouped(999)).toBe('999');
+  expect(plain(groupDigits(9_007_199_254_740_993n))).toBe('9 007 199 254 740 993');
+  expect(plain(groupDigits(-1234))).toBe('-1 234');
+  expect(groupDigits(999)).toBe('999');
 });
 
 test('short numbers switch to the next unit at 1000', () => {
-  expect([0, 7, 999, 1000, 12_345, 999_600].map(short).map(plain)).toEqual(['0', '7', '999', '1.0 k', '12 k', '1.0 M']);
+  expect([0, 7, 999, 1000, 12_345, 999_600].map(abbreviate).map(plain)).toEqual([
+    '0',
+    '7',
+    '999',
+    '1.0 k',
+    '12 k',
+    '1.0 M',
+  ]);
   expect([999, 1500, 10_000_000].map(bytes).map(plain)).toEqual(['999 B', '1.5 kB', '10 MB']);
 });
 
@@ -30,8 +37,8 @@ test('durations have at most two units', () => {
 
 test('a time includes the date only for another day', () => {
   const now = Date.UTC(2026, 0, 2, 12);
-  expect(clock(Date.UTC(2026, 0, 2, 3, 4, 5, 6), now)).toBe('03:04:05.006');
-  expect(clock('2026-01-01T03:04:05Z', now)).toBe('2026-01-01 03:04:05');
+  expect(formatTime(Date.UTC(2026, 0, 2, 3, 4, 5, 6), now)).toBe('03:04:05.006');
+  expect(formatTime('2026-01-01T03:04:05Z', now)).toBe('2026-01-01 03:04:05');
 });
 
 test('one is singular', () => {

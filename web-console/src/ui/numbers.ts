@@ -1,12 +1,12 @@
-const THIN = '\u202f';
+const THIN_SPACE = '\u202f';
 
 /** Groups digits, for example 12 345 678. */
-export function grouped(value: number | bigint): string {
-  return value.toString().replace(/\B(?=(\d{3})+(?!\d))/g, THIN);
+export function groupDigits(value: number | bigint): string {
+  return value.toString().replace(/\B(?=(\d{3})+(?!\d))/g, THIN_SPACE);
 }
 
 /** Shortens a number, for example 12 k. Show the exact number in the title. */
-export function short(value: number): string {
+export function abbreviate(value: number): string {
   const units = ['', 'k', 'M', 'G', 'T'];
   let rest = Math.abs(value);
   let unit = 0;
@@ -15,7 +15,7 @@ export function short(value: number): string {
     unit++;
   }
   const digits = rest < 10 && (unit > 0 || !Number.isInteger(rest)) ? 1 : 0;
-  return `${value < 0 ? '−' : ''}${rest.toFixed(digits)}${unit ? THIN + units[unit] : ''}`;
+  return `${value < 0 ? '−' : ''}${rest.toFixed(digits)}${unit ? THIN_SPACE + units[unit] : ''}`;
 }
 
 export function bytes(value: number): string {
@@ -26,16 +26,16 @@ export function bytes(value: number): string {
     rest /= 1000;
     unit++;
   }
-  return `${rest.toFixed(rest < 10 && unit > 0 ? 1 : 0)}${THIN}${units[unit]}`;
+  return `${rest.toFixed(rest < 10 && unit > 0 ? 1 : 0)}${THIN_SPACE}${units[unit]}`;
 }
 
 /** Formats a duration, for example 850 ms, 6.2 s, 3 min 20 s, 2 h 5 min, 4 d 3 h. */
 export function duration(ms: number): string {
   if (ms < 999.5) {
-    return `${ms > 0 && ms < 9.95 ? ms.toFixed(1) : Math.round(ms)}${THIN}ms`;
+    return `${ms > 0 && ms < 9.95 ? ms.toFixed(1) : Math.round(ms)}${THIN_SPACE}ms`;
   }
   if (ms < 59_950) {
-    return `${(ms / 1000).toFixed(1)}${THIN}s`;
+    return `${(ms / 1000).toFixed(1)}${THIN_SPACE}s`;
   }
   const seconds = Math.round(ms / 1000);
   const steps: [number, string][] = [
@@ -52,15 +52,15 @@ export function duration(ms: number): string {
       return [Math.floor((place && outer ? seconds % outer[0] : seconds) / size), name] as const;
     })
     .filter(([count]) => count > 0)
-    .map(([count, name]) => `${count}${THIN}${name}`)
+    .map(([count, name]) => `${count}${THIN_SPACE}${name}`)
     .join(' ');
 }
 
 /** Whether milliseconds since 1970 are within the years 1 to 9999, in every zone. */
 export const isDate = (ms: number) => ms > Date.parse('0001-01-02') && ms < Date.parse('9999-12-31');
 
-/** Time of day in UTC with milliseconds, or date and time if it is another day. What is no date stays as it is. */
-export function clock(at: number | string, now = Date.now()): string {
+/** Time of day in UTC with milliseconds, or date and time on another day. Invalid dates are returned unchanged. */
+export function formatTime(at: number | string, now = Date.now()): string {
   if (!isDate(new Date(at).getTime())) {
     return String(at);
   }
@@ -70,4 +70,5 @@ export function clock(at: number | string, now = Date.now()): string {
     : `${text.slice(0, 10)} ${text.slice(11, 19)}`;
 }
 
-export const plural = (count: number, one: string, many = `${one}s`) => `${grouped(count)} ${count === 1 ? one : many}`;
+export const plural = (count: number, one: string, many = `${one}s`) =>
+  `${groupDigits(count)} ${count === 1 ? one : many}`;

@@ -1,4 +1,4 @@
-import { clock, isDate } from './numbers';
+import { formatTime, isDate } from './numbers';
 import { useStored } from './stored';
 
 export type Zone = 'UTC' | 'local';
@@ -8,23 +8,24 @@ const zoneOf = (text: string | null): Zone => (text === 'local' ? text : 'UTC');
 /** The zone in which the times of records are shown and typed. */
 export const useZone = () => useStored('jofka.zone', zoneOf);
 
-/** A time whose fields in UTC are those of the given time in the zone. */
-const shifted = (ms: number, zone: Zone) =>
+/** Shifts a time by the zone's offset, so that its UTC fields show the time in that zone. */
+const shiftToZone = (ms: number, zone: Zone) =>
   zone === 'UTC' || !isDate(ms) ? ms : ms - new Date(ms).getTimezoneOffset() * 60_000;
 
-export const clockIn = (zone: Zone, ms: number, now = Date.now()) => clock(shifted(ms, zone), shifted(now, zone));
+export const formatTimeIn = (zone: Zone, ms: number, now = Date.now()) =>
+  formatTime(shiftToZone(ms, zone), shiftToZone(now, zone));
 
 /** Date and time with milliseconds and zone, or the number if it is no date. */
 export function fullTime(zone: Zone, ms: number): string {
   return isDate(ms)
-    ? `${new Date(shifted(ms, zone)).toISOString().slice(0, 23).replace('T', ' ')} ${zone}`
+    ? `${new Date(shiftToZone(ms, zone)).toISOString().slice(0, 23).replace('T', ' ')} ${zone}`
     : `${ms} ms since 1970`;
 }
 
 /** The value of a datetime-local input for a time in RFC 3339. Empty for other text. */
 export function toInput(zone: Zone, time = ''): string {
   const ms = Date.parse(time);
-  return /^\d{4}-/.test(time) && isDate(ms) ? new Date(shifted(ms, zone)).toISOString().slice(0, 19) : '';
+  return /^\d{4}-/.test(time) && isDate(ms) ? new Date(shiftToZone(ms, zone)).toISOString().slice(0, 19) : '';
 }
 
 /** The time in RFC 3339 that such an input means. Undefined while it is incomplete. */

@@ -41,19 +41,19 @@ export function PasswordDialog({ user, users = [], close }: PasswordDialogProps)
     const headers = isOwnSession
       ? { Authorization: `Basic ${btoa(String.fromCharCode(...new TextEncoder().encode(`${name}:${old}`)))}` }
       : {};
-    const answer = await api.PUT('/api/v1/users/{user}', {
+    const result = await api.PUT('/api/v1/users/{user}', {
       params: { path: { user: name } },
       body: password ? { password } : {},
       headers,
       fetch,
     });
-    const current = answer.data?.password ?? password;
-    if (answer.data && isOwnSession) {
+    const current = result.data?.password ?? password;
+    if (result.data && isOwnSession) {
       // The old session has ended with the old password.
       await logIn(name, current);
       setLogin('idle');
     }
-    return answer;
+    return result;
   };
   if (mutation.data) {
     return <Done name={name} password={mutation.data.password} close={close} />;

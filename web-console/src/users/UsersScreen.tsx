@@ -3,14 +3,14 @@ import { getRouteApi, Link } from '@tanstack/react-router';
 import { useState } from 'react';
 import { api, type Schema } from '../api/client';
 import { useApiMutation } from '../api/mutation';
-import { allPages, PAGE } from '../api/pages';
+import { allPages, PAGE_SIZE } from '../api/pages';
 import { Action } from '../ui/Action';
 import { AsyncContent, EmptyState } from '../ui/AsyncContent';
 import type { Column } from '../ui/columns';
 import { Curl, ShowRequest } from '../ui/Curl';
 import { Dialog } from '../ui/Dialog';
 import { Input } from '../ui/Field';
-import { grouped, plural } from '../ui/numbers';
+import { groupDigits, plural } from '../ui/numbers';
 import { ProblemNotice } from '../ui/Problem';
 import { matches } from '../ui/filter';
 import { Table } from '../ui/Table';
@@ -30,7 +30,8 @@ export function UsersScreen() {
     queryKey: ['users'],
     queryFn: () =>
       allPages(
-        (pageToken) => (fetch) => api.GET('/api/v1/users', { params: { query: { limit: PAGE, pageToken } }, fetch }),
+        (pageToken) => (fetch) =>
+          api.GET('/api/v1/users', { params: { query: { limit: PAGE_SIZE, pageToken } }, fetch }),
       ),
   });
   const columns: Column<User>[] = [
@@ -87,7 +88,7 @@ export function UsersScreen() {
     <div className="page fill">
       <div className="head">
         <h1>Users</h1>
-        {query.data && <span className="quiet">{grouped(query.data.total)}</span>}
+        {query.data && <span className="quiet">{groupDigits(query.data.total)}</span>}
         <div className="push bar">
           <ShowRequest of={[(fetch) => api.GET('/api/v1/users', { fetch })]} />
           <Action needs={['alter', 'cluster']} primary onClick={() => setOpen({ what: 'create' })}>
