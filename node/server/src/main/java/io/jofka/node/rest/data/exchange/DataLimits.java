@@ -61,7 +61,7 @@ public record DataLimits(
                 /* maxHeadersPerRecord= */ 256,
                 /* maxHeaderBytesPerRecord= */ 64 << 10,
                 /* maxLineBytes= */ 4 << 20,
-                /* maxAnswerBacklogBytes= */ 64 << 20,
+                /* maxResponseBacklogBytes= */ 64 << 20,
                 /* concurrentRequests= */ 2_000,
                 /* longPolls= */ 5_000,
                 /* sseClients= */ 2_000,
