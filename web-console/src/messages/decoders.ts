@@ -97,7 +97,7 @@ export function alternativeDecodings(data: Data): Decoded[] {
 /** `escaped` is text with line breaks that the fields of a browser would change. */
 export type InputFormat = Decoded['decoder'] | 'escaped';
 
-/** A text as a field can hold it without a change. Only a text area keeps line feeds. */
+/** Escapes the text if an input field would change its line breaks. Only a text area keeps line feeds. */
 export function editable(text: string, keepsLineFeeds: boolean): { text: string; format: InputFormat } {
   const changed = keepsLineFeeds ? /[\r\\]/g : /[\r\n\\]/g;
   return (keepsLineFeeds ? /\r/ : /[\r\n]/).test(text)

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /** Copies the records that a listener gives up to its dead-letter topic, with the headers that queues use. Thread-safe. */
 final class DeadLetters {
     private static final String PREFIX = "__dlq.errors.";
-    /** Tells the nodes whose schemas decode the copy. */
+    /** This header names the original topic, whose schemas the nodes use to decode the copy. */
     static final String ORIGIN = PREFIX + "topic";
 
     private static final int MAX_REASON = 1_000;

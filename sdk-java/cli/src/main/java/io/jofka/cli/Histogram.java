@@ -3,33 +3,33 @@ package io.jofka.cli;
 import java.util.Locale;
 import java.util.concurrent.atomic.AtomicLongArray;
 
-/** Counts durations in microseconds, in buckets that are at most 1/16 wide. Thread-safe. */
+/** Counts durations in microseconds, with a relative error of at most 1/16. Thread-safe. */
 final class Histogram {
     private static final int SUB_BITS = 4;
-    private static final int SUB = 1 << SUB_BITS;
+    private static final int BUCKETS_PER_DOUBLING = 1 << SUB_BITS;
     private static final int BAR = 40;
 
-    private final AtomicLongArray counts = new AtomicLongArray(SUB * (Long.SIZE - SUB_BITS + 1));
+    private final AtomicLongArray counts = new AtomicLongArray(BUCKETS_PER_DOUBLING * (Long.SIZE - SUB_BITS + 1));
 
     void add(long micros) {
         counts.incrementAndGet(bucket(Math.max(0, micros)));
     }
 
     private static int bucket(long value) {
-        if (value < SUB) {
+        if (value < BUCKETS_PER_DOUBLING) {
             return (int) value;
         }
         int shift = Long.SIZE - 1 - Long.numberOfLeadingZeros(value) - SUB_BITS;
-        return (shift + 1) * SUB + (int) (value >>> shift) - SUB;
+        return (shift + 1) * BUCKETS_PER_DOUBLING + (int) (value >>> shift) - BUCKETS_PER_DOUBLING;
     }
 
     /** Returns the largest value of a bucket. */
     private static long end(int bucket) {
-        if (bucket < SUB) {
+        if (bucket < BUCKETS_PER_DOUBLING) {
             return bucket;
         }
-        int shift = bucket / SUB - 1;
-        return ((long) (bucket % SUB + SUB + 1) << shift) - 1;
+        int shift = bucket / BUCKETS_PER_DOUBLING - 1;
+        return ((long) (bucket % BUCKETS_PER_DOUBLING + BUCKETS_PER_DOUBLING + 1) << shift) - 1;
     }
 
     long count() {
@@ -58,17 +58,17 @@ final class Histogram {
         long all = count();
         StringBuilder text = new StringBuilder();
         long most = 1;
-        for (int power = 0; power < counts.length() / SUB; power++) {
-            most = Math.max(most, in(power));
+        for (int power = 0; power < counts.length() / BUCKETS_PER_DOUBLING; power++) {
+            most = Math.max(most, countInDoubling(power));
         }
-        for (int power = 0; power < counts.length() / SUB; power++) {
-            long here = in(power);
+        for (int power = 0; power < counts.length() / BUCKETS_PER_DOUBLING; power++) {
+            long here = countInDoubling(power);
             if (here > 0) {
                 String bar = "#".repeat((int) Math.max(1, here * BAR / most));
                 text.append(String.format(
                         Locale.ROOT,
                         "<= %9s  %-" + BAR + "s %5.1f %%%n",
-                        formatMicros(end(power * SUB + SUB - 1)),
+                        formatMicros(end(power * BUCKETS_PER_DOUBLING + BUCKETS_PER_DOUBLING - 1)),
                         bar,
                         100.0 * here / all));
             }
@@ -76,10 +76,10 @@ final class Histogram {
         return text.append(summary()).append('\n').toString();
     }
 
-    private long in(int power) {
+    private long countInDoubling(int power) {
         long sum = 0;
-        for (int i = 0; i < SUB; i++) {
-            sum += counts.get(power * SUB + i);
+        for (int i = 0; i < BUCKETS_PER_DOUBLING; i++) {
+            sum += counts.get(power * BUCKETS_PER_DOUBLING + i);
         }
         return sum;
     }

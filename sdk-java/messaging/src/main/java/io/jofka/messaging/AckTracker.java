@@ -74,7 +74,7 @@ final class AckTracker {
     }
 
     /** A message that holds back an offset, and was delivered before this time. */
-    Optional<Delivery> openSince(long nanos) {
+    Optional<Delivery> unacknowledgedBefore(long nanos) {
         return partitions.values().stream()
                 .flatMap(open -> open.stream().limit(1))
                 .filter(delivery -> delivery.deliveredNanos - nanos < 0)

@@ -315,7 +315,7 @@ final class IncomingChannel implements Subscription, RebalanceListener {
     private synchronized void warnOfOverdue() {
         long dueNanos = System.nanoTime() - ACK_WARNING_DELAY.toNanos();
         if (warnedNanos - dueNanos < 0) {
-            deliveries.openSince(dueNanos).ifPresent(delivery -> {
+            deliveries.unacknowledgedBefore(dueNanos).ifPresent(delivery -> {
                 warnedNanos = System.nanoTime();
                 LOG.log(
                         Level.WARNING,

@@ -29,8 +29,8 @@ class AckTrackerTest {
         deliveries.settle(deliver(SECOND, 0), true);
         assertThat(deliveries.committable(), is(Map.of(FIRST, 5L, SECOND, 1L)));
         assertThat(deliveries.size(), is(2));
-        assertThat(deliveries.openSince(5), is(Optional.empty()));
-        assertThat(deliveries.openSince(6), is(Optional.of(five)));
+        assertThat(deliveries.unacknowledgedBefore(5), is(Optional.empty()));
+        assertThat(deliveries.unacknowledgedBefore(6), is(Optional.of(five)));
 
         deliveries.settle(five, true);
         assertThat(deliveries.committable(), is(Map.of(FIRST, 10L, SECOND, 1L)));

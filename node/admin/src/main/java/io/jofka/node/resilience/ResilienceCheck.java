@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Tries the loss of each node and rack on the voters and on all partitions. Pure; confined to one check. */
+/** Computes whether the quorum and all partitions survive the loss of each node and rack. Pure; used once. */
 final class ResilienceCheck {
     private static final int MAX_RISKS = 100;
     private static final int SAFE_COPIES = 3;
@@ -72,11 +72,11 @@ final class ResilienceCheck {
         Map<Finding, Set<Domain>> found = new LinkedHashMap<>();
         for (Domain lost : domains) {
             if (lost.survivors(running) < majority) {
-                found.computeIfAbsent(ofVoters(lost, majority), _ -> new HashSet<>())
+                found.computeIfAbsent(diagnoseVoters(lost, majority), _ -> new HashSet<>())
                         .add(lost);
             }
         }
-        ofSettings().forEach(finding -> found.put(finding, Set.of()));
+        diagnoseSettings().forEach(finding -> found.put(finding, Set.of()));
         report(null, found);
         image.topics().forEach(topic -> check(topic, minInSync.applyAsInt(topic)));
         boolean hasQuorum = running.size() >= majority;
@@ -93,7 +93,7 @@ final class ResilienceCheck {
                 totalRisks);
     }
 
-    private Finding ofVoters(Domain lost, int majority) {
+    private Finding diagnoseVoters(Domain lost, int majority) {
         List<Integer> voters = controllers.voters();
         String detail;
         if (running.size() < majority) {
@@ -112,7 +112,7 @@ final class ResilienceCheck {
         return new Finding("voters", detail, null);
     }
 
-    private List<Finding> ofSettings() {
+    private List<Finding> diagnoseSettings() {
         List<Finding> findings = new ArrayList<>();
         if (Boolean.parseBoolean(image.nodeConfigs("").get(NodeConfigKeys.RECOVERY_MODE))) {
             findings.add(new Finding(
@@ -159,7 +159,7 @@ final class ResilienceCheck {
                     int needed = Math.min(minInSync, layout.replicas().size());
                     for (Domain lost : domains) {
                         if (lost.survivors(layout.inSync()) < needed) {
-                            found.computeIfAbsent(ofPartition(topic, layout, needed, lost), _ -> new HashSet<>())
+                            found.computeIfAbsent(diagnosePartition(topic, layout, needed, lost), _ -> new HashSet<>())
                                     .add(lost);
                         }
                     }
@@ -171,7 +171,7 @@ final class ResilienceCheck {
         return image.node(node).filter(known -> !known.fenced()).isPresent();
     }
 
-    private Finding ofPartition(TopicImage topic, Layout layout, int needed, Domain lost) {
+    private Finding diagnosePartition(TopicImage topic, Layout layout, int needed, Domain lost) {
         List<Integer> replicas = layout.replicas();
         String name = (topic.internal() ? "Internal topic " : "Topic ") + topic.name();
         String setMinimum = "jofka config set --topic " + topic.name() + " min.insync.replicas=";
@@ -221,15 +221,16 @@ final class ResilienceCheck {
 
     private String summary() {
         if (!nodes(critical).isEmpty()) {
-            return "The cluster does not survive the loss of node " + anyOf(nodes(critical)) + ".";
+            return "The cluster does not survive the loss of node " + joinWithOr(nodes(critical)) + ".";
         }
         if (!critical.isEmpty()) {
-            return "The cluster survives the loss of any one node, but not of rack " + anyOf(racks(critical)) + ".";
+            return "The cluster survives the loss of any one node, but not of rack " + joinWithOr(racks(critical))
+                    + ".";
         }
         return "The cluster survives the loss of any one node" + (racks(domains).isEmpty() ? "." : " or rack.");
     }
 
-    private static String anyOf(List<?> names) {
+    private static String joinWithOr(List<?> names) {
         String others =
                 names.stream().limit(names.size() - 1L).map(String::valueOf).collect(Collectors.joining(", "));
         return (others.isEmpty() ? "" : others + " or ") + names.getLast();

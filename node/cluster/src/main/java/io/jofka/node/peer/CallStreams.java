@@ -29,34 +29,34 @@ final class CallStreams {
         this.channel = channel;
     }
 
-    /** The outcome's identity shows which call a stream carries. */
+    /** Compares by identity, because the observer identifies the call that a stream carries. */
     @SuppressWarnings("ReferenceEquality")
     private static boolean isSame(@Nullable StreamObserver<PeerResponse> one, StreamObserver<PeerResponse> other) {
         return one == other;
     }
 
     /**
-     * Sends a request; the outcome gets a response or an error, but no completion.
+     * Sends a request; the observer gets {@code onNext} or {@code onError}, but never {@code onCompleted}.
      *
      * @return cancels the call if it still waits
      */
-    Runnable call(PeerRequest request, StreamObserver<PeerResponse> outcome) {
+    Runnable call(PeerRequest request, StreamObserver<PeerResponse> observer) {
         for (Stream known = idle.pollFirst(); known != null; known = idle.pollFirst()) {
             idleCount.decrementAndGet();
-            if (known.send(request, outcome)) {
-                return cancel(known, outcome);
+            if (known.send(request, observer)) {
+                return cancel(known, observer);
             }
         }
         Stream stream = new Stream(channel.newCall(PeerCalls.STREAM, CallOptions.DEFAULT.withExecutor(Runnable::run)));
         stream.start();
-        if (!stream.send(request, outcome)) {
-            outcome.onError(stream.status().asRuntimeException());
+        if (!stream.send(request, observer)) {
+            observer.onError(stream.status().asRuntimeException());
         }
-        return cancel(stream, outcome);
+        return cancel(stream, observer);
     }
 
-    private static Runnable cancel(Stream stream, StreamObserver<PeerResponse> outcome) {
-        return () -> stream.cancel(outcome);
+    private static Runnable cancel(Stream stream, StreamObserver<PeerResponse> observer) {
+        return () -> stream.cancel(observer);
     }
 
     private final class Stream extends ClientCall.Listener<PeerResponse> {
@@ -77,12 +77,12 @@ final class CallStreams {
         }
 
         /** Returns false if the stream has ended; nothing was sent then. */
-        boolean send(PeerRequest request, StreamObserver<PeerResponse> outcome) {
+        boolean send(PeerRequest request, StreamObserver<PeerResponse> observer) {
             synchronized (this) {
                 if (ended != null) {
                     return false;
                 }
-                waiting = outcome;
+                waiting = observer;
             }
             call.sendMessage(request);
             return true;
@@ -98,9 +98,9 @@ final class CallStreams {
             return taken;
         }
 
-        void cancel(StreamObserver<PeerResponse> outcome) {
+        void cancel(StreamObserver<PeerResponse> observer) {
             synchronized (this) {
-                if (!isSame(waiting, outcome) || ended != null) {
+                if (!isSame(waiting, observer) || ended != null) {
                     return;
                 }
                 // no other call may use the stream from now on
@@ -111,30 +111,30 @@ final class CallStreams {
 
         @Override
         public void onMessage(PeerResponse response) {
-            StreamObserver<PeerResponse> outcome = take();
-            if (outcome != null) {
+            StreamObserver<PeerResponse> observer = take();
+            if (observer != null) {
                 if (idleCount.incrementAndGet() <= MAX_IDLE) {
                     idle.addFirst(this);
                 } else {
                     idleCount.decrementAndGet();
                     call.halfClose();
                 }
-                outcome.onNext(response);
+                observer.onNext(response);
             }
         }
 
         @Override
         public void onClose(Status status, Metadata trailers) {
-            StreamObserver<PeerResponse> outcome;
+            StreamObserver<PeerResponse> observer;
             synchronized (this) {
                 ended = status;
-                outcome = take();
+                observer = take();
             }
             if (idle.remove(this)) {
                 idleCount.decrementAndGet();
             }
-            if (outcome != null) {
-                outcome.onError(status.asRuntimeException(trailers));
+            if (observer != null) {
+                observer.onError(status.asRuntimeException(trailers));
             }
         }
     }

@@ -96,7 +96,7 @@ final class Connection implements Runnable, ClientConnection {
             failed(e);
         } finally {
             abort();
-            outbox.discardBurst();
+            outbox.discardBufferedResponses();
             inbound.close();
             shared.ended(this);
             closed.complete(draining);
@@ -110,7 +110,7 @@ final class Connection implements Runnable, ClientConnection {
         if (delayNanos > 0) {
             LockSupport.parkNanos(Math.min(delayNanos, MAX_REJECTION_NANOS));
             shared.metrics().connectionRejected();
-            report("its IP address opens more connections than its quota allows");
+            logCloseReason("its IP address opens more connections than its quota allows");
         }
         return delayNanos == 0;
     }
@@ -159,7 +159,7 @@ final class Connection implements Runnable, ClientConnection {
                 dispatch(frame);
             }
             if (mustLogIn && sasl.login() != null) {
-                inbound.trust();
+                inbound.useRegularLimits();
             }
             if (throttle.isThrottled()) {
                 outbox.flush();
@@ -210,7 +210,7 @@ final class Connection implements Runnable, ClientConnection {
             RequestHeaderData header = header(in, api, version);
             ServedApi.Decoded decoded = decode(in, api, version);
             if (sasl.login() != null) {
-                inbound.trust();
+                inbound.useRegularLimits();
             }
             if (api.mayWait()) {
                 outbox.flush();
@@ -286,7 +286,7 @@ final class Connection implements Runnable, ClientConnection {
         }
     }
 
-    /** Names the client in the audit log, except for records, which do not change the metadata. */
+    /** Names the client in the audit log, except for Produce and Fetch, which do not change the metadata. */
     private HandlerReply handleWithAuthor(ServedApi<?> api, ServedApi.Decoded decoded, RequestContext call) {
         return api.key() == ApiKeys.PRODUCE || api.key() == ApiKeys.FETCH
                 ? decoded.response(call)
@@ -353,13 +353,13 @@ final class Connection implements Runnable, ClientConnection {
 
     @Override
     public void endAfterResponses(String reason) {
-        report(reason);
+        logCloseReason(reason);
         draining = true;
     }
 
     @Override
     public void disconnect(String reason) {
-        report(reason);
+        logCloseReason(reason);
         abort();
     }
 
@@ -419,7 +419,7 @@ final class Connection implements Runnable, ClientConnection {
         switch (cause) {
             case ProtocolViolation violation -> {
                 shared.metrics().violation();
-                report(String.valueOf(violation.getMessage()));
+                logCloseReason(String.valueOf(violation.getMessage()));
             }
             case IOException gone -> reported.set(true);
             case InterruptedException aborted -> reported.set(true);
@@ -433,7 +433,7 @@ final class Connection implements Runnable, ClientConnection {
         abort();
     }
 
-    private void report(String reason) {
+    private void logCloseReason(String reason) {
         if (reported.compareAndSet(false, true)) {
             shared.log().closed(address, reason);
         }
@@ -468,7 +468,7 @@ final class Connection implements Runnable, ClientConnection {
 
     private void expire(String reason) {
         shared.metrics().timeout();
-        report(reason);
+        logCloseReason(reason);
         abort();
     }
 

@@ -72,7 +72,7 @@ final class FrameReader {
      * Call after a valid request. From then on, the regular frame limits apply, and memory is reserved by declared
      * length.
      */
-    void trust() {
+    void useRegularLimits() {
         trusted = true;
     }
 

@@ -326,7 +326,7 @@ final class ResponseWriter {
     }
 
     /** Releases the responses that the reader has encoded but not written. Call only on the reader, at the end. */
-    void discardBurst() {
+    void discardBufferedResponses() {
         ResponseBuffer current = burst;
         burst = null;
         if (current != null) {

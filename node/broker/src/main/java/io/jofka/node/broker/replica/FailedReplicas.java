@@ -44,9 +44,9 @@ final class FailedReplicas implements AutoCloseable {
     private static final class Failures {
         long pauseNanos = MIN_BACKOFF_NANOS;
         long reopenNanos;
-        long askNanos;
+        long nextProposalNanos;
         long failedNanos;
-        boolean waits;
+        boolean awaitsReopen;
     }
 
     FailedReplicas(
@@ -90,7 +90,7 @@ final class FailedReplicas implements AutoCloseable {
         }
         long now = clock.nanos();
         known.values().removeIf(one -> now - one.failedNanos > FORGET_NANOS);
-        known.forEach((id, one) -> one.waits &= failed.contains(id));
+        known.forEach((id, one) -> one.awaitsReopen &= failed.contains(id));
         for (TopicPartition id : failed) {
             check(id, known.computeIfAbsent(id, _ -> new Failures()), now);
         }
@@ -98,23 +98,23 @@ final class FailedReplicas implements AutoCloseable {
 
     private void check(TopicPartition id, Failures one, long now) {
         one.failedNanos = now;
-        if (!one.waits) {
-            one.waits = true;
-            one.askNanos = now;
+        if (!one.awaitsReopen) {
+            one.awaitsReopen = true;
+            one.nextProposalNanos = now;
             one.reopenNanos = now + one.pauseNanos;
             one.pauseNanos = Math.min(MAX_BACKOFF_NANOS, 2 * one.pauseNanos);
         }
-        if (now - one.askNanos >= 0) {
-            one.askNanos = now + ASK_AGAIN_NANOS;
+        if (now - one.nextProposalNanos >= 0) {
+            one.nextProposalNanos = now + ASK_AGAIN_NANOS;
             resign(id);
         }
         if (now - one.reopenNanos >= 0 || mayBeTruncated(id)) {
-            one.waits = false;
+            one.awaitsReopen = false;
             partitions.reopen(id);
         }
     }
 
-    /** A damaged follower waits only until it can no longer be elected. */
+    /** A damaged follower is reopened before its pause ends if it can no longer be elected and there is a leader. */
     private boolean mayBeTruncated(TopicPartition id) {
         return images.current()
                         .partition(id)
@@ -130,10 +130,11 @@ final class FailedReplicas implements AutoCloseable {
         }
         PartitionImage is = image.get();
         List<Integer> others = is.isr().stream().filter(node -> node != self).toList();
-        boolean counts = is.isr().contains(self) || (is.eligible().contains(self) && partitions.isDamaged(id));
+        boolean isElectionCandidate =
+                is.isr().contains(self) || (is.eligible().contains(self) && partitions.isDamaged(id));
         // the last in-sync replica gives up only if it lacks records that another replica has
         boolean replaceable = partitions.isDamaged(id) && (!is.eligible().isEmpty() || repairs.isLongerElsewhere(id));
-        if (counts && (!others.isEmpty() || replaceable)) {
+        if (isElectionCandidate && (!others.isEmpty() || replaceable)) {
             // a rejection needs no handling: the next image shows the result, or the proposal is sent again
             proposals.propose(id, is.leaderEpoch(), is.partitionEpoch(), others, Map.of(), (certain, why) -> {});
         }

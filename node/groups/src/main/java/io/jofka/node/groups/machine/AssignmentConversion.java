@@ -28,7 +28,7 @@ final class AssignmentConversion {
 
     /** Switches to assignment by the coordinator. Members keep their partitions; the caller starts a new epoch. */
     static Optional<GroupRejection> toConsumer(Step step, Group group) {
-        ClassicGroup head = ClassicRebalance.head(group);
+        ClassicGroup head = ClassicRebalance.groupMetadata(group);
         Map<String, PartitionSet> had = new TreeMap<>();
         PartitionSet taken = PartitionSet.NONE;
         for (GroupMember member : group.members()) {

@@ -50,7 +50,7 @@ record ClassicDecisions(ClassicRebalance rebalances) {
     /** A static member rejoins with a new member id, which causes no rebalance unless something else has changed. */
     void rejoinStaticMember(Step step, long ticket, JoinGroup request, Group group, GroupMember old) {
         List<String> topics = old.metadata().topics();
-        String protocol = ClassicRebalance.head(group).protocol();
+        String protocol = ClassicRebalance.groupMetadata(group).protocol();
         String id = request.freshMember();
         Member self = toMemberRecord(request, id, step.topics);
         MemberReplacement.replace(step, group, old, self);
@@ -109,7 +109,7 @@ record ClassicDecisions(ClassicRebalance rebalances) {
     }
 
     void sync(Step step, long ticket, SyncGroup request, Group group, GroupMember member) {
-        ClassicGroup head = ClassicRebalance.head(group);
+        ClassicGroup head = ClassicRebalance.groupMetadata(group);
         boolean checksProtocol =
                 request.generation() == head.epoch() && !head.protocol().isEmpty();
         Optional<GroupRejection> rejection = validateProtocol(request, head.protocolType(), head.protocol())
@@ -151,7 +151,7 @@ record ClassicDecisions(ClassicRebalance rebalances) {
             assigned.addAll(assignment.get().partitions().toList());
         }
         List<Topic> subscribed = ClassicRebalance.subscribed(group, topics);
-        if (group.initialTopics.equals(OptionalLong.of(Subscriptions.hash(subscribed)))) {
+        if (group.initialTopicsHash.equals(OptionalLong.of(Subscriptions.hash(subscribed)))) {
             // the leader may not have known a new topic yet
             Set<UUID> known = assigned.stream().map(TopicPartition::topicId).collect(Collectors.toSet());
             return subscribed.stream().anyMatch(topic -> !known.contains(topic.id()));
@@ -186,7 +186,7 @@ record ClassicDecisions(ClassicRebalance rebalances) {
             ClassicRebalance.renewSession(step, group, member);
         }
         Optional<GroupRejection> rejection =
-                validateGeneration(ClassicRebalance.head(group), member, request.generation());
+                validateGeneration(ClassicRebalance.groupMetadata(group), member, request.generation());
         if (rejection.isPresent()) {
             rejection.get().respond(step, ticket);
         } else {

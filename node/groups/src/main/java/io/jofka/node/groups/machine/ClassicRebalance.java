@@ -29,7 +29,7 @@ import java.util.TreeMap;
  * for the answer to JoinGroup in the first state and to SyncGroup in the second.
  */
 record ClassicRebalance(GroupSettings settings) {
-    static ClassicGroup head(Group group) {
+    static ClassicGroup groupMetadata(Group group) {
         return (ClassicGroup) group.metadata().orElseThrow();
     }
 
@@ -50,10 +50,10 @@ record ClassicRebalance(GroupSettings settings) {
                                 "",
                                 "",
                                 step.wallMs)
-                        : head(group)
+                        : groupMetadata(group)
                                 .with(
                                         GroupState.PREPARING_REBALANCE,
-                                        head(group).leader()));
+                                        groupMetadata(group).leader()));
         if (state == GroupState.EMPTY) {
             group.initialDelayLimitMs = step.nowMs + 3L * settings.initialDelayMs();
             group.joinDeadlineMs = step.nowMs + settings.initialDelayMs();
@@ -116,7 +116,7 @@ record ClassicRebalance(GroupSettings settings) {
             transitionToEmpty(step, group);
             return;
         }
-        Optional<GroupMember> leader = group.member(head(group).leader())
+        Optional<GroupMember> leader = group.member(groupMetadata(group).leader())
                 .filter(member -> member.timers.waitingTicket != MemberTimers.NO_TICKET)
                 .or(() -> group.members().stream()
                         .filter(member -> member.timers.waitingTicket != MemberTimers.NO_TICKET)
@@ -128,7 +128,7 @@ record ClassicRebalance(GroupSettings settings) {
             return;
         }
         if (group.initialDelayLimitMs != MemberTimers.NEVER) {
-            group.initialTopics = OptionalLong.of(Subscriptions.hash(subscribed(group, step.topics)));
+            group.initialTopicsHash = OptionalLong.of(Subscriptions.hash(subscribed(group, step.topics)));
         }
         group.joinDeadlineMs = MemberTimers.NEVER;
         group.initialDelayLimitMs = MemberTimers.NEVER;
@@ -136,7 +136,7 @@ record ClassicRebalance(GroupSettings settings) {
                 group.id(),
                 GroupState.COMPLETING_REBALANCE,
                 group.epoch() + 1,
-                head(group).protocolType(),
+                groupMetadata(group).protocolType(),
                 selectProtocol(group.members()),
                 leader.get().id(),
                 step.wallMs);
@@ -197,7 +197,7 @@ record ClassicRebalance(GroupSettings settings) {
      * @param formerId of a static member that returns to the same generation
      */
     static Joined joinResponse(Group group, GroupMember member, Optional<String> formerId) {
-        ClassicGroup head = head(group);
+        ClassicGroup head = groupMetadata(group);
         boolean leads = head.leader().equals(member.id());
         return new Joined(
                 member.id(),
@@ -230,7 +230,7 @@ record ClassicRebalance(GroupSettings settings) {
     void assign(Step step, Group group, List<MemberAssignment> assignments) {
         Map<String, ImmutableBytes> parts = new HashMap<>();
         assignments.forEach(part -> parts.put(part.member(), part.assignment()));
-        ClassicGroup head = head(group);
+        ClassicGroup head = groupMetadata(group);
         for (GroupMember member : group.members()) {
             step.write(new CurrentAssignment(
                     group.id(),
@@ -252,7 +252,7 @@ record ClassicRebalance(GroupSettings settings) {
     static void completeSync(Step step, long ticket, Group group, GroupMember member) {
         member.timers.rebalanceDeadlineMs = MemberTimers.NEVER;
         renewSession(step, group, member);
-        ClassicGroup head = head(group);
+        ClassicGroup head = groupMetadata(group);
         step.respond(
                 ticket,
                 new Synced(
@@ -264,7 +264,7 @@ record ClassicRebalance(GroupSettings settings) {
         if (group.members().isEmpty()) {
             transitionToEmpty(step, group);
         } else {
-            prepareRebalance(step, group, head(group).protocolType());
+            prepareRebalance(step, group, groupMetadata(group).protocolType());
             maybeCompleteJoin(step, group);
         }
     }
@@ -273,6 +273,12 @@ record ClassicRebalance(GroupSettings settings) {
         group.joinDeadlineMs = MemberTimers.NEVER;
         group.initialDelayLimitMs = MemberTimers.NEVER;
         step.write(new ClassicGroup(
-                group.id(), GroupState.EMPTY, group.epoch() + 1, head(group).protocolType(), "", "", step.wallMs));
+                group.id(),
+                GroupState.EMPTY,
+                group.epoch() + 1,
+                groupMetadata(group).protocolType(),
+                "",
+                "",
+                step.wallMs));
     }
 }

@@ -68,7 +68,7 @@ final class Group {
     /** Classic groups: the latest end of the initial delay; never: there is none. */
     long initialDelayLimitMs = MemberTimers.NEVER;
     /** Classic groups: hash of the subscribed topics when the first members joined; empty: this coordinator does not know. */
-    OptionalLong initialTopics = OptionalLong.empty();
+    OptionalLong initialTopicsHash = OptionalLong.empty();
     /** Member ids given to clients that must rejoin with them, and when each id expires. */
     final Map<String, Long> pendingMembers = new TreeMap<>();
     /** When a change of members or topics last changed the target assignment. */

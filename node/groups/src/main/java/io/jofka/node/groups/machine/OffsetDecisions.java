@@ -106,7 +106,7 @@ final class OffsetDecisions {
 
     /**
      * With its current epoch, a Kafka consumer can commit any partition, and a REST member those that no other member
-     * owns. With an older epoch, a member can commit only partitions that it has owned ever since. That always holds in a
+     * owns. With an older epoch, a member can commit only partitions that it has owned ever since. This limit applies at any epoch in a
      * streams group, whose members can lose a task while they are still opening it.
      */
     private static Predicate<TopicPartition> mayCommit(Step step, Group group, GroupMember member, int epoch) {

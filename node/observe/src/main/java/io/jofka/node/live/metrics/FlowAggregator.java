@@ -44,18 +44,18 @@ public final class FlowAggregator {
         List<Map.Entry<Edge, Sum>> largest = new ArrayList<>(sums.entrySet());
         largest.sort(Comparator.comparingLong(entry -> -entry.getValue().records));
         List<RecordFlow> flows = new ArrayList<>();
-        long without = leftOut;
+        long omittedRecords = leftOut;
         for (Map.Entry<Edge, Sum> entry : largest) {
             if (flows.size() < MAX_EDGES) {
                 flows.add(flow(self, entry.getKey(), entry.getValue()));
             } else {
-                without += entry.getValue().records;
+                omittedRecords += entry.getValue().records;
             }
         }
-        if (without > 0) {
+        if (omittedRecords > 0) {
             flows.add(RecordFlow.newBuilder()
                     .setKind(LEFT_OUT)
-                    .setRecords(without)
+                    .setRecords(omittedRecords)
                     .build());
         }
         return flows;

@@ -71,7 +71,7 @@ public final class LagMeter {
     }
 
     public void measure(ClusterImage image, NodeStats.Builder stats) throws InterruptedException {
-        int shards = shards(image);
+        int shards = countLedShards(image);
         Optional<Listing> listing = shards == 0
                 ? Optional.empty()
                 : response(groups.listHere(new ListGroups(Set.of(), Set.of()), TIMEOUT_MS));
@@ -94,7 +94,7 @@ public final class LagMeter {
             lags.forEach((topic, lag) -> image.topic(topic)
                     .filter(_ -> lag != UNKNOWN)
                     .ifPresent(of -> all.add(new TopicLag(group, of.name(), lag))));
-            lags.forEach((topic, lag) -> add(readers.computeIfAbsent(topic, LagMeter::readers), group, lag));
+            lags.forEach((topic, lag) -> add(readers.computeIfAbsent(topic, LagMeter::newTopicGroups), group, lag));
             if (!lags.isEmpty() && !lags.containsValue(UNKNOWN)) {
                 long sum = lags.values().stream().mapToLong(Long::longValue).sum();
                 stats.addGroups(GroupLag.newBuilder().setGroup(group).setLag(sum));
@@ -108,7 +108,7 @@ public final class LagMeter {
         stats.setShards(complete ? shards : 0);
     }
 
-    private int shards(ClusterImage image) {
+    private int countLedShards(ClusterImage image) {
         return image.topic(CoordinatorConfig.TOPIC)
                 .map(topic -> (int) topic.partitions().stream()
                         .filter(partition -> partition.leader() == self)
@@ -193,7 +193,7 @@ public final class LagMeter {
         return lags;
     }
 
-    private static TopicGroups.Builder readers(UUID topic) {
+    private static TopicGroups.Builder newTopicGroups(UUID topic) {
         return TopicGroups.newBuilder()
                 .setTopicHigh(topic.getMostSignificantBits())
                 .setTopicLow(topic.getLeastSignificantBits());

@@ -85,7 +85,7 @@ public record QueueRecords(Platform platform, QueueCoordination queues, QueueRef
         PartitionScan found = new LogScanner(waitsForStore ? log::fetchLoaded : log::fetch, platform.images())
                 .scan(Scan.newBuilder()
                         .setReadCommitted(settings.readCommitted())
-                        .setDelays(settings.delays())
+                        .setDelays(settings.honorsDueTimes())
                         .setKeys(withKeys && settings.orderedByKey())
                         .addPositions(ScanPosition.newBuilder()
                                 .setPartition(Ids.toProto(partition))

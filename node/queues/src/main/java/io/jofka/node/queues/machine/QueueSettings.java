@@ -16,7 +16,7 @@ public record QueueSettings(
         int maxDeliveries,
         int maxLocks,
         List<Long> backoffMs,
-        boolean delays,
+        boolean honorsDueTimes,
         boolean keepsDead,
         boolean orderedByKey,
         boolean paused,
@@ -33,7 +33,9 @@ public record QueueSettings(
 
     /** Whether records that were scanned with other settings need not be scanned again. */
     boolean scansLike(QueueSettings other) {
-        return readCommitted == other.readCommitted && delays == other.delays && orderedByKey == other.orderedByKey;
+        return readCommitted == other.readCommitted
+                && honorsDueTimes == other.honorsDueTimes
+                && orderedByKey == other.orderedByKey;
     }
 
     /** The back-off, and up to a tenth more, so that records that failed together do not return together. */

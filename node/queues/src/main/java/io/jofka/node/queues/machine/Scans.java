@@ -45,7 +45,7 @@ final class Scans {
         QueueSettings settings = queue.settings();
         return Optional.ofNullable(scan)
                 .map(needed -> needed.setReadCommitted(settings.readCommitted())
-                        .setDelays(settings.delays())
+                        .setDelays(settings.honorsDueTimes())
                         .setKeys(settings.orderedByKey())
                         .build());
     }

@@ -70,7 +70,7 @@ final class SimulatedTopic {
                         settings.maxDeliveries(),
                         settings.maxLocks(),
                         settings.backoffMs(),
-                        settings.delays(),
+                        settings.honorsDueTimes(),
                         settings.keepsDead(),
                         settings.orderedByKey(),
                         settings.paused(),

@@ -99,7 +99,7 @@ public final class RecordWriter {
         out.trim();
     }
 
-    /** Throws a problem, and frees the output from {@code mark} on, while other requests hold all memory. */
+    /** Accounts for large output. If the memory limit is reached, truncates the output to {@code mark} and throws. */
     private void admit(long size, int mark) {
         if (memory != null && size >= LARGE_JSON) {
             try {

@@ -18,7 +18,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** A search for the length of one request. Not thread-safe. */
+/** A search that lasts as long as one request. Not thread-safe. */
 final class Search implements PagedRead {
     static final int MAX_TIMEOUT_MS = 60_000;
     private static final int PAGE_MS = 1_000;

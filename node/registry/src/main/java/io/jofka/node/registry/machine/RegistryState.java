@@ -70,7 +70,7 @@ public record RegistryState(FeatureTable table) {
     }
 
     Stream<Integer> idsOfForm(StoredSchema schema) {
-        return numbers(RowKeys.form(schema.getLookupForm()));
+        return numbers(RowKeys.lookupHashPrefix(schema.getLookupForm()));
     }
 
     RetiredIds retiredIdsBucket(int id) {

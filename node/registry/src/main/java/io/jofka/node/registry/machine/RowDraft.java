@@ -93,7 +93,7 @@ final class RowDraft {
     }
 
     private void index(int id, StoredSchema schema, Optional<ByteString> value) {
-        set(RowKeys.key(RowKeys.form(schema.getLookupForm()), id), value);
+        set(RowKeys.key(RowKeys.lookupHashPrefix(schema.getLookupForm()), id), value);
         set(RowKeys.key(RowKeys.guid(schema.getGuid()), id), value);
         for (StoredReference reference : schema.getReferencesList()) {
             set(RowKeys.key(RowKeys.referrers(reference.getSubject(), reference.getVersion()), id), value);

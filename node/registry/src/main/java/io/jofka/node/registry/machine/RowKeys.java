@@ -43,7 +43,7 @@ final class RowKeys {
     }
 
     /** Prefix of an index key, followed by a schema id. The value is empty. */
-    static String form(String hash) {
+    static String lookupHashPrefix(String hash) {
         return "f" + hash;
     }
 
@@ -61,12 +61,12 @@ final class RowKeys {
         return key("r" + shortened(subject), version);
     }
 
-    /** Has {@code RetiredIds}. */
+    /** The key of the {@code RetiredIds} row that holds this id once its schema is permanently deleted. */
     static String retired(int id) {
         return key(RETIRED, id / RETIRED_PER_ROW);
     }
 
-    /** Has {@code RetiredGuids}. */
+    /** The key of the {@code RetiredGuids} row that holds this GUID hash once its schema is permanently deleted. */
     static String retiredGuid(int guidHash) {
         return key("d", Math.floorMod(guidHash, RETIRED_GUID_ROWS));
     }

@@ -35,7 +35,7 @@ final class HttpContext implements ConnectionContext {
     }
 
     /** Called after the request headers were read. */
-    void requested(Headers request) {
+    void onRequestHeaders(Headers request) {
         writer.begin();
         exchange.onRequestHeaders(request);
     }

@@ -111,7 +111,7 @@ final class HttpSelector implements ServerConnectionSelector {
             if (headers instanceof WritableHeaders<?> request) {
                 normalise(request);
             }
-            ((HttpContext) context).requested(headers);
+            ((HttpContext) context).onRequestHeaders(headers);
         }
 
         /** Content codings are case-insensitive, and a list header may span several lines (RFC 9110 8.4.1, 5.3). */

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * after a restart the next read finds the damage again. Thread-safe.
  */
 final class SegmentDamage {
-    /** Bytes between two valid batches, and the offsets between those batches; both ends are exclusive. */
+    /** Bytes between two valid batches, and the offsets between those batches; each range includes its start but not its end. */
     record Bytes(int fromPosition, int toPosition, long fromOffset, long toOffset, String cause) {}
 
     /** Offsets, with an exclusive end. */
@@ -22,7 +22,7 @@ final class SegmentDamage {
     /** The damaged offsets that no other replica delivered in the last attempt to repair. */
     private volatile List<Offsets> unavailable = List.of();
 
-    private volatile boolean allAnswered;
+    private volatile boolean allReplicasResponded;
     private volatile boolean unlinked;
 
     List<Bytes> ranges() {
@@ -85,12 +85,12 @@ final class SegmentDamage {
 
     /** Whether no replica has a copy of {@link #unavailable}, as opposed to some replica not answering. */
     boolean isLost() {
-        return allAnswered && !unavailable.isEmpty();
+        return allReplicasResponded && !unavailable.isEmpty();
     }
 
     void recordFailedRepair(List<Offsets> missing, boolean answered) {
         unavailable = List.copyOf(missing);
-        allAnswered = answered;
+        allReplicasResponded = answered;
     }
 
     /** Whether the file was deleted while this process had it open: its content is readable until it is closed. */

@@ -38,7 +38,7 @@ final class LogCopy {
     private final SavedLog.Builder saved;
     private final ByteArrayOutputStream buffer = new ByteArrayOutputStream();
     private final CutReader reader = new CutReader(this::read);
-    private final Chunk.Builder open = Chunk.newBuilder();
+    private final Chunk.Builder currentChunk = Chunk.newBuilder();
 
     LogCopy(BackupContext cluster, BackupStore target, StorePin pin, Cuts.Part part) {
         this.cluster = cluster;
@@ -72,7 +72,7 @@ final class LogCopy {
             saved.addAllChunks(reused);
             from = reused.getLast().getEndOffset();
         }
-        open.setBaseOffset(from);
+        currentChunk.setBaseOffset(from);
         try {
             reader.readStable(from, saved.getStableOffset(), this::add);
             flush();
@@ -103,7 +103,7 @@ final class LogCopy {
         if (page.isDeleted()) {
             buffer.reset();
             saved.clearChunks();
-            open.setBaseOffset(page.nextOffset());
+            currentChunk.setBaseOffset(page.nextOffset());
         }
         return page;
     }
@@ -157,24 +157,25 @@ final class LogCopy {
             flush();
         }
         buffer.write(bytes.array(), bytes.arrayOffset(), bytes.remaining());
-        open.setEndOffset(batch.header().nextOffset()).setLastBatchCrc(Frame.crc(bytes));
+        currentChunk.setEndOffset(batch.header().nextOffset()).setLastBatchCrc(Frame.crc(bytes));
     }
 
     private void flush() {
         if (buffer.size() > 0) {
             byte[] bytes = buffer.toByteArray();
-            Chunk chunk = open.setRandom(cluster.platform().node().random().nextLong())
+            Chunk chunk = currentChunk
+                    .setRandom(cluster.platform().node().random().nextLong())
                     .setBytes(bytes.length)
                     .setCrc(Frame.crc(bytes, 0, bytes.length))
                     .build();
             var _ = cluster.withRetries(BackupContext.TIMEOUT_MS, () -> put(chunk, bytes));
             saved.addChunks(chunk);
-            open.setBaseOffset(chunk.getEndOffset());
+            currentChunk.setBaseOffset(chunk.getEndOffset());
             buffer.reset();
         }
     }
 
-    /** One failed request must not end a backup of hours. */
+    /** Uploads the chunk. A failure of the store becomes a retriable error, so that it does not end a long backup. */
     private Chunk put(Chunk chunk, byte[] bytes) {
         pin.renew();
         try {

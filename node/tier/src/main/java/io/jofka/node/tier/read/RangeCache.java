@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Loads and keeps verified ranges of objects. Requests in flight may use a third of the capacity; others wait in order.
- * Very large ranges have their own queue and third, so that they do not hold up the others on a slow store.
+ * Very large ranges have their own queue and another third of the capacity, so they do not delay the others.
  * Ranges that were read ahead may use half, and are not evicted while their reader can be expected. Thread-safe.
  */
 final class RangeCache<T> {

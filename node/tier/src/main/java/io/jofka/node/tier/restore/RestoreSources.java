@@ -57,7 +57,7 @@ public record RestoreSources(SequencedMap<String, ObjectStore> stores) {
                 .toList();
     }
 
-    /** Newest first. The snapshots of an earlier version count as one backup, until the cluster makes others. */
+    /** Newest first. If there are no backups, the metadata snapshots of an earlier Jofka version are listed as one. */
     static List<BackupStore.Listed> backups(BackupStore directory) {
         List<BackupStore.Listed> all = directory.list();
         long timeMs = all.isEmpty() ? new SnapshotDirectory(directory.store(), directory.generation()).lastTimeMs() : 0;
@@ -78,7 +78,7 @@ public record RestoreSources(SequencedMap<String, ObjectStore> stores) {
                 + " is damaged, or from a later version.";
     }
 
-    /** The newest backup that passes the filters. A newer one that cannot be read counts as its damage. */
+    /** The newest backup that passes the filters. Its damage list also names newer, unreadable backups. */
     static Optional<SourceBackup> newest(
             String url, BackupStore directory, Predicate<BackupStore.Listed> filter, Predicate<Backup> fits) {
         List<String> damage = new ArrayList<>();

@@ -22,13 +22,13 @@ record TierPlan(
         Pending pending,
         long nowMs) {
     /** An object spans more than one segment only up to this share of the retention, because it expires as a whole. */
-    private static final int RETENTION_SHARE = 8;
+    private static final int RETENTION_DIVISOR = 8;
 
     /** Objects below this share of the full size are small. */
-    private static final int SMALL_SHARE = 8;
+    private static final int SMALL_OBJECT_DIVISOR = 8;
 
     /** Beyond this share of the limit of objects, a small last one is merged with the next records. */
-    private static final int CROWDED_SHARE = 100;
+    private static final int MERGE_THRESHOLD_DIVISOR = 100;
 
     /** Keeps records with old timestamps from being uploaded one by one. */
     private static final long MIN_WAIT_MS = 30_000;
@@ -160,21 +160,21 @@ record TierPlan(
     }
 
     private boolean expireTogether(long olderMs, long newerMs) {
-        return topic.retentionMs() < 0 || newerMs - olderMs <= topic.retentionMs() / RETENTION_SHARE;
+        return topic.retentionMs() < 0 || newerMs - olderMs <= topic.retentionMs() / RETENTION_DIVISOR;
     }
 
     /** The upload that is due. The objects are those from the log start on. */
     Range next(List<DataObject> objects, long localStart) {
-        long share = topic.retentionBytes() < 0 ? Long.MAX_VALUE : topic.retentionBytes() / RETENTION_SHARE;
+        long share = topic.retentionBytes() < 0 ? Long.MAX_VALUE : topic.retentionBytes() / RETENTION_DIVISOR;
         int maxBytes = (int) Math.min(settings.objectBytes(), Math.max(topic.segmentBytes(), share));
         if (!objects.isEmpty()) {
             DataObject last = objects.getLast();
             long from = Math.max(last.getBaseOffset(), log.logStart());
-            boolean crowded = objects.size() > settings.maxObjects() / CROWDED_SHARE
+            boolean crowded = objects.size() > settings.maxObjects() / MERGE_THRESHOLD_DIVISOR
                     && expireTogether(
                             Manifests.newestMs(objects.get(Math.max(0, objects.size() - 2))),
                             pending.pieces().getFirst().newestMs());
-            if (last.getBatchBytes() < settings.objectBytes() / SMALL_SHARE
+            if (last.getBatchBytes() < settings.objectBytes() / SMALL_OBJECT_DIVISOR
                     && last.getBatchBytes() + pending.pieces().getFirst().bytes() <= maxBytes
                     && from >= localStart
                     && crowded) {

@@ -121,7 +121,7 @@ record TransactionDecisions(TransactionSettings settings) {
                         ? new TransactionVerdict.Postponed()
                         : describe(entry);
             case TransactionRequest.ListIds _, TransactionRequest.FindOpen _, TransactionRequest.ProducerIds _ ->
-                new Answered(new TransactionResponse.Noted());
+                new Answered(new TransactionResponse.Acknowledged());
         };
     }
 
@@ -378,6 +378,6 @@ record TransactionDecisions(TransactionSettings settings) {
                 .ifPresent(head -> step.write(
                         entry,
                         head.withState(head.state().isCommit() ? COMPLETE_COMMIT : COMPLETE_ABORT, step.wallMs)));
-        return new Answered(new TransactionResponse.Noted());
+        return new Answered(new TransactionResponse.Acknowledged());
     }
 }

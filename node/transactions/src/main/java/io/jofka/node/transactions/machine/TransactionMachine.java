@@ -181,7 +181,7 @@ public final class TransactionMachine<T> implements ShardMachine<T, TransactionR
             case ProducerIds(List<Long> fresh) -> {
                 producerIds.addAll(fresh);
                 producerIdsRequested = false;
-                replies.add(done(waiting, new TransactionResponse.Noted()));
+                replies.add(done(waiting, new TransactionResponse.Acknowledged()));
                 List<Waiting<T>> ready = withoutProducerId;
                 withoutProducerId = new ArrayList<>();
                 ready.forEach(one -> decide(step, one, replies));

@@ -100,10 +100,10 @@ public sealed interface TransactionRequest<A extends TransactionResponse> {
 
     /** All partitions and groups have the marker of this transaction. */
     record MarkersWritten(String transactionalId, long number)
-            implements TransactionRequest<TransactionResponse.Noted> {}
+            implements TransactionRequest<TransactionResponse.Acknowledged> {}
 
     /** New producer ids, as requested by {@link TransactionAction.ObtainProducerIds}. */
-    record ProducerIds(List<Long> ids) implements TransactionRequest<TransactionResponse.Noted> {
+    record ProducerIds(List<Long> ids) implements TransactionRequest<TransactionResponse.Acknowledged> {
         @Override
         public String transactionalId() {
             return "";

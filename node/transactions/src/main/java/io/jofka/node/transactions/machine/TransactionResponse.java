@@ -19,7 +19,7 @@ public sealed interface TransactionResponse {
     record Listing(List<TransactionRecord.Head> heads) implements TransactionResponse {}
 
     /**
-     * @param known those that belong to a transaction which is open or being ended
+     * @param known the requested participants that belong to a transaction which is open or being ended
      * @param completed the recent transactions of their producers that are complete
      */
     record Found(List<Participant> known, List<Completed> completed) implements TransactionResponse {
@@ -31,5 +31,5 @@ public sealed interface TransactionResponse {
     /** The outcome of the participant's records with this {@code epoch}, if they are still without a marker. */
     record Completed(Participant participant, short epoch, short markerEpoch, boolean commit) {}
 
-    record Noted() implements TransactionResponse {}
+    record Acknowledged() implements TransactionResponse {}
 }

@@ -14,19 +14,19 @@ public interface RecordDecoder {
     /**
      * Appends the key or value as JSON on one line, and returns the id of its schema. Appends nothing if it returns
      * {@link #NO_SCHEMA}, which is quick, or throws. May block to fetch metadata. If that fails, it throws the problem
-     * {@code METADATA_BEHIND}, and the reader must not pass the record.
+     * {@code METADATA_BEHIND}, and the reader must not advance past the record.
      *
      * @param anyId whether to decode also with schemas that are not in the topic's own subjects
      * @throws InvalidValue if the bytes should have been decoded, but cannot be
      */
     int decode(String topic, RecordPart part, LogRecord record, boolean anyId, JsonView view, JsonOut out);
 
-    /** If the last data was read for a class: whether the class has all fields of the version as which it is shown. */
+    /** Whether the client's class has all fields of the schema version last used for decoding; empty without either. */
     default Optional<Boolean> isExactFit() {
         return Optional.empty();
     }
 
-    /** The Protobuf message of the data that was decoded last, unless it is the first of its schema. */
+    /** The name of the Protobuf message type that was decoded last; empty if it is the first type in its schema. */
     default Optional<String> message() {
         return Optional.empty();
     }
