@@ -437,6 +437,10 @@ class JobsIT {
         IntStream.range(0, 2)
                 .forEach(_ -> queue.post("/reset", "{'offsets':[{'topic':'back','partition':0,'offset':1}]}")
                         .orFail());
+        assertThat(
+                queue.post("/reset", "{'offsets':[{'topic':'back','partition':0,'offset':2}]}")
+                        .text(),
+                containsString("would also skip"));
         assertThat(List.of(queue.job(0), queue.job(1)), contains("dead 1", "ready 0"));
         cli("queue discard back --key k0");
         assertThat(queue.post("/reset", "{'to':'earliest'}").text(), containsString("would deliver cancelled"));

@@ -43,6 +43,8 @@ final class PartitionState {
     long historyStart;
     /** See {@link Position#getCancelledEnd}. */
     long cancelledEnd;
+    /** See {@link Position#getReplayEnd}. */
+    long replayEnd;
     /** Records before this offset are opened without a worker, because a request needs one of them. */
     long openUntil;
 
@@ -149,6 +151,7 @@ final class PartitionState {
                 .setSince(since)
                 .setHistoryStart(historyStart)
                 .setCancelledEnd(cancelledEnd)
+                .setReplayEnd(replayEnd)
                 .build();
     }
 
@@ -158,7 +161,17 @@ final class PartitionState {
         expired = stored.getExpired();
         since = stored.getSince();
         cancelledEnd = stored.getCancelledEnd();
+        replayEnd = stored.getReplayEnd();
         historyStart = stored.hasHistoryStart() ? stored.getHistoryStart() : position;
         scanAgain();
+    }
+
+    /** Call it before a reset changes the position or the open records. */
+    void noteReset(long offset) {
+        if (offset > position) {
+            replayEnd = 0;
+        } else if (!open.isEmpty()) {
+            replayEnd = Math.max(replayEnd, position);
+        }
     }
 }

@@ -170,15 +170,11 @@ record QueueAdminRequests(QueueState queue, long nowMs) {
                 .allMatch(to -> queue.partitions.containsKey(Ids.of(to.getPartition())))) {
             return Outcome.rejected(Fault.UNKNOWN_TOPIC_OR_PARTITION, "A partition is not one of the queue.");
         }
-        for (Seek.To to : request.getOffsetsList()) {
-            if (!request.getIncludesCancelled() && to.getStart().getOffset() < partition(to).cancelledEnd) {
-                return Outcome.rejected(
-                        Fault.POLICY_VIOLATION,
-                        "The reset would deliver cancelled records: partition "
-                                + to.getPartition().getPartition() + " has some before offset "
-                                + partition(to).cancelledEnd
-                                + ". Resend single records instead, or pause the queue, reset it with includeCancelled (--include-cancelled), and cancel them again.");
-            }
+        Optional<String> violation = request.getOffsetsList().stream()
+                .flatMap(to -> policyViolation(request, to).stream())
+                .findFirst();
+        if (violation.isPresent()) {
+            return Outcome.rejected(Fault.POLICY_VIOLATION, violation.get());
         }
         // a replay never skips a record: a partition that has not reached the time yet stays where it is
         List<Seek.To> moves = request.getOffsetsList().stream()
@@ -200,10 +196,29 @@ record QueueAdminRequests(QueueState queue, long nowMs) {
                         .mapToLong(run -> Math.min(offset, run.end()) - run.first)
                         .sum();
             }
+            partition(to).noteReset(offset);
             queue.seek(partition(to), to.getStart(), keepsEarlier ? offset : 0);
         }
         queue.open.dropFreeSlots();
         return new Outcome.Ok<>(removed);
+    }
+
+    private Optional<String> policyViolation(Seek request, Seek.To to) {
+        long offset = to.getStart().getOffset();
+        if (!request.getIncludesCancelled() && offset < partition(to).cancelledEnd) {
+            return Optional.of(
+                    "The reset would deliver cancelled records: partition "
+                            + to.getPartition().getPartition() + " has some before offset "
+                            + partition(to).cancelledEnd
+                            + ". Resend single records instead, or pause the queue, reset it with includeCancelled (--include-cancelled), and cancel them again.");
+        }
+        if (request.getKeepsEarlier() && offset > partition(to).position && offset <= partition(to).replayEnd) {
+            return Optional.of(
+                    "Partition " + to.getPartition().getPartition() + " is repeating its records up to offset "
+                            + partition(to).replayEnd
+                            + ". Going forward would also skip those that were unfinished before that. Discard the repeats that you do not want, or add removeEarlier.");
+        }
+        return Optional.empty();
     }
 
     private PartitionState partition(Seek.To to) {
