@@ -90,7 +90,9 @@ settings_options() {
   if [ "$secure_command" = secure-node ] || [ ! -f "$home/VERSION" ]; then prepare one; fi
   note_other_variables
   heap_size >/dev/null
-  [ -z "$secure" ] || options=$options$newline$(run_launcher "$secure_command")
+  [ -n "$secure" ] || return 0
+  printed=$(run_launcher "$secure_command")
+  options=$options$newline$(printf '%s\n' "$printed" | grep '^-D')
 }
 
 recover_quorum() {
@@ -152,8 +154,8 @@ run_command() {
       find_java
       grep -qs boot/launcher/Launcher "$dist/jofka-node.jar" || prepare
       run_launcher "$command" "$@" ;;
-    # run_launcher starts each node of a cluster this way
-    run-node/*) find_java; find_cache; JOFKA_HEAP=${JOFKA_HEAP:-512m}; exec_node "$(cat "$1")" ;;
+    # run_launcher starts each node of a cluster this way, and sends a line once it has noted the pid
+    run-node/*) read -r _; find_java; find_cache; JOFKA_HEAP=${JOFKA_HEAP:-512m}; exec_node "$(cat "$1")" </dev/null ;;
     options/*) find_java; find_cache; JOFKA_HEAP=${JOFKA_HEAP:-512m}; run_options ;;
     version/*) find_java; "$JAVA_HOME/bin/java" -version; print_version ;;
     help/*|-h/*|--help/*) usage ;;

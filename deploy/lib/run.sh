@@ -208,10 +208,10 @@ train() {
   return "$code"
 }
 
-# The JVM decodes file names with the locale, which cron, systemd and containers do not set.
+# The JVM decodes file names with the locale, which cron, systemd and containers do not set or have not installed.
 name_files_in_utf8() {
-  case ${LC_ALL:-${LC_CTYPE:-${LANG:-C}}} in
-    C|POSIX) LC_ALL=C.UTF-8; export LC_ALL ;;
+  case ${LC_ALL:-${LC_CTYPE:-${LANG:-C}}}/$(locale charmap 2>/dev/null) in
+    C/*|POSIX/*|*/ANSI_X3.4-1968) LC_ALL=C.UTF-8; export LC_ALL ;;
   esac
 }
 

@@ -1,7 +1,9 @@
 package io.jofka.node.boot;
 
 import io.jofka.node.settings.Settings;
+import java.io.BufferedInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
@@ -37,15 +39,32 @@ public final class HealthProbe {
         System.exit(isUp(response) ? 0 : 1);
     }
 
-    /** Returns the whole HTTP response of a health check. */
+    /** Returns the status line, the headers and the body of a health check. */
     public static String get(String host, int port, boolean hasTls, String check, int timeoutMs) throws IOException {
         try (Socket socket = (hasTls ? tlsSockets() : SocketFactory.getDefault()).createSocket()) {
             socket.setSoTimeout(timeoutMs);
             socket.connect(new InetSocketAddress(host, port), timeoutMs);
             String request = "GET /health/" + check + " HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n";
             socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
-            return new String(socket.getInputStream().readNBytes(MAX_RESPONSE_BYTES), StandardCharsets.UTF_8);
+            return read(new BufferedInputStream(socket.getInputStream()));
         }
+    }
+
+    /** A node waits for its client to close a TLS connection, so the end of the stream would come too late. */
+    private static String read(InputStream in) throws IOException {
+        StringBuilder response = new StringBuilder();
+        for (int next = in.read(); next >= 0 && response.length() < MAX_RESPONSE_BYTES; next = in.read()) {
+            response.append((char) next);
+            if (next == '}' && isComplete(response)) {
+                break;
+            }
+        }
+        return response.toString();
+    }
+
+    /** Every response has one JSON object. */
+    private static boolean isComplete(CharSequence response) {
+        return response.chars().map(c -> c == '{' ? 1 : c == '}' ? -1 : 0).sum() == 0;
     }
 
     public static boolean isUp(String response) {

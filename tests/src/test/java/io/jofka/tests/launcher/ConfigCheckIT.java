@@ -112,11 +112,18 @@ class ConfigCheckIT {
                     .orFail();
             assertThat(sh(up + " --secure").err(), containsString("without TLS or logins"));
             assertThat(sh("./jofka restart 1 --dir c").err(), containsString("variable LOG_RETENTION_MS"));
-            assertThat(sh("./jofka status --dir c").orFail(), containsString("ready"));
+            assertThat(sh("TZ=XYZ-5 LC_ALL=xx_XX.UTF-8 ./jofka status --dir c").orFail(), containsString("ready"));
             assertThat(sh("./jofka down --dir c && " + up).err(), containsString("variable LOG_RETENTION_MS"));
             sh("LOG_RETENTION_MS=-1 ./jofka start 1 --dir c").orFail();
         } finally {
             sh("./jofka down --dir c");
         }
+    }
+
+    @Test
+    void aNodeWhosePidWasNotNotedDoesNotStart() {
+        Commands.Result result = sh("echo -version >settings; ./jofka run-node settings </dev/null");
+        assertThat(result.err(), is(""));
+        assertThat(result.exit(), is(1));
     }
 }

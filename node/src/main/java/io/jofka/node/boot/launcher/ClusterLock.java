@@ -1,9 +1,11 @@
 package io.jofka.node.boot.launcher;
 
+import io.jofka.api.TextFiles;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Lets one launcher at a time change a cluster: two would start the same nodes twice. The lock is a directory with the pid of its
@@ -13,6 +15,7 @@ final class ClusterLock implements AutoCloseable {
     private static final int MAX_ATTEMPTS = 50;
 
     private final Path directory;
+    private final AtomicBoolean isHeld = new AtomicBoolean(true);
 
     ClusterLock(Path cluster) throws IOException {
         directory = Path.of(cluster + ".lock");
@@ -31,6 +34,7 @@ final class ClusterLock implements AutoCloseable {
             }
         }
         Files.writeString(directory.resolve("pid"), ProcessHandle.current().pid() + "\n");
+        Runtime.getRuntime().addShutdownHook(new Thread(this::close));
     }
 
     private boolean tryCreate() throws IOException {
@@ -43,7 +47,13 @@ final class ClusterLock implements AutoCloseable {
     }
 
     @Override
-    public void close() throws IOException {
-        LauncherFiles.deleteTree(directory);
+    public void close() {
+        try {
+            if (isHeld.getAndSet(false)) {
+                LauncherFiles.deleteTree(directory);
+            }
+        } catch (IOException e) {
+            System.err.println("note: the lock stays until the next command: " + TextFiles.describe(e));
+        }
     }
 }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -21,6 +22,8 @@ import java.util.stream.Stream;
 record LocalNode(int id, Path directory, Script script) {
     private static final int STOP_TIMEOUT_S = 45;
     private static final int LOG_TAIL_BYTES = 4 << 20;
+
+    private static final Map<String, String> FIXED_TIME_FORMAT = Map.of("TZ", "UTC", "LC_ALL", "C");
 
     record Running(long pid, boolean isPaused, String startTime) {}
 
@@ -105,10 +108,17 @@ record LocalNode(int id, Path directory, Script script) {
     Optional<Running> process() throws IOException {
         Matcher noted = Pattern.compile("([0-9]{1,18}) (\\S+?)_?")
                 .matcher(LauncherFiles.read(directory.resolve("pid")).strip());
-        return noted.matches()
-                ? find(Long.parseLong(noted.group(1)))
-                        .filter(found -> found.startTime().equals(noted.group(2)))
-                : Optional.empty();
+        if (!noted.matches()) {
+            return Optional.empty();
+        }
+        // earlier versions noted the local time
+        for (Map<String, String> format : List.of(FIXED_TIME_FORMAT, Map.<String, String>of())) {
+            Optional<Running> found = find(Long.parseLong(noted.group(1)), format);
+            if (found.isEmpty() || found.get().startTime().equals(noted.group(2))) {
+                return found;
+            }
+        }
+        return Optional.empty();
     }
 
     boolean isRunning() throws IOException {
@@ -116,9 +126,10 @@ record LocalNode(int id, Path directory, Script script) {
     }
 
     /** Java cannot tell whether a process is suspended, or has exited and waits for its parent. */
-    private static Optional<Running> find(long pid) throws IOException {
-        Script.Result listed =
-                Script.run(new ProcessBuilder("ps", "-o", "stat=", "-o", "lstart=", "-p", Long.toString(pid)));
+    private static Optional<Running> find(long pid, Map<String, String> timeFormat) throws IOException {
+        ProcessBuilder ps = new ProcessBuilder("ps", "-o", "stat=", "-o", "lstart=", "-p", Long.toString(pid));
+        ps.environment().putAll(timeFormat);
+        Script.Result listed = Script.run(ps);
         String[] fields = listed.output().split("\\s+", 2);
         return !listed.succeeded() || fields.length < 2 || fields[0].startsWith("Z")
                 ? Optional.empty()
@@ -137,19 +148,15 @@ record LocalNode(int id, Path directory, Script script) {
     void start() throws IOException {
         new NodeVariables(this, System.getenv()).remember();
         Process process = command(List.of("setsid", "nohup", "sh", script.file().toString(), "run-node", "settings"))
-                .redirectInput(Path.of("/dev/null").toFile())
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log().toFile()))
                 .redirectErrorStream(true)
                 .start();
-        try {
-            LauncherFiles.write(
-                    directory.resolve("pid"),
-                    process.pid() + " "
-                            + find(process.pid()).map(Running::startTime).orElse("") + "\n");
-        } catch (IOException e) {
-            // no later command could find it
-            process.destroyForcibly();
-            throw e;
+        // the node starts only after this line of input, so that no later command can miss it if the launcher is killed
+        // now
+        try (OutputStream input = process.getOutputStream()) {
+            Running started = find(process.pid(), FIXED_TIME_FORMAT).orElseThrow(() -> LocalCluster.exited(this));
+            LauncherFiles.write(directory.resolve("pid"), started.pid() + " " + started.startTime() + "\n");
+            input.write('\n');
         }
     }
 

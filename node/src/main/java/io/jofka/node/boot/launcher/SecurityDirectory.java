@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -106,13 +107,14 @@ record SecurityDirectory(Path directory, String host, Script script) {
                 .lines()
                 .findFirst()
                 .orElse("");
-        LauncherFiles.write(directory.resolve("client.properties"), """
+        LauncherFiles.write(
+                directory.resolve("client.properties"), """
                 security.protocol=SASL_SSL
                 sasl.mechanism=SCRAM-SHA-512
                 sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule required username="admin" password="%s";
                 ssl.truststore.type=PEM
                 ssl.truststore.location=%s/ca.crt
-                """.formatted(password, directory));
+                """.formatted(password, escapeProperty(directory.toString())));
         LauncherFiles.write(directory.resolve("kcat.conf"), """
                 metadata.broker.list=%s:%s
                 security.protocol=sasl_ssl
@@ -191,5 +193,12 @@ record SecurityDirectory(Path directory, String host, Script script) {
                 shown("client.properties"),
                 shown("profile"),
                 script.name());
+    }
+
+    /** Kafka's tools read properties as ISO 8859-1. */
+    private static String escapeProperty(String text) {
+        return text.chars()
+                .mapToObj(c -> c > '~' || c == '\\' ? "\\u%04x".formatted(c) : Character.toString(c))
+                .collect(Collectors.joining());
     }
 }
