@@ -10,7 +10,6 @@ import static org.hamcrest.Matchers.not;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.helidon.config.mp.MpConfigSources;
 import io.helidon.microprofile.testing.AddConfigSource;
 import io.helidon.microprofile.testing.junit5.HelidonTest;
@@ -148,13 +147,6 @@ class NodeInContainerTest {
     void microProfileOpenApiServesTheWholeDocument() throws IOException {
         JsonNode served = new ObjectMapper()
                 .readTree(node.path("/openapi").request("application/json").get(String.class));
-        // it adds the default style to response headers
-        served.findValues("headers")
-                .forEach(headers -> headers.forEach(header -> {
-                    if (header instanceof ObjectNode object) {
-                        object.remove("style");
-                    }
-                }));
         assertThat(served.equals(ContractCheck.SHARED.document()), is(true));
         assertThat(node.path("/openapi").request("*/*").get(String.class), not(containsString("!!")));
     }

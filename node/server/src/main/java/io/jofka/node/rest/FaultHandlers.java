@@ -48,7 +48,10 @@ public final class FaultHandlers {
         }
         List<String> methods = match.methods();
         if (methods.isEmpty() || operation.isPresent()) {
-            String detail = "No operation exists at '" + Parameters.abbreviate(path) + "'.";
+            String detail = operation
+                    .map(known -> "'" + known.id()
+                            + "' is in the OpenAPI document, but no route or bean of a feature serves this path.")
+                    .orElse("No operation exists at '" + Parameters.abbreviate(path) + "'.");
             problems.send(request, response, Problem.of(Fault.NOT_FOUND, detail));
             return;
         }

@@ -60,7 +60,10 @@ public final class OpenApiContract {
             // the last segments differ most
             for (int i = path.length - 1; i > 0; i--) {
                 String segment = segments.get(i);
-                if (isParameter(segment) ? isRemovedByNormalization(path[i]) : !segment.equals(path[i])) {
+                // an empty partition gets a more helpful error from its handler
+                if (isParameter(segment)
+                        ? isRemovedByNormalization(path[i]) && !(path[i].isEmpty() && segment.equals("{partition}"))
+                        : !segment.equals(path[i])) {
                     return false;
                 }
             }
