@@ -20,14 +20,24 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CyclicBarrier;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.clients.producer.RecordMetadata;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -62,7 +72,9 @@ class MemoryBudgetIT {
             assertThat(
                     "the caches have made room",
                     used(api, "remote_cache") + used(api, "schema_cache"),
-                    lessThan(25.0 * MIB));
+                    lessThan(45.0 * MIB));
+            api.post("/topics/local/records", records(10, LARGE)).orFail();
+            sendCompressedBatches(node);
             List<CompletableFuture<Void>> frames = new ArrayList<>();
             for (int i = 0; i < 8; i++) {
                 Socket client = connect(URI.create("kafka://" + node.kafka()));
@@ -79,6 +91,11 @@ class MemoryBudgetIT {
             assertThat(statuses, hasItems("HTTP/1.1 200", "HTTP/1.1 503"));
             assertThat(statuses, everyItem(oneOf("HTTP/1.1 200", "HTTP/1.1 429", "HTTP/1.1 503")));
             api.get("//health/ready").orFail();
+            api.post("/topics/local/records", records(1, "{\"value\":1}")).orFail();
+            try (var producer = new KafkaProducer<>(
+                    Map.of("bootstrap.servers", node.kafka()), new ByteArraySerializer(), new ByteArraySerializer())) {
+                producer.send(new ProducerRecord<>("local", new byte[20_000])).get();
+            }
 
             closeClients();
             frames.forEach(CompletableFuture::join);
@@ -144,7 +161,7 @@ class MemoryBudgetIT {
 
     private static void fillQueue(Rest api) {
         TestQueue queue = TestQueue.create(api, "jobs", 1, "");
-        for (int i = 0; i < 30; i++) {
+        for (int i = 0; i < 22; i++) {
             queue.produce(20_000, number -> "{'value':1,'delayMs':" + (3_600_000 + number) + "}");
         }
         Await.until(DEADLINE, "the queue is full", () -> {
@@ -156,6 +173,40 @@ class MemoryBudgetIT {
                     .asText()
                     .contains("no memory");
         });
+    }
+
+    /** Each takes less than 1 MB on the wire, and 10 MB when it is decompressed. */
+    private static void sendCompressedBatches(NodeProcess node) throws Exception {
+        node.api().createTopic("compressed", 1, Map.of());
+        byte[] random = new byte[100_000];
+        new Random(1).nextBytes(random);
+        byte[] value = Arrays.copyOf(random, 10_000_000);
+        Map<String, Object> settings = Map.of(
+                "bootstrap.servers",
+                node.kafka(),
+                "compression.type",
+                "zstd",
+                "max.request.size",
+                20_000_000,
+                "linger.ms",
+                60_000,
+                "batch.size",
+                10_100_000);
+        int producers = 24;
+        CyclicBarrier together = new CyclicBarrier(producers);
+        Callable<RecordMetadata> send = () -> {
+            try (var producer = new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer())) {
+                var sent = producer.send(new ProducerRecord<>("compressed", value));
+                together.await(DEADLINE.toSeconds(), TimeUnit.SECONDS);
+                producer.flush();
+                return sent.get();
+            }
+        };
+        try (var threads = Executors.newFixedThreadPool(producers)) {
+            for (var result : threads.invokeAll(Collections.nCopies(producers, send))) {
+                result.get();
+            }
+        }
     }
 
     private Socket connect(URI address) throws IOException {

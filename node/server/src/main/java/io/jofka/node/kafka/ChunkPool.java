@@ -54,11 +54,28 @@ final class ChunkPool {
     @Nullable
     Chunk acquire(int atLeastBytes, long waitMs) throws InterruptedException {
         int size = sizeFor(atLeastBytes);
+        int heapBytes = size > LARGEST ? size : 0;
+        // the heap comes first: a request that waits for it must not hold the units that small ones need
+        if (heapBytes > 0 && !reserveHeap(heapBytes, waitMs)) {
+            return null;
+        }
+        Chunk chunk = null;
+        try {
+            chunk = acquireUnits(size, waitMs);
+            return chunk;
+        } finally {
+            if (chunk == null) {
+                heap.release(heapBytes);
+            }
+        }
+    }
+
+    private @Nullable Chunk acquireUnits(int size, long waitMs) throws InterruptedException {
         int wanted = unitsOf(size);
         if (wanted > 0 && !freeUnits.tryAcquire(wanted, waitMs, TimeUnit.MILLISECONDS)) {
             return null;
         }
-        ByteBuffer bytes = size <= LARGEST || reserveHeap(size, waitMs) ? take(size) : null;
+        ByteBuffer bytes = take(size);
         if (bytes == null) {
             freeUnits.release(wanted);
             return null;

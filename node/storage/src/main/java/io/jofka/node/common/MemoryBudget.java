@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
 
 /**
  * Divides 70 % of the heap among the parts of a node that clients can fill. The rest is for metadata, connections and garbage.
@@ -18,6 +19,10 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 public final class MemoryBudget {
     private static final int TOTAL_PER_MILLE = 700;
+    /** Queues and keys keep their memory for days, so they leave this much of the pool to requests. */
+    private static final int POOL_FOR_REQUESTS_PER_MILLE = 120;
+
+    private static final int SMALL_REQUEST_OVERDRAFT_PER_MILLE = 20;
 
     /** The guaranteed and the maximum share of the heap, in thousandths. */
     public enum Part {
@@ -25,13 +30,15 @@ public final class MemoryBudget {
         /** Those that are too large for the pooled buffers outside the heap. */
         KAFKA_REQUESTS(10, TOTAL_PER_MILLE),
         PEER_REQUESTS(20, TOTAL_PER_MILLE),
+        /** Compressed batches of producers, while the leader validates them. */
+        DECOMPRESSION(10, TOTAL_PER_MILLE),
         /** Records from the object store that clients have not read yet. */
         REMOTE_RESPONSES(10, 125),
-        QUEUES(30, 400),
+        QUEUES(30, 290),
         IDEMPOTENCY_KEYS(20, 250),
         COMPACTION(10, 250),
         /** Never borrows, so its use is not counted. */
-        FETCH_SESSIONS(30, 30),
+        FETCH_SESSIONS(20, 20),
         SCHEMA_CACHE(20, 125),
         REMOTE_CACHE(20, 167),
         INDEX_CACHE(10, 250);
@@ -42,6 +49,10 @@ public final class MemoryBudget {
         Part(int guaranteed, int max) {
             this.guaranteed = guaranteed;
             this.max = max;
+        }
+
+        private boolean isLongLived() {
+            return this == QUEUES || this == IDEMPOTENCY_KEYS;
         }
 
         private boolean isCache() {
@@ -93,10 +104,10 @@ public final class MemoryBudget {
     }
 
     /** What all accounts except one have taken from the pool. */
-    private long borrowedByOthers(Account except, boolean includesCaches) {
+    private long borrowedByOthers(Account except, Predicate<Part> isCounted) {
         long sum = 0;
         for (Account other : accounts.values()) {
-            if (other != except && (includesCaches || !other.isCache)) {
+            if (other != except && isCounted.test(other.part)) {
                 sum += Math.max(0, other.used() - other.guaranteedBytes);
             }
         }
@@ -106,12 +117,12 @@ public final class MemoryBudget {
     /** The memory of one part. */
     public final class Account {
         private final AtomicLong used = new AtomicLong();
-        private final boolean isCache;
+        private final Part part;
         private final long guaranteedBytes;
         private final long maxBytes;
 
         private Account(Part part) {
-            this.isCache = part.isCache();
+            this.part = part;
             this.guaranteedBytes = share(part.guaranteed);
             this.maxBytes = share(part.max);
         }
@@ -130,13 +141,28 @@ public final class MemoryBudget {
         }
 
         private long allowance() {
-            return Math.min(maxBytes, guaranteedBytes + Math.max(0, poolBytes - borrowedByOthers(this, isCache)));
+            long pool = poolBytes - borrowedByOthers(this, other -> part.isCache() || !other.isCache());
+            if (part.isLongLived()) {
+                pool = Math.min(
+                        pool,
+                        poolBytes - share(POOL_FOR_REQUESTS_PER_MILLE) - borrowedByOthers(this, Part::isLongLived));
+            }
+            return Math.min(maxBytes, guaranteedBytes + Math.max(0, pool));
         }
 
         /** Counts the bytes if they are available. The caller then has to {@link #release} them. */
         public boolean tryReserve(long bytes) {
+            return tryReserve(bytes, 0);
+        }
+
+        /** Like {@link #tryReserve(long)}, but may overdraw the account a little, so that large requests cannot shut out small ones. */
+        public boolean tryReserveSmall(long bytes) {
+            return tryReserve(bytes, share(SMALL_REQUEST_OVERDRAFT_PER_MILLE));
+        }
+
+        private boolean tryReserve(long bytes, long overdraft) {
             long now = used.addAndGet(bytes);
-            if (now > guaranteedBytes && now > allowance()) {
+            if (now > guaranteedBytes && now > allowance() + overdraft) {
                 used.addAndGet(-bytes);
                 return false;
             }
@@ -163,9 +189,9 @@ public final class MemoryBudget {
 
         /** A cache never evicts another one, because it calls with its own lock held. */
         private void evictCachesIfNeeded(long usedBytes) {
-            if (!isCache
+            if (!part.isCache()
                     && usedBytes > guaranteedBytes
-                    && usedBytes - guaranteedBytes + borrowedByOthers(this, true) > poolBytes) {
+                    && usedBytes - guaranteedBytes + borrowedByOthers(this, _ -> true) > poolBytes) {
                 evictions.forEach(Runnable::run);
             }
         }

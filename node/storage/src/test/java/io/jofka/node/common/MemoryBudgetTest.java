@@ -31,7 +31,7 @@ class MemoryBudgetTest {
             Account account = budget.account(cache);
             account.onPressure(() -> account.add(Math.min(0, account.available())));
         }
-        assertThat(fill(first), greaterThanOrEqualTo(30_000L));
+        assertThat(fill(first), greaterThanOrEqualTo(20_000L));
         for (Part part : EnumSet.complementOf(EnumSet.of(first))) {
             assertThat(part.name(), fill(part), greaterThanOrEqualTo(10_000L));
         }
@@ -44,9 +44,12 @@ class MemoryBudgetTest {
 
     @Test
     void whatOnePartReleasesIsAvailableToTheOthers() {
-        assertThat(fill(Part.QUEUES), is(400_000L));
-        assertThat(fill(Part.REST_REQUESTS), is(150_000L));
-        budget.account(Part.QUEUES).release(400_000);
-        assertThat(fill(Part.REST_REQUESTS), is(370_000L));
+        assertThat(fill(Part.QUEUES), is(290_000L));
+        assertThat(fill(Part.IDEMPOTENCY_KEYS), is(20_000L));
+        assertThat(fill(Part.REST_REQUESTS), is(260_000L));
+        assertThat(budget.account(Part.REST_REQUESTS).tryReserveSmall(20_001), is(false));
+        assertThat(budget.account(Part.REST_REQUESTS).tryReserveSmall(20_000), is(true));
+        budget.account(Part.QUEUES).release(290_000);
+        assertThat(fill(Part.REST_REQUESTS), is(240_000L));
     }
 }

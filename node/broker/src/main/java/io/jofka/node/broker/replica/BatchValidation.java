@@ -23,10 +23,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Checks batches against the rules of a topic before they enter its log. Runs in the sender's thread, in parallel for
- * many senders; stateless. Like Kafka's LogValidator, it visits every record of batches that this node did not build,
+ * many senders. Like Kafka's LogValidator, it visits every record of batches that this node did not build,
  * so that no later read, through any API, meets a record that does not parse.
  */
-record BatchValidation(InflationLimits limits) {
+record BatchValidation(InflationLimits limits, DecompressionMemory memory) {
+    private static final int CODEC_BITS = 0x07;
+
     sealed interface Validated {
         /** {@code batches} is the given buffer or, if rewritten, a new one. */
         record Good(ByteBuffer batches, List<BatchHeader> headers) implements Validated {}
@@ -36,6 +38,35 @@ record BatchValidation(InflationLimits limits) {
 
     /** @param content sees every record; the caller asks for its result */
     Validated validate(
+            ByteBuffer batches,
+            ProduceOptions options,
+            PartitionSettings settings,
+            long nowMs,
+            @Nullable RecordCheck content) {
+        if (options.trusted()
+                || !hasCompressedBatch(batches)
+                || batches.remaining() > settings.topic().segmentBytes()) {
+            return checkOrRebuild(batches, options, settings, nowMs, content);
+        }
+        return memory.validate(
+                batches.remaining(),
+                limits,
+                reserved -> new BatchValidation(reserved, memory)
+                        .checkOrRebuild(batches, options, settings, nowMs, content));
+    }
+
+    /** The bytes are not validated yet. */
+    private static boolean hasCompressedBatch(ByteBuffer batches) {
+        for (long at = batches.position(); at <= batches.limit() - BatchFields.HEADER_SIZE; ) {
+            if ((batches.getShort((int) at + BatchFields.ATTRIBUTES) & CODEC_BITS) != 0) {
+                return true;
+            }
+            at += Math.max(BatchFields.HEADER_SIZE, BatchFields.sizeAt(batches, (int) at));
+        }
+        return false;
+    }
+
+    private Validated checkOrRebuild(
             ByteBuffer batches,
             ProduceOptions options,
             PartitionSettings settings,

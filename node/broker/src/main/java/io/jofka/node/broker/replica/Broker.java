@@ -128,7 +128,9 @@ public final class Broker {
         this.produce = new LocalProduceService(
                 partitions,
                 isolation,
-                new BatchValidation(new InflationLimits(config.maxInflatedBytes(), config.maxInflationRatio())),
+                new BatchValidation(
+                        new InflationLimits(config.maxInflatedBytes(), config.maxInflationRatio()),
+                        new DecompressionMemory(node.memory())),
                 clock,
                 metrics);
         this.markers = new LocalTransactionMarkers(partitions, clock);

@@ -18,6 +18,7 @@ import io.jofka.node.broker.ProduceOutcome;
 import io.jofka.node.broker.ProduceService.Acks;
 import io.jofka.node.broker.ProduceService.ProduceOptions;
 import io.jofka.node.broker.replica.BatchValidation.Validated;
+import io.jofka.node.common.MemoryBudget;
 import io.jofka.node.metadata.TopicSettings;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -32,7 +33,8 @@ class BatchValidationTest {
 
     private static final ProduceOptions TRUSTED = new ProduceOptions(Acks.ALL, 1_000, true);
 
-    private final BatchValidation validation = new BatchValidation(new InflationLimits(1 << 20, 10_000));
+    private final BatchValidation validation =
+            new BatchValidation(new InflationLimits(1 << 20, 10_000), new DecompressionMemory(MemoryBudget.ofHeap()));
 
     private Validated validate(ByteBuffer batches, Map<String, String> configs) {
         return validation.validate(

@@ -125,7 +125,8 @@ final class ReplicaBroker implements MetadataImages, Clock, IsrProposals {
         produce = new LocalProduceService(
                 partitions,
                 new IsolationCheck(node.id, this, this),
-                new BatchValidation(new InflationLimits(1 << 20, 10_000)),
+                new BatchValidation(
+                        new InflationLimits(1 << 20, 10_000), new DecompressionMemory(MemoryBudget.ofHeap())),
                 this,
                 counters);
         var led = new LocalFetchService(partitions, context, counters, MemoryBudget.ofHeap());

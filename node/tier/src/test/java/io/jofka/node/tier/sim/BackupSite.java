@@ -204,7 +204,7 @@ final class BackupSite implements MetadataImages, Network {
                 TestMetadata.partial(
                         ReplicaDescriptions.class,
                         Map.of(
-                                "led",
+                                "describeLeaders",
                                 arguments -> ((List<?>) arguments[0])
                                         .stream()
                                                 .map(id -> call(

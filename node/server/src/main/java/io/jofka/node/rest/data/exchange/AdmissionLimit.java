@@ -14,6 +14,8 @@ public final class AdmissionLimit {
             Fault.OVERLOADED,
             "The node has no memory for this request now. Retry it, make it smaller, or give the node more heap.");
 
+    private static final int SMALL_REQUEST_BYTES = 64 << 10;
+
     private final AtomicLong used = new AtomicLong();
     private final LongAdder rejections = new LongAdder();
     private final long limit;
@@ -51,7 +53,11 @@ public final class AdmissionLimit {
 
     /** Acquires {@code amount}, to be released with {@link #release}. Throws a problem if the limit would be exceeded. */
     public void acquire(long amount) {
-        if (!tryAcquire(amount)) {
+        acquire(0, amount);
+    }
+
+    private void acquire(long held, long amount) {
+        if (!tryAcquire(held, amount)) {
             AdmissionLimit full = parent == null || parent.hasCapacityFor(amount) ? this : parent;
             full.rejections.increment();
             throw new ProblemException(
@@ -60,23 +66,33 @@ public final class AdmissionLimit {
     }
 
     /**
-     * Acquires {@code more}, or releases {@code held} and throws a problem. This is one step, so that growing requests
+     * Acquires {@code more}, or releases {@code held} and throws a problem. Requests give up one at a time, so that growing ones
      * cannot all reject each other.
      */
-    synchronized void growOrRelease(long held, long more) {
-        try {
-            acquire(more);
-        } catch (ProblemException full) {
-            release(held);
-            throw full;
+    void growOrRelease(long held, long more) {
+        if (tryAcquire(held, more)) {
+            return;
+        }
+        synchronized (this) {
+            try {
+                acquire(held, more);
+            } catch (ProblemException full) {
+                release(held);
+                throw full;
+            }
         }
     }
 
     /** Acquires {@code amount} unless the limit would be exceeded. */
     public boolean tryAcquire(long amount) {
+        return tryAcquire(0, amount);
+    }
+
+    private boolean tryAcquire(long held, long amount) {
+        boolean isSmall = held + amount <= SMALL_REQUEST_BYTES;
         if (used.addAndGet(amount) > limit
                 || (parent != null && !parent.tryAcquire(amount))
-                || (memory != null && !memory.tryReserve(amount))) {
+                || (memory != null && !(isSmall ? memory.tryReserveSmall(amount) : memory.tryReserve(amount)))) {
             used.addAndGet(-amount);
             return false;
         }
@@ -108,7 +124,7 @@ public final class AdmissionLimit {
     public boolean hasCapacityFor(long amount) {
         return used.get() + amount <= limit
                 && (parent == null || parent.hasCapacityFor(amount))
-                && (memory == null || amount <= memory.available());
+                && (memory == null || amount <= SMALL_REQUEST_BYTES || amount <= memory.available());
     }
 
     public void release(long amount) {
