@@ -31,7 +31,7 @@ public final class MemoryBudget {
         KAFKA_REQUESTS(10, TOTAL_PER_MILLE),
         PEER_REQUESTS(20, TOTAL_PER_MILLE),
         /** Compressed batches of producers, while the leader validates them. */
-        DECOMPRESSION(10, TOTAL_PER_MILLE),
+        DECOMPRESSION(10, 380),
         /** Records from the object store that clients have not read yet. */
         REMOTE_RESPONSES(10, 125),
         QUEUES(30, 290),

@@ -25,7 +25,10 @@ final class DecompressionMemory {
     }
 
     Validated validate(int compressedBytes, InflationLimits limits, Function<InflationLimits, Validated> validation) {
-        long max = Math.min(limits.maxInflatedBytes(), Math.max(MIN_BYTES, (long) compressedBytes * limits.maxRatio()));
+        // a batch that can never fit into this heap is too large, and must not be retried
+        long max = Math.min(
+                Math.min(limits.maxInflatedBytes(), memory.maxBytes() / COPIES),
+                Math.max(MIN_BYTES, (long) compressedBytes * limits.maxRatio()));
         for (long size = Math.max(MIN_BYTES, (long) EXPECTED_RATIO * compressedBytes); ; size *= GROWTH) {
             long wanted = Math.min(size, max);
             long granted = reserve(wanted);
