@@ -1065,7 +1065,7 @@ paths:
       tags: [Queues]
       summary: Continue at other offsets
       description: |
-        Forgets the delayed, released and dead records of the partitions; going back keeps those before the new position. A reset to a time only goes back. The queue must have no share consumers and no locked records.
+        Going back delivers the finished and dead records from there on again, except cancelled ones, and leaves waiting records as they are. Going forward skips all earlier records. A reset to a time only goes back. The queue must have no share consumers and no locked records.
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/QueueReset'}}}}
       responses:
         '200': {description: "The queue", content: {application/json: {schema: {$ref: '#/components/schemas/QueueInfo'}}}}
@@ -3672,7 +3672,7 @@ components:
         topics: {type: array, items: {type: string}}
         ready: {type: integer, format: int64, description: "See `estimated`"}
         estimated: {type: boolean, description: "True if `ready` includes offsets that were not read, which may be delayed or aborted records or transaction markers"}
-        removed: {type: integer, format: int64, description: "In the response to a reset: the delayed, released and dead records that it has skipped, if any"}
+        removed: {type: integer, format: int64, description: "In the response to a reset: the unfinished and dead records that it has skipped, if any"}
         waitingForKey: {type: integer, format: int64, description: "Ready records that an earlier one with the same key holds up"}
         locked: {type: integer, format: int64}
         delayed: {type: integer, format: int64}
@@ -3813,16 +3813,18 @@ components:
       properties:
         all: {type: boolean, description: "All dead records"}
         records: {type: array, maxItems: 1000, items: {$ref: '#/components/schemas/RecordAddress'}, description: "These records instead. If one is locked or done, nothing changes"}
-        state: {type: string, description: "All in this state instead: ready, delayed, dying or dead"}
+        state: {type: string, description: "All in this state instead: ready, delayed, dying, dead, done, or resent for those that were done and wait again"}
         key: {type: string, maxLength: 4096, description: "All with this key instead. Without a state, the dead ones, and for a discard also those that wait"}
         resend: {type: boolean, description: "A redrive also delivers listed records again that are done"}
-        includeCancelled: {type: boolean, description: "A resend also takes records that were, or may have been, cancelled"}
+        includeCancelled: {type: boolean, description: "A resend also takes records that were cancelled, discarded or skipped"}
+        dueSince: {type: string, description: "Only those that are due at or after this time, in RFC 3339 or such as -1h. A record without a delay is due at its timestamp"}
+        dueBefore: {type: string, description: "Only those that are due before this time"}
       example: {all: true}
     JobStatus:
       type: object
       required: [state]
       properties:
-        state: {type: string, description: "ready, delayed, locked, dying, dead, done, cancelled, discarded, expired, or finished if the queue does not know how it has ended"}
+        state: {type: string, description: "ready, delayed, locked, dying, dead, done, cancelled, discarded, skipped, expired, or finished if the queue does not know how it has ended"}
         deliveryCount: {type: integer, format: int32, description: "Absent if it is not known"}
         reason: {type: string, description: "Why the last delivery failed"}
         time: {type: string, format: date-time, description: "When its lock or delay ends, or when it entered another state"}
@@ -3879,8 +3881,8 @@ components:
       properties:
         to: {type: string, description: "For all partitions: earliest, latest or a time in RFC 3339"}
         offsets: {type: array, maxItems: 10000, items: {$ref: '#/components/schemas/RecordAddress'}, description: "For single partitions instead. An offset outside of the log becomes its start or end"}
-        includeCancelled: {type: boolean, description: "Allows going back to cancelled records, which are then delivered"}
-        removeEarlier: {type: boolean, description: "Going back to offsets also removes the delayed, released and dead records before them"}
+        includeCancelled: {type: boolean, description: "Going back also delivers cancelled records"}
+        force: {type: boolean, description: "With offsets: forgets the states of all records of those partitions, as a restore needs it"}
       example: {to: earliest}
     PushSpec:
       type: object

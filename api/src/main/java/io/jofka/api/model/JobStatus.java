@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * What has become of a record in a queue.
  *
- * @param state {@code ready}, {@code delayed}, {@code locked}, {@code dying}, {@code dead}, {@code done}, {@code cancelled}, {@code discarded},
+ * @param state {@code ready}, {@code delayed}, {@code locked}, {@code dying}, {@code dead}, {@code done}, {@code cancelled}, {@code discarded}, {@code skipped},
  *     {@code expired}, or {@code finished} if the queue does not know how it has ended
  * @param reason why its last delivery failed
  * @param time when its lock or delay ends, or when it entered another state

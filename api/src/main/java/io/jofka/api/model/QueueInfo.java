@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
  * @param blocked why the queue cannot go on; null if it can
  * @param members consumers of the Kafka protocol
  * @param partitions null in lists
- * @param estimated true if {@code ready} includes offsets that were not read, which may be delayed records or none
- * @param removed in the response to a reset: the delayed, released and dead records that it has skipped, if any
+ * @param estimated true if {@code ready} or {@code removed} includes offsets that were not read, which may be delayed records or none
+ * @param removed in the response to a reset: the unfinished and dead records that it has skipped, if any
  */
 public record QueueInfo(
         String name,

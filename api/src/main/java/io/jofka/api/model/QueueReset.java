@@ -8,14 +8,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param to for all partitions: {@code earliest}, {@code latest} or a time in RFC 3339
  * @param offsets for single partitions instead
- * @param includeCancelled whether it may go back to cancelled records, which are then delivered
- * @param removeEarlier whether going back to an offset also removes the delayed, released and dead records before it
+ * @param includeCancelled whether going back also delivers cancelled records
+ * @param force with offsets: forgets the states of all records of those partitions, as a restore needs it
  */
 public record QueueReset(
         @Nullable String to,
         @Nullable List<RecordAddress> offsets,
         @Nullable Boolean includeCancelled,
-        @Nullable Boolean removeEarlier) {
+        @Nullable Boolean force) {
     public QueueReset(@Nullable String to, @Nullable List<RecordAddress> offsets, @Nullable Boolean includeCancelled) {
         this(to, offsets, includeCancelled, null);
     }

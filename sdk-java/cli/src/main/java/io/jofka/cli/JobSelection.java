@@ -27,7 +27,10 @@ final class JobSelection {
     @Option(names = "--all", description = "All dead records.")
     private boolean isAll;
 
-    @Option(names = "--state", paramLabel = "STATE", description = "All that are ready, delayed, dying or dead.")
+    @Option(
+            names = "--state",
+            paramLabel = "STATE",
+            description = "All that are ready, delayed, dying, dead, done or resent.")
     private @Nullable String state;
 
     @Option(
@@ -36,13 +39,25 @@ final class JobSelection {
             description = "All with this key; without --state, the dead ones, and for discard also all that wait.")
     private @Nullable String key;
 
+    @Option(
+            names = "--due-since",
+            paramLabel = "TIME",
+            description = "All that were produced, or whose delay ends, at or after " + Times.EXAMPLES + ".")
+    private @Nullable String dueSince;
+
+    @Option(names = "--due-before", paramLabel = "TIME", description = "The end of that period.")
+    private @Nullable String dueBefore;
+
     DeadRecords records(boolean resends, boolean includesCancelled) {
         Usage.rejectIf(
-                Stream.of(isAll, !listed.isEmpty(), state != null || key != null)
+                Stream.of(
+                                        isAll,
+                                        !listed.isEmpty(),
+                                        state != null || key != null || dueSince != null || dueBefore != null)
                                 .filter(given -> given)
                                 .count()
                         != 1,
-                "name either --all or records as " + RECORD + ", or select them with --state or --key");
+                "name either --all or records as " + RECORD + ", or select them with --state, --key or --due-since");
         return new DeadRecords(
                 isAll ? Boolean.TRUE : null,
                 listed.isEmpty()
@@ -51,7 +66,9 @@ final class JobSelection {
                 state,
                 key,
                 resends ? Boolean.TRUE : null,
-                includesCancelled ? Boolean.TRUE : null);
+                includesCancelled ? Boolean.TRUE : null,
+                dueSince == null ? null : Times.normalized(dueSince),
+                dueBefore == null ? null : Times.normalized(dueBefore));
     }
 
     static RecordAddress address(String text) {

@@ -191,12 +191,15 @@ final class QueueCommands {
         main.out().details(queues().job(queue, JobSelection.address(record)));
     }
 
-    @Command(description = "Deliver dead records again, or delayed ones now.")
+    @Command(description = "Deliver dead or done records again, or delayed ones now.")
     void redrive(
             @Mixin JobSelection jobs,
             @Option(names = "--resend", description = "Also deliver the named records again if they are done.")
                     boolean resends,
-            @Option(names = "--include-cancelled", description = "With --resend: also if they were cancelled.")
+            @Option(
+                            names = "--include-cancelled",
+                            description =
+                                    "With --resend or --state done: also those that were cancelled, discarded or skipped.")
                     boolean includesCancelled) {
         report(
                 new RecordCount(
@@ -226,9 +229,7 @@ final class QueueCommands {
                         + (locked == null ? "." : ", but not " + locked + " that workers have."));
     }
 
-    @Command(
-            description =
-                    "Replay the records that were produced since a time, or all, or skip all. Their attempts start anew.")
+    @Command(description = "Deliver all records again that were produced since a time, or skip all.")
     void reset(
             @Parameters(paramLabel = QUEUE) String queue,
             @Option(
@@ -242,8 +243,8 @@ final class QueueCommands {
         QueueInfo after = queues().reset(
                         queue, new QueueReset(Times.normalized(to), null, includesCancelled ? Boolean.TRUE : null));
         Optional.ofNullable(after.removed())
-                .ifPresent(removed -> main.warn(
-                        "the reset has removed " + NumberFormat.of(removed, "delayed, released or dead record")));
+                .ifPresent(removed -> main.warn("the reset has removed " + (after.estimated() == null ? "" : "about ")
+                        + NumberFormat.of(removed, "unfinished or dead record")));
         main.out()
                 .list(
                         Objects.requireNonNullElse(after.partitions(), List.of()),

@@ -129,12 +129,12 @@ class JobsIT {
         assertThat(List.of(queue.job(0), queue.job(1), queue.job(2_500)), contains("done 2", "done 1", "cancelled 0"));
         assertThat(cli("queue job single single:0:0"), containsString("outage"));
         assertThat(cli("queue discard single --state delayed"), is("Discarded 2,995 records.\n"));
-        assertThat("forgotten, and not taken for done", queue.job(2), is("finished ?"));
+        assertThat("without its details", queue.job(2), is("cancelled ?"));
         assertThat(
                 new EmbeddedCli(node.rest(), folder)
                         .run("queue redrive single single:0:2 --resend")
                         .err(),
-                containsString("may have been cancelled"));
+                containsString("was cancelled"));
         assertThat(cli("queue redrive single single:0:2 --resend --include-cancelled"), is("Redrove 1 record.\n"));
         assertThat(node.api().get("/queues/single/jobs/single/0/9999").status(), is(404));
     }
@@ -339,10 +339,14 @@ class JobsIT {
         TestQueue queue = TestQueue.create(node.api(), name, 1, "");
         queue.produce(2, i -> "{'value':'" + i + "','delayMs':3600000}");
         cli("queue discard " + name + " " + name + ":0:1");
-        assertThat(queue.post("/reset", "{'to':'earliest'}").text(), containsString("would deliver cancelled"));
-        List.of(backup, "queue delete " + name, "topic delete " + name, "restore " + source)
+        List.of(
+                        backup,
+                        "queue delete " + name,
+                        "topic delete " + name,
+                        "restore " + source,
+                        "queue reset " + name + " --to earliest")
                 .forEach(JobsIT::cli);
-        assertThat(queue.post("/reset", "{'to':'earliest'}").text(), containsString("would deliver cancelled"));
+        assertThat(List.of(queue.job(0), queue.job(1)), contains("delayed 0", "cancelled ?"));
         assertThat(
                 queue.post("/reset", "{'to':'latest'}").json().path("removed").asInt(), is(1));
         cli("queue reset " + name + " --to earliest --include-cancelled");
@@ -437,13 +441,12 @@ class JobsIT {
         IntStream.range(0, 2)
                 .forEach(_ -> queue.post("/reset", "{'offsets':[{'topic':'back','partition':0,'offset':1}]}")
                         .orFail());
-        assertThat(
-                queue.post("/reset", "{'offsets':[{'topic':'back','partition':0,'offset':2}]}")
-                        .text(),
-                containsString("would also skip"));
+        queue.post("/reset", "{'offsets':[{'topic':'back','partition':0,'offset':2}]}")
+                .orFail();
         assertThat(List.of(queue.job(0), queue.job(1)), contains("dead 1", "ready 0"));
         cli("queue discard back --key k0");
-        assertThat(queue.post("/reset", "{'to':'earliest'}").text(), containsString("would deliver cancelled"));
+        cli("queue reset back --to earliest");
+        assertThat(queue.job(0), is("discarded 1"));
     }
 
     @Test

@@ -22,10 +22,10 @@ final class NodeLimits implements QueueLimits {
     }
 
     @Override
-    public boolean hasMemory(long ownBytes) {
-        long available = memory.available();
+    public boolean hasMemory(long ownBytes, long addedBytes) {
+        long available = memory.available() - addedBytes;
         long reserveBytes = memory.maxBytes() / 8;
-        return available > 0 || ownBytes < (available + reserveBytes) / RESERVE_SHARE;
+        return available > 0 || ownBytes + addedBytes < (available + reserveBytes) / RESERVE_SHARE;
     }
 
     @Override

@@ -77,7 +77,7 @@ public record QueueBackups(QueueAdmin admin) implements QueueStates {
                     .forEach(topic -> next.addSourcesBuilder().setTopic(topic).setSince(next.getRevision()));
         });
         if (!progress.isEmpty()) {
-            Seek.Builder seek = Seek.newBuilder().setIncludesCancelled(true);
+            Seek.Builder seek = Seek.newBuilder().setIncludesCancelled(true).setRestores(true);
             progress.forEach(one -> seek.addOffsets(admin.seekTo(one.partition(), one.position())));
             var _ = admin.queues().ask(queue.request().setSeek(seek));
         }

@@ -28,7 +28,17 @@ public record QueueRecords(Platform platform, QueueCoordination queues, QueueRef
      * @param next where to continue
      * @param isLast whether the partition has no more
      */
-    public record Page(List<Range> ranges, long next, boolean isLast) {}
+    public record Page(List<Range> ranges, long next, boolean isLast) {
+        /** Returns its records before an offset. */
+        public List<Range> before(long end) {
+            return ranges.stream()
+                    .filter(range -> range.getFirst() < end)
+                    .map(range -> range.toBuilder()
+                            .setCount((int) Math.min(range.getCount(), end - range.getFirst()))
+                            .build())
+                    .toList();
+        }
+    }
 
     /** Returns the partitions of the queue in the order in which records are listed. */
     public List<TopicPartition> partitions() {

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Locks records for one request: those that were taken before, then new ones. Partitions take turns. */
 final class Acquisition {
-    private static final int MAX_MERGED_BYTES = 64 << 10;
+    static final int MAX_MERGED_BYTES = 64 << 10;
 
     private final QueueState queue;
     private final Exchange request;
@@ -156,12 +156,13 @@ final class Acquisition {
         }
     }
 
-    private static boolean continues(InFlightRange before, InFlightRange run) {
+    static boolean continues(InFlightRange before, InFlightRange run) {
         return before.partition == run.partition
                 && before.end() == run.first
                 && before.deliveries == run.deliveries
                 && before.reason.isEmpty()
                 && !before.isExpedited
+                && before.resentMs == run.resentMs
                 && before.keyHash == 0
                 && run.keyHash == 0;
     }

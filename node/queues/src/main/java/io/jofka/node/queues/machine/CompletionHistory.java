@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The last records that have left a queue in another way than by an accept of their first delivery. They are stored in a ring of slots. */
 final class CompletionHistory {
-    private static final int SLOTS = 1_000;
+    static final int SLOTS = 1_000;
     private static final int HEAP_BYTES = 250;
 
     /** Unfinished and expired records of the topics that the queue no longer has. */
@@ -31,6 +31,13 @@ final class CompletionHistory {
 
     CompletionHistory(QueueState queue) {
         this.queue = queue;
+    }
+
+    static StoredKey key(long queue, int slot) {
+        return StoredKey.newBuilder()
+                .setQueue(queue)
+                .setPosition(Partition.newBuilder().setPartition(slot))
+                .build();
     }
 
     static boolean owns(StoredKey key) {
@@ -92,11 +99,13 @@ final class CompletionHistory {
         }
     }
 
-    /** Returns how a finished record ended; empty if the history no longer covers it. */
+    /** Returns how a finished record ended, or empty if that is unknown. The result has no range if only its cause is known. */
     Optional<Ending> find(PartitionState partition, long offset) {
         return bySlot.values().stream()
                 .filter(one -> one.getRange().getFirst() <= offset && reaches(one, partition, offset))
                 .max(Comparator.comparingLong(Ending::getNumber))
+                .or(() -> RemovedRecords.causeAt(partition, offset)
+                        .map(cause -> Ending.newBuilder().setCause(cause).build()))
                 .or(() -> Optional.of(Ending.newBuilder()
                                 .setRange(Range.newBuilder().setDeliveries(1))
                                 .build())
@@ -111,7 +120,7 @@ final class CompletionHistory {
     /** Drops the history from the partition's position on; called after a reset or truncation. */
     void restart(PartitionState partition) {
         partition.historyStart = partition.position;
-        partition.cancelledEnd = Math.min(partition.cancelledEnd, partition.position);
+        queue.removed.restart(partition);
         for (var slot : List.copyOf(bySlot.entrySet())) {
             if (reaches(slot.getValue(), partition, partition.position)) {
                 changed.add(slot.getKey());
@@ -133,10 +142,7 @@ final class CompletionHistory {
             Position.Builder value = Position.newBuilder().setExpired(slot == 0 ? expiredInRemovedTopics : 0);
             Optional.ofNullable(bySlot.get(slot)).ifPresent(value::setEnding);
             into.add(new QueueRecord(
-                    StoredKey.newBuilder()
-                            .setQueue(queue.id)
-                            .setPosition(Partition.newBuilder().setPartition(slot))
-                            .build(),
+                    key(queue.id, slot),
                     value.hasEnding() || value.getExpired() > 0
                             ? StoredValue.newBuilder().setPosition(value).build()
                             : null));

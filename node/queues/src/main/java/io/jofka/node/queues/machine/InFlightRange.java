@@ -26,7 +26,7 @@ final class InFlightRange {
             (a, b) -> a.timeMs == b.timeMs ? Integer.compare(a.slot, b.slot) : Long.compare(a.timeMs, b.timeMs);
 
     /** Estimated heap size of a range, including its entries in three trees. */
-    private static final int HEAP_BYTES = 200;
+    static final int HEAP_BYTES = 200;
 
     final PartitionState partition;
     final long first;
@@ -46,6 +46,8 @@ final class InFlightRange {
     boolean isCopied;
     /** Whether a user has asked for it to be delivered next. Its next lock ends that. */
     boolean isExpedited;
+    /** See {@link Range#getResentMs}. */
+    long resentMs;
     /** Its key in the log. */
     int slot;
 
@@ -62,6 +64,7 @@ final class InFlightRange {
         run.bytes = range.getBytes();
         run.deliveries = range.getDeliveries();
         run.state = range.getState();
+        run.resentMs = range.getResentMs();
         run.isCopied = range.getCopied();
         run.isExpedited = stored.getExpedited();
         run.timeMs = range.getTimeMs();
@@ -75,6 +78,10 @@ final class InFlightRange {
     /** The offset after its last record. */
     long end() {
         return first + count;
+    }
+
+    boolean isResent() {
+        return resentMs != 0;
     }
 
     boolean isUnfinished() {
@@ -92,6 +99,7 @@ final class InFlightRange {
         rest.bytes = (int) ((long) bytes * rest.count / count);
         rest.deliveries = deliveries;
         rest.state = state;
+        rest.resentMs = resentMs;
         rest.isCopied = isCopied;
         rest.isExpedited = isExpedited;
         rest.timeMs = timeMs;
@@ -116,6 +124,7 @@ final class InFlightRange {
                 .setTimeMs(timeMs)
                 .setBytes(bytes)
                 .setCopied(isCopied)
+                .setResentMs(resentMs)
                 .setReason(reason);
     }
 

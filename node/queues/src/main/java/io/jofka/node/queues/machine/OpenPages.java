@@ -2,8 +2,10 @@ package io.jofka.node.queues.machine;
 
 import io.jofka.api.fault.Fault;
 import io.jofka.node.common.Outcome;
+import io.jofka.node.queues.proto.Ending;
 import io.jofka.node.queues.proto.OpenRun;
 import io.jofka.node.queues.proto.Range;
+import io.jofka.node.queues.proto.RemovedRanges;
 import io.jofka.node.queues.proto.Reply;
 import io.jofka.node.queues.proto.RestoreOpen;
 import io.jofka.node.queues.proto.SaveOpen;
@@ -13,6 +15,7 @@ import java.util.List;
 /** Saves and restores the open records of a queue, a page at a time. */
 record OpenPages(QueueState queue) {
     private static final int PAGE_BYTES = 64 << 10;
+    private static final int PAGE_REMOVALS = 2_000;
     private static final int MAX_REASON = 4_096;
 
     /** A locked record is saved as if its worker had given it back. */
@@ -23,21 +26,26 @@ record OpenPages(QueueState queue) {
         }
         long before = Math.min(request.getBefore(), partition.position);
         Reply.Builder reply = Reply.newBuilder().setPosition(before);
-        if (partition.cancelledEnd > 0) {
-            reply.getPageBuilder().setCancelledEnd(Math.min(before, partition.cancelledEnd));
+        if (partition.removalsStart > 0) {
+            reply.getPageBuilder().setRemovalsStart(Math.min(before, partition.removalsStart));
         }
+        long from = request.getFrom().getOffset();
+        long end = RemovedRecords.between(partition, from, before)
+                .skip(PAGE_REMOVALS)
+                .findFirst()
+                .map(Removal::first)
+                .orElse(before);
         int bytes = 0;
-        for (InFlightRange run : partition.from(request.getFrom().getOffset())) {
-            long first = Math.max(run.first, request.getFrom().getOffset());
-            if (first >= before) {
+        for (InFlightRange run : partition.from(from)) {
+            long first = Math.max(run.first, from);
+            if (first >= end || bytes >= PAGE_BYTES) {
+                end = Math.min(first, end);
                 break;
-            } else if (bytes >= PAGE_BYTES) {
-                return new Outcome.Ok<>(reply.setNext(Ids.offset(partition.id, first)));
             }
             Range.Builder range = run.stored().getRange().toBuilder()
                     .clearPartition()
                     .setFirst(first)
-                    .setCount((int) (Math.min(before, run.end()) - first));
+                    .setCount((int) (Math.min(end, run.end()) - first));
             if (run.state == State.LOCKED) {
                 range.setState(State.READY).setDeliveries(Math.max(0, run.deliveries - 1));
             }
@@ -46,7 +54,11 @@ record OpenPages(QueueState queue) {
             bytes += saved.getSerializedSize();
             reply.getPageBuilder().addRuns(saved);
         }
-        return new Outcome.Ok<>(reply);
+        List<Removal> removals = RemovedRecords.between(partition, from, end).toList();
+        if (!removals.isEmpty()) {
+            reply.getPageBuilder().setRemoved(Removal.encode(removals));
+        }
+        return new Outcome.Ok<>(end < before ? reply.setNext(Ids.offset(partition.id, end)) : reply);
     }
 
     /** Records that are open already stay as they are, so the request can be repeated. */
@@ -59,12 +71,14 @@ record OpenPages(QueueState queue) {
             return Outcome.rejected(
                     Fault.PRECONDITION_FAILED, queue.hasCapacity() ? "The queue must be paused." : queue.whyFull());
         } else if (request.getPage().getSerializedSize() > 2 * PAGE_BYTES
+                || !isValid(request.getPage().getRemoved(), partition.position)
                 || !runs.stream().allMatch(run -> isValid(run, partition.position))) {
             return Outcome.rejected(
                     Fault.INVALID_BODY, "The page is damaged, or the queue was not reset to the offset of its cut.");
         }
-        queue.cancelled(
-                partition, Math.min(partition.position, request.getPage().getCancelledEnd()));
+        queue.removed.markUnknownBefore(partition, request.getPage().getRemovalsStart());
+        Removal.decode(request.getPage().getRemoved())
+                .forEach(removal -> queue.removed.set(partition, removal.first(), removal.end(), removal.cause()));
         for (OpenRun saved : runs) {
             InFlightRange run = InFlightRange.of(partition, saved);
             if (!OpenRecords.conflicts(run)) {
@@ -72,6 +86,15 @@ record OpenPages(QueueState queue) {
             }
         }
         return new Outcome.Ok<>(Reply.newBuilder());
+    }
+
+    private static boolean isValid(RemovedRanges ranges, long position) {
+        return ranges.getLengthsCount() == ranges.getGapsCount()
+                && ranges.getCausesCount() == ranges.getGapsCount()
+                && Removal.decode(ranges).stream()
+                        .allMatch(removal -> removal.first() >= 0
+                                && removal.end() <= position
+                                && removal.cause() != Ending.Cause.UNRECOGNIZED);
     }
 
     private static boolean isValid(OpenRun run, long position) {

@@ -8,6 +8,7 @@ import java.util.ArrayDeque;
 import java.util.HashSet;
 import java.util.NavigableSet;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -41,10 +42,10 @@ final class PartitionState {
     boolean isStored;
     /** See {@link Position#getHistoryStart}. */
     long historyStart;
-    /** See {@link Position#getCancelledEnd}. */
-    long cancelledEnd;
-    /** See {@link Position#getReplayEnd}. */
-    long replayEnd;
+    /** See {@link Position#getRemovalsStart}. */
+    long removalsStart;
+    /** Kept by {@link RemovedRecords}, by their first offsets. */
+    final TreeMap<Long, RemovedRecords.Block> removed = new TreeMap<>();
     /** Records before this offset are opened without a worker, because a request needs one of them. */
     long openUntil;
 
@@ -150,8 +151,7 @@ final class PartitionState {
                 .setExpired(expired)
                 .setSince(since)
                 .setHistoryStart(historyStart)
-                .setCancelledEnd(cancelledEnd)
-                .setReplayEnd(replayEnd)
+                .setRemovalsStart(removalsStart)
                 .build();
     }
 
@@ -160,18 +160,8 @@ final class PartitionState {
         epoch = stored.getEpoch();
         expired = stored.getExpired();
         since = stored.getSince();
-        cancelledEnd = stored.getCancelledEnd();
-        replayEnd = stored.getReplayEnd();
+        removalsStart = stored.getRemovalsStart();
         historyStart = stored.hasHistoryStart() ? stored.getHistoryStart() : position;
         scanAgain();
-    }
-
-    /** Call it before a reset changes the position or the open records. */
-    void noteReset(long offset) {
-        if (offset > position) {
-            replayEnd = 0;
-        } else if (!open.isEmpty()) {
-            replayEnd = Math.max(replayEnd, position);
-        }
     }
 }

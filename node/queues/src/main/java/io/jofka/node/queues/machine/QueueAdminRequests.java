@@ -9,19 +9,16 @@ import io.jofka.node.queues.proto.PartitionProgress;
 import io.jofka.node.queues.proto.Peek;
 import io.jofka.node.queues.proto.Range;
 import io.jofka.node.queues.proto.Reply;
-import io.jofka.node.queues.proto.Seek;
 import io.jofka.node.queues.proto.Span;
 import io.jofka.node.queues.proto.State;
 import java.util.Collection;
 import java.util.EnumSet;
 import java.util.Iterator;
-import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Describes and lists the records of a queue, and resets it. */
+/** Describes and lists the records of a queue. */
 record QueueAdminRequests(QueueState queue, long nowMs) {
     /** @param problem why records cannot be read, copied or scheduled, or empty */
     Description.Builder counts(String problem) {
@@ -67,6 +64,7 @@ record QueueAdminRequests(QueueState queue, long nowMs) {
             description.addPartitions(PartitionProgress.newBuilder()
                     .setPartition(partition.message)
                     .setStart(partition.start())
+                    .setPosition(partition.position)
                     .setScanned(partition.scanOffset)
                     .setUnscanned(partition.unscanned())
                     .setLag(partition.unfinished + partition.backlog())
@@ -157,71 +155,5 @@ record QueueAdminRequests(QueueState queue, long nowMs) {
                         .filter(run -> run.state == state)
                         .findFirst())
                 .map(run -> queue.open.splitOut(run, record.getOffset(), record.getOffset()));
-    }
-
-    /** Returns the number of open records that it has removed, and that do not come again. */
-    Outcome<Long> seek(Seek request) {
-        if (!queue.members.all().isEmpty() || !queue.open.locks.isEmpty()) {
-            return Outcome.rejected(
-                    Fault.NON_EMPTY_GROUP,
-                    "The queue has members or locked records. Pause it, stop its share consumers, and wait for the running jobs.");
-        }
-        if (!request.getOffsetsList().stream()
-                .allMatch(to -> queue.partitions.containsKey(Ids.of(to.getPartition())))) {
-            return Outcome.rejected(Fault.UNKNOWN_TOPIC_OR_PARTITION, "A partition is not one of the queue.");
-        }
-        Optional<String> violation = request.getOffsetsList().stream()
-                .flatMap(to -> policyViolation(request, to).stream())
-                .findFirst();
-        if (violation.isPresent()) {
-            return Outcome.rejected(Fault.POLICY_VIOLATION, violation.get());
-        }
-        // a replay never skips a record: a partition that has not reached the time yet stays where it is
-        List<Seek.To> moves = request.getOffsetsList().stream()
-                .filter(to -> !request.getReplays() || to.getStart().getOffset() <= partition(to).position)
-                .toList();
-        if (moves.size() < request.getOffsetsCount()
-                && moves.stream().allMatch(to -> to.getStart().getOffset() == partition(to).position)) {
-            return Outcome.rejected(
-                    Fault.POLICY_VIOLATION,
-                    "There is nothing to replay: the queue has not reached that time yet. To skip its earlier records, reset it to offsets or to latest.");
-        }
-        long removed = 0;
-        for (Seek.To to : moves) {
-            long offset = to.getStart().getOffset();
-            boolean keepsEarlier =
-                    request.getReplays() || (request.getKeepsEarlier() && offset <= partition(to).position);
-            if (!keepsEarlier) {
-                removed += OpenRecords.between(partition(to), 0, offset - 1).stream()
-                        .mapToLong(run -> Math.min(offset, run.end()) - run.first)
-                        .sum();
-            }
-            partition(to).noteReset(offset);
-            queue.seek(partition(to), to.getStart(), keepsEarlier ? offset : 0);
-        }
-        queue.open.dropFreeSlots();
-        return new Outcome.Ok<>(removed);
-    }
-
-    private Optional<String> policyViolation(Seek request, Seek.To to) {
-        long offset = to.getStart().getOffset();
-        if (!request.getIncludesCancelled() && offset < partition(to).cancelledEnd) {
-            return Optional.of(
-                    "The reset would deliver cancelled records: partition "
-                            + to.getPartition().getPartition() + " has some before offset "
-                            + partition(to).cancelledEnd
-                            + ". Resend single records instead, or pause the queue, reset it with includeCancelled (--include-cancelled), and cancel them again.");
-        }
-        if (request.getKeepsEarlier() && offset > partition(to).position && offset <= partition(to).replayEnd) {
-            return Optional.of(
-                    "Partition " + to.getPartition().getPartition() + " is repeating its records up to offset "
-                            + partition(to).replayEnd
-                            + ". Going forward would also skip those that were unfinished before that. Discard the repeats that you do not want, or add removeEarlier.");
-        }
-        return Optional.empty();
-    }
-
-    private PartitionState partition(Seek.To to) {
-        return Objects.requireNonNull(queue.partitions.get(Ids.of(to.getPartition())));
     }
 }

@@ -77,7 +77,8 @@ final class QueueDecisions<T> {
                 queue.schedules.fired(request.getFired(), now.ms());
                 yield new Outcome.Ok<>(reply);
             }
-            case SEEK -> admin.seek(request.getSeek()).map(reply::setRemoved);
+            case SEEK -> new Resets(queue, request.getSeek()).apply();
+            case RESEND -> new Resends(queue, request.getResend()).apply();
             case SAVE_OPEN -> new OpenPages(queue).save(request.getSaveOpen());
             case RESTORE_OPEN -> new OpenPages(queue).restore(request.getRestoreOpen());
             case HEARTBEAT ->

@@ -4,8 +4,12 @@ package io.jofka.node.queues.machine;
 public interface QueueLimits {
     int maxOpenRecords();
 
-    /** @param ownBytes what the open records of the queue take; one with few has a reserve */
-    boolean hasMemory(long ownBytes);
+    /**
+     * Whether a queue would have memory left after it has added so many bytes.
+     *
+     * @param ownBytes what the open records of the queue take; one with few has a reserve
+     */
+    boolean hasMemory(long ownBytes, long addedBytes);
 
     /** Whether queues may remember more finished records. */
     boolean hasSpareMemory();

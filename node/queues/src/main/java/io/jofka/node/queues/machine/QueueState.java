@@ -28,6 +28,7 @@ final class QueueState {
     final OpenRecords open = new OpenRecords();
     final Members members = new Members();
     final CompletionHistory history = new CompletionHistory(this);
+    final RemovedRecords removed;
     final Schedules schedules = new Schedules();
     final RateLimit rate = new RateLimit();
     final TreeMap<TopicPartition, PartitionState> partitions = new TreeMap<>(Ids.ORDER);
@@ -47,11 +48,17 @@ final class QueueState {
     QueueState(long id, QueueLimits limits) {
         this.id = id;
         this.limits = limits;
+        this.removed = new RemovedRecords(this, limits);
     }
 
     void replay(StoredKey key, @Nullable StoredValue value) {
         if (CompletionHistory.owns(key)) {
-            history.replay(key.getPosition().getPartition(), value);
+            int slot = key.getPosition().getPartition();
+            if (slot < RemovedRecords.FIRST_SLOT) {
+                history.replay(slot, value);
+            } else {
+                removed.replay(slot, value);
+            }
             return;
         }
         switch (key.getKindCase()) {
@@ -89,6 +96,7 @@ final class QueueState {
      * @param lockedUntilMs the earliest end of a lock, since workers could not extend theirs meanwhile
      */
     void loaded(long lockedUntilMs) {
+        removed.loaded();
         Map<PartitionState, Long> rewinds = new LinkedHashMap<>();
         for (InFlightRange run : replayed) {
             if (run != null && OpenRecords.conflicts(run)) {
@@ -160,6 +168,7 @@ final class QueueState {
         partition.expired = 0;
         if (existed) {
             seek(partition, source.getStarts(partition.id.partition()));
+            removed.set(partition, 0, partition.position, Ending.Cause.SKIPPED);
         } else {
             seek(partition, 0);
         }
@@ -171,13 +180,7 @@ final class QueueState {
 
     /** Forgets the open records of a partition, and continues at an offset. */
     void seek(PartitionState partition, Start start) {
-        seek(partition, start, 0);
-    }
-
-    /** Keeps the open records before an offset. */
-    void seek(PartitionState partition, Start start, long keptBefore) {
-        OpenRecords.between(partition, keptBefore, Long.MAX_VALUE)
-                .forEach(run -> open.remove(open.splitOut(run, keptBefore, Long.MAX_VALUE)));
+        List.copyOf(partition.open).forEach(open::remove);
         partition.position = start.getOffset();
         partition.epoch = start.getEpoch();
         history.restart(partition);
@@ -189,19 +192,15 @@ final class QueueState {
     void finish(InFlightRange run, Ending.Cause cause, long nowMs) {
         if (cause != Ending.Cause.DONE
                 || run.deliveries != 1
+                || run.isResent()
                 || !run.reason.isEmpty()
                 || !defined().definition().getPush().getWhere().isEmpty()) {
             history.add(run, cause, nowMs, limits.hasSpareMemory());
         }
-        open.remove(run);
-    }
-
-    /** Notes that the record before this offset was cancelled. */
-    void cancelled(PartitionState partition, long end) {
-        if (end > partition.cancelledEnd) {
-            partition.cancelledEnd = end;
-            markDirty(partition);
+        if (cause != Ending.Cause.EXPIRED && (cause != Ending.Cause.DONE || run.isResent())) {
+            removed.set(run.partition, run.first, run.end(), cause);
         }
+        open.remove(run);
     }
 
     /** How many more records its limits of rate and concurrency allow now. */
@@ -236,7 +235,13 @@ final class QueueState {
 
     /** Whether the queue may take more records. */
     boolean hasCapacity() {
-        return open.limitedCount() < limits.maxOpenRecords() && limits.hasMemory(open.heapBytes());
+        return open.limitedCount() < limits.maxOpenRecords() && limits.hasMemory(open.heapBytes(), 0);
+    }
+
+    /** Whether so many more runs fit into its limits. */
+    boolean hasCapacityFor(long runs) {
+        return open.limitedCount() + runs <= limits.maxOpenRecords()
+                && limits.hasMemory(open.heapBytes(), runs * InFlightRange.HEAP_BYTES);
     }
 
     /** Why the queue takes no records. */
@@ -268,8 +273,9 @@ final class QueueState {
         dirtyPartitions.clear();
         members.store(id, into);
         history.store(into);
+        removed.store(into);
         schedules.store(id, into);
-        long bytes = open.heapBytes() + history.heapBytes();
+        long bytes = open.heapBytes() + history.heapBytes() + removed.heapBytes();
         limits.use(bytes - usedBytes);
         usedBytes = bytes;
     }

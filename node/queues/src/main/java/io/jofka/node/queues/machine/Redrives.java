@@ -16,7 +16,6 @@ import java.util.stream.Stream;
 
 /** Delivers dead or delayed records now, or removes records that no worker has. Replies with their number. */
 record Redrives(QueueState queue, Redrive request, long nowMs) {
-    private static final String RESENT = "The record was resent.";
 
     Outcome<Reply.Builder> apply() {
         if (request.getAll()) {
@@ -85,12 +84,11 @@ record Redrives(QueueState queue, Redrive request, long nowMs) {
             return open.getFirst().state == State.LOCKED ? " is locked: a worker has it." : "";
         }
         if (!request.getIncludesCancelled()) {
-            Optional<Ending> ending = queue.history.find(partition(record), record.getFirst());
-            if (ending.filter(known -> known.getCause() == Ending.Cause.CANCELLED)
-                    .isPresent()) {
+            if (RemovedRecords.causeAt(partition(record), record.getFirst())
+                    .equals(Optional.of(Ending.Cause.CANCELLED))) {
                 return request.getDiscards() ? "" : " was cancelled.";
             }
-            if (request.getResends() && ending.isEmpty() && record.getFirst() < partition(record).cancelledEnd) {
+            if (request.getResends() && record.getFirst() < partition(record).removalsStart) {
                 return " may have been cancelled. To resend it anyway, add includeCancelled (--include-cancelled).";
             }
         }
@@ -105,7 +103,7 @@ record Redrives(QueueState queue, Redrive request, long nowMs) {
         again.count = 1;
         if (request.getResends() && !OpenRecords.conflicts(again)) {
             again.timeMs = nowMs;
-            again.reason = RESENT;
+            again.resentMs = nowMs;
             if (!request.getDryRun()) {
                 queue.open.add(again);
             }
@@ -154,15 +152,15 @@ record Redrives(QueueState queue, Redrive request, long nowMs) {
 
     /** A record that waits keeps its attempts, and goes before all others if the request lists it. */
     private void redrive(InFlightRange run) {
-        if (request.getDiscards() && (request.getSelectedCount() > 0 || run.isUnfinished())) {
-            // a selection such as a customer's key cancels its dead records too
-            queue.cancelled(run.partition, run.end());
-        }
-        if (request.getDiscards() && run.deliveries == 0 && run.reason.equals(RESENT)) {
+        if (request.getDiscards() && run.isResent() && run.isUnfinished()) {
             // its earlier ending holds again
             queue.open.remove(run);
         } else if (request.getDiscards()) {
             queue.finish(run, run.isUnfinished() ? Ending.Cause.CANCELLED : Ending.Cause.DISCARDED, nowMs);
+            if (request.getSelectedCount() > 0) {
+                // a selection such as a customer's key cancels its dead records too
+                queue.removed.set(run.partition, run.first, run.end(), Ending.Cause.CANCELLED);
+            }
         } else if (run.state != State.READY || request.getRecordsCount() > 0) {
             queue.open.change(run, () -> {
                 run.isExpedited = request.getRecordsCount() > 0 && run.isUnfinished();

@@ -21,6 +21,7 @@ import io.jofka.node.rest.data.schema.RecordDecoder;
 import io.jofka.node.rest.data.schema.RecordPart;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.Objects;
@@ -66,6 +67,11 @@ record WebhookMessage(Map<String, String> headers, ByteBuffer body) {
         WebhookMessage message =
                 signed(target, id, body, nowMs, delivery.range().getDeliveries());
         message.headers.putIfAbsent("Content-Type", isJson ? MediaTypes.JSON : mediaType(record, body));
+        if (delivery.range().getResentMs() != 0) {
+            message.headers.put(
+                    "Jofka-Resent-At",
+                    Instant.ofEpochMilli(delivery.range().getResentMs()).toString());
+        }
         record.headers().reversed().forEach(header -> message.forward(header, !target.getWholeRecord()));
         return message;
     }

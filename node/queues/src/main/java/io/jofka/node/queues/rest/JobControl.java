@@ -33,7 +33,7 @@ import java.util.stream.Gatherers;
 record JobControl(Platform platform, QueueAdmin admin, QueueRef queue) {
     private static final int PAGE = 1_000;
 
-    private QueueRecords records() {
+    QueueRecords records() {
         return new QueueRecords(platform, admin.queues(), queue);
     }
 
@@ -48,6 +48,9 @@ record JobControl(Platform platform, QueueAdmin admin, QueueRef queue) {
         }
         if (reply.getEnding().getRange().hasPartition()) {
             return status(reply.getEnding().getCause(), reply.getEnding().getRange());
+        }
+        if (reply.hasEnding() && !reply.getEnding().hasRange()) {
+            return new JobStatus(reply.getEnding().getCause().name().toLowerCase(Locale.ROOT), null, null, null);
         }
         // the queue also passes offsets that have no record for it
         TopicPartition partition = Ids.of(record.getPartition());
@@ -99,18 +102,7 @@ record JobControl(Platform platform, QueueAdmin admin, QueueRef queue) {
 
     /** For the records in these states that were stored before the call. */
     RecordCount change(Redrive change, Set<State> states, UnaryOperator<List<Range>> filter) {
-        MetadataLevel.upgradeBlocker(platform.images().current(), MetadataRecord.Feature.SCHEDULES_LEVEL)
-                .ifPresent(why -> {
-                    throw new ProblemException(Fault.FEATURE_OFF, why + ".");
-                });
-        for (String topic : queue.topics()) {
-            if (platform.images().current().topic(topic).isEmpty()) {
-                throw new ProblemException(
-                        Fault.UNKNOWN_TOPIC_OR_PARTITION,
-                        "Topic '" + topic
-                                + "' of the queue does not exist. Restore it first, or remove it from the queue.");
-            }
-        }
+        requireSelectable();
         Map<TopicPartition, Long> ends = new LinkedHashMap<>();
         records().partitions().forEach(partition -> ends.put(partition, end(partition)));
         Reply.Builder total = Reply.newBuilder();
@@ -134,13 +126,35 @@ record JobControl(Platform platform, QueueAdmin admin, QueueRef queue) {
                 }
             });
         } catch (ProblemException failure) {
-            throw (total.getRecords() == 0 || change.getDryRun())
-                    ? failure
-                    : new ProblemException(
-                            failure.problem().fault(),
-                            failure.problem().detail() + " " + total.getRecords() + " records were changed before.");
+            throw afterChanges(failure, change.getDryRun() ? 0 : total.getRecords());
         }
         return new RecordCount(total.getRecords(), total.getLocked() == 0 ? null : total.getLocked());
+    }
+
+    static ProblemException afterChanges(ProblemException failure, long changed) {
+        return changed == 0
+                ? failure
+                : new ProblemException(
+                        failure.problem().fault(),
+                        failure.problem().detail() + " " + changed + " records were changed before.");
+    }
+
+    /** For the records that are done. */
+    RecordCount resend(Redrive change, UnaryOperator<List<Range>> filter) {
+        requireSelectable();
+        Replay replay = Replay.ofAll(records(), filter, change.getIncludesCancelled());
+        long planned = replay.plan();
+        return new RecordCount((change.getDryRun() || planned == 0) ? planned : replay.run());
+    }
+
+    /** Redrives the dead records of a partition from an offset on. */
+    void redriveDead(TopicPartition partition, long first) {
+        QueueRecords.Page page = new QueueRecords.Page(List.of(), first, false);
+        while (!page.isLast()) {
+            page = records().page(partition, Set.of(State.DYING, State.DEAD), page.next(), PAGE);
+            var _ = admin.queues()
+                    .ask(queue.request().setRedrive(Redrive.newBuilder().addAllSelected(page.ranges())));
+        }
     }
 
     private static Reply dryRunReply(List<Range> selected) {
@@ -162,5 +176,20 @@ record JobControl(Platform platform, QueueAdmin admin, QueueRef queue) {
                         Fault.NOT_FOUND,
                         "Offset " + record.getOffset()
                                 + " has no record for the queue: it is not written or committed, or was deleted."));
+    }
+
+    private void requireSelectable() {
+        MetadataLevel.upgradeBlocker(platform.images().current(), MetadataRecord.Feature.SCHEDULES_LEVEL)
+                .ifPresent(why -> {
+                    throw new ProblemException(Fault.FEATURE_OFF, why + ".");
+                });
+        for (String topic : queue.topics()) {
+            if (platform.images().current().topic(topic).isEmpty()) {
+                throw new ProblemException(
+                        Fault.UNKNOWN_TOPIC_OR_PARTITION,
+                        "Topic '" + topic
+                                + "' of the queue does not exist. Restore it first, or remove it from the queue.");
+            }
+        }
     }
 }

@@ -1,19 +1,12 @@
 package io.jofka.node.queues.rest;
 
 import io.jofka.api.batch.LogRecord;
-import io.jofka.api.fault.Fault;
 import io.jofka.node.access.AclOperation;
 import io.jofka.node.access.ResourceType;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.metadata.TopicImage;
-import io.jofka.node.queues.coordinator.QueueCoordination;
-import io.jofka.node.queues.coordinator.QueueReader;
-import io.jofka.node.queues.coordinator.Undelivered;
-import io.jofka.node.queues.machine.Ids;
-import io.jofka.node.queues.proto.Range;
 import io.jofka.node.records.search.JsonKey;
 import io.jofka.node.rest.CallerAccess;
-import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.data.json.JsonOut;
 import io.jofka.node.rest.data.json.JsonPath;
 import io.jofka.node.rest.data.schema.InvalidValue;
@@ -24,24 +17,22 @@ import io.jofka.node.server.Platform;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import java.util.List;
-import java.util.stream.LongStream;
+import java.util.function.BiPredicate;
 
 /** Selects the records with one key: its stored text, or the same JSON as it is stored or as its schema decodes it. For one request; blocks, and throws problems. */
-final class KeyMatcher {
+final class KeyMatcher implements BiPredicate<TopicPartition, LogRecord> {
     static final int MAX_KEY = 4_096;
 
     private final Platform platform;
-    private final QueueReader.Cursor cursor;
     private final RecordDecoder decoder;
     private final byte[] key;
     private final JsonPath whole;
     private final JsonKey sameJson;
 
-    KeyMatcher(Platform platform, QueueCoordination queues, String key) {
+    KeyMatcher(Platform platform, String key) {
         CallerAccess caller = CallerAccess.current();
         this.platform = platform;
-        this.cursor = queues.reader().cursor();
+
         this.decoder = platform.data()
                 .schemas()
                 .decoder(topic -> caller.isVisible(AclOperation.DESCRIBE, ResourceType.TOPIC, topic));
@@ -50,22 +41,9 @@ final class KeyMatcher {
         this.whole = JsonPath.parse("", platform.data().limits().maxJsonDepth()).orElseThrow();
     }
 
-    List<Range> select(List<Range> ranges) {
-        return ranges.stream()
-                .flatMap(range -> LongStream.rangeClosed(range.getFirst(), Undelivered.last(range))
-                        .filter(offset -> matches(range, offset))
-                        .mapToObj(offset ->
-                                range.toBuilder().setFirst(offset).setCount(1).build()))
-                .toList();
-    }
-
-    private boolean matches(Range range, long offset) {
-        TopicPartition partition = Ids.of(range.getPartition());
-        QueueReader.Found found = cursor.read(partition, range, offset);
-        if (found instanceof QueueReader.Found.Unavailable(Fault fault, String detail)) {
-            throw new ProblemException(fault, detail);
-        }
-        if (!(found instanceof QueueReader.Found.Present(LogRecord record, int _)) || record.key() == null) {
+    @Override
+    public boolean test(TopicPartition partition, LogRecord record) {
+        if (record.key() == null) {
             return false;
         }
         String topic = platform.images()

@@ -43,7 +43,7 @@ record PushChanges(Platform platform, QueueAdmin admin, Destinations destination
     private static final int MAX_OLD_SECRETS = 10;
     private static final int MAX_HEADER_BYTES = 8 << 10;
     private static final Pattern HEADER_NAME = Pattern.compile(
-            "(?!(host|content-length|transfer-encoding|connection|upgrade|expect|te|trailer|webhook-(id|timestamp|signature)|jofka-delivery-count)$)[\\w!#$%&'*+.^`|~-]+",
+            "(?!(host|content-length|transfer-encoding|connection|upgrade|expect|te|trailer|webhook-(id|timestamp|signature)|jofka-delivery-count|jofka-resent-at)$)[\\w!#$%&'*+.^`|~-]+",
             Pattern.CASE_INSENSITIVE);
     private static final long BOTH_SECRETS_MS = TimeUnit.DAYS.toMillis(1);
 

@@ -39,11 +39,11 @@ import org.jspecify.annotations.Nullable;
 record QueueViews(Platform platform, QueueCoordination queues) {
     /** Asks the coordinator, and the leaders for records that it has not seen yet. */
     QueueInfo describe(QueueRef queue) {
-        return describe(queue, 0);
+        return describe(queue, QueueRepositioning.Skipped.NONE);
     }
 
-    /** @param removed the open records that a reset has just skipped */
-    QueueInfo describe(QueueRef queue, long removed) {
+    /** @param removed the records that a reset has just skipped */
+    QueueInfo describe(QueueRef queue, QueueRepositioning.Skipped removed) {
         Description.Builder known = valueOrThrow(queues.describe(queue).join()).toBuilder();
         boolean committed = queues.catalog().settings(queue.name()).readCommitted();
         ClusterImage image = platform.images().current();
@@ -66,7 +66,11 @@ record QueueViews(Platform platform, QueueCoordination queues) {
         return CallerAccess.current().isVisible(AclOperation.DESCRIBE, ResourceType.TOPIC, topic);
     }
 
-    QueueInfo of(QueueRef queue, Description known, @Nullable List<QueuePartition> partitions, long removed) {
+    QueueInfo of(
+            QueueRef queue,
+            Description known,
+            @Nullable List<QueuePartition> partitions,
+            QueueRepositioning.Skipped removed) {
         Map<String, String> configs = new TreeMap<>();
         QueueConfigs.ALL.forEach(key -> configs.put(key.name(), queues.catalog().value(queue.name(), key)));
         return new QueueInfo(
@@ -87,8 +91,8 @@ record QueueViews(Platform platform, QueueCoordination queues) {
                 configs,
                 partitions,
                 queue.definition().hasPush() ? push(queue, known.getPush(), null) : null,
-                known.getUnscanned() > 0 ? Boolean.TRUE : null,
-                removed > 0 ? Long.valueOf(removed) : null);
+                (known.getUnscanned() > 0 || removed.isEstimate()) ? Boolean.TRUE : null,
+                removed.records() > 0 ? Long.valueOf(removed.records()) : null);
     }
 
     /** Paths and queries often contain a token, so only those who may change the URL see them. */

@@ -35,7 +35,6 @@ import io.jofka.node.queues.proto.Description;
 import io.jofka.node.queues.proto.Offset;
 import io.jofka.node.queues.proto.Range;
 import io.jofka.node.queues.proto.Redrive;
-import io.jofka.node.queues.proto.Reply;
 import io.jofka.node.queues.proto.Seek;
 import io.jofka.node.queues.proto.State;
 import io.jofka.node.queues.push.Destinations;
@@ -62,9 +61,7 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.ArrayList;
 import java.util.Base64;
-import java.util.EnumSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -117,7 +114,7 @@ public final class QueuesResource {
         for (int i = 0; i < asked.size(); i++) {
             Outcome<Description> outcome = asked.get(i).join();
             if (!(outcome instanceof Outcome.Rejected<?> no && no.fault() == Fault.UNKNOWN_QUEUE)) {
-                items.add(views.of(slice.items().get(i), valueOrThrow(outcome), null, 0));
+                items.add(views.of(slice.items().get(i), valueOrThrow(outcome), null, QueueRepositioning.Skipped.NONE));
             }
         }
         return new QueuePage(items, slice.nextPageToken().orElse(null), slice.total());
@@ -174,37 +171,36 @@ public final class QueuesResource {
         QueueRef queue = QueueAccess.readable(queues.catalog(), name);
         change.setAll(Boolean.TRUE.equals(dead.all()))
                 .addAllRecords(offsets(queue, "records", BodyFields.list("records", dead.records(), MAX_LISTED)));
-        String key = dead.key();
-        boolean isSelection = key != null || dead.state() != null;
+        JobQuery query = new JobQuery(platform, queues, queue, dead);
+        boolean isSelection = query.isPresent();
         if (Stream.of(change.getAll(), dead.records() != null, isSelection)
                         .filter(given -> given)
                         .count()
                 != 1) {
             throw BodyFields.invalid(
-                    "", "Give either \"all\":true for all dead records, a list of records, or a state or key.");
+                    "",
+                    "Give either \"all\":true for all dead records, a list of records, or a state, key or due time.");
         }
         change.setResends(Boolean.TRUE.equals(dead.resend()));
         if (change.getResends() && (change.getDiscards() || dead.records() == null)) {
-            throw BodyFields.invalid("/resend", "Only a redrive of listed records can resend them.");
+            throw BodyFields.invalid(
+                    "/resend",
+                    "Only a redrive of listed records takes 'resend'. To select others, use the state 'done'.");
         }
         change.setIncludesCancelled(Boolean.TRUE.equals(dead.includeCancelled()));
-        if (change.getIncludesCancelled() && !change.getResends()) {
+        if (change.getIncludesCancelled() && !change.getResends() && !query.selectsDone()) {
             throw BodyFields.invalid("/includeCancelled", "Only a resend can include cancelled records.");
         }
-        Set<State> states = dead.state() == null
-                ? EnumSet.range(change.getDiscards() ? State.READY : State.DYING, State.DEAD)
-                : Set.of(State.valueOf(
-                        BodyFields.choice("state", dead.state(), List.of("ready", "delayed", "dying", "dead"))
-                                .toUpperCase(Locale.ROOT)));
-        UnaryOperator<List<Range>> filter = key == null
-                ? UnaryOperator.identity()
-                : new KeyMatcher(platform, queues, BodyFields.text("/key", key, KeyMatcher.MAX_KEY))::select;
+        boolean replays = query.selectsDone() && !change.getDiscards();
+        Set<State> states = replays ? Set.of() : query.openStates(change.getDiscards());
+        UnaryOperator<List<Range>> filter = query.filter();
         JobControl jobs = new JobControl(platform, admin, queue);
-        Supplier<RecordCount> ask =
-                () -> isSelection ? jobs.change(change.build(), states, filter) : jobs.change(change);
+        Supplier<RecordCount> ask = replays
+                ? () -> jobs.resend(change.build(), filter)
+                : () -> isSelection ? jobs.change(change.build(), states, filter) : jobs.change(change);
         String details = isSelection
                 ? "state=" + Objects.requireNonNullElse(dead.state(), change.getDiscards() ? "any" : "dead") + " byKey="
-                        + (key != null)
+                        + (dead.key() != null)
                 : change.getAll() ? "all" : "records=" + change.getRecordsCount();
         return change.getDryRun()
                 ? ask.get()
@@ -259,13 +255,14 @@ public final class QueuesResource {
         if ((to == null) == (reset.offsets() == null)) {
             throw BodyFields.invalid("", "Give either 'to' or a list of offsets.");
         }
-        boolean removesEarlier = Boolean.TRUE.equals(reset.removeEarlier());
-        if (removesEarlier && to != null) {
-            throw BodyFields.invalid("/removeEarlier", "'removeEarlier' needs a list of offsets.");
+        boolean isForced = Boolean.TRUE.equals(reset.force());
+        if (isForced && to != null) {
+            throw BodyFields.invalid("/force", "'force' needs a list of offsets.");
         }
         Seek.Builder seek = Seek.newBuilder()
-                .setIncludesCancelled(Boolean.TRUE.equals(reset.includeCancelled()))
-                .setKeepsEarlier(to == null && !removesEarlier);
+                .setIncludesCancelled(isForced || Boolean.TRUE.equals(reset.includeCancelled()))
+                .setRestores(isForced)
+                .setKeepsJobs(!isForced && !"latest".equals(to));
         for (Offset given : offsets(queue, "offsets", BodyFields.list("offsets", reset.offsets(), MAX_OFFSETS))) {
             TopicPartition partition = Ids.of(given.getPartition());
             seek.addOffsets(
@@ -276,7 +273,7 @@ public final class QueuesResource {
                     .filter(parsed -> !(parsed instanceof OffsetSpec.At))
                     .orElseThrow(() -> BodyFields.invalid(
                             "/to", "'to' must be earliest, latest or a time such as 2026-01-01T00:00:00Z or -1h."));
-            seek.setReplays(spec instanceof OffsetSpec.AtTime);
+            seek.setOnlyBack(spec instanceof OffsetSpec.AtTime);
             queue.topics().stream()
                     .flatMap(topic -> platform.images().current().topic(topic).stream())
                     .flatMap(topic ->
@@ -284,13 +281,13 @@ public final class QueuesResource {
                     .forEach(
                             partition -> seek.addOffsets(admin.seekTo(partition, admin.offset(name, partition, spec))));
         }
-        Reply done = valueOrThrow(admin.audited(
+        QueueRepositioning.Skipped skipped = valueOrThrow(admin.audited(
                         "resetQueue",
                         name,
                         "partitions=" + seek.getOffsetsCount(),
-                        () -> queues.ask(queue.request().setSeek(seek)))
+                        new QueueRepositioning(new JobControl(platform, admin, queue), seek.build())::run)
                 .join());
-        return views.describe(queue, done.getRemoved());
+        return views.describe(queue, skipped);
     }
 
     @POST

@@ -52,7 +52,8 @@ public record RecordListing(Platform platform, QueueCoordination queues) {
         Optional<Offset> from = parameters.text("pageToken").map(RecordListing::parseToken);
         UnaryOperator<List<Range>> filter = parameters
                 .text("key", KeyMatcher.MAX_KEY)
-                .<UnaryOperator<List<Range>>>map(key -> new KeyMatcher(platform, queues, key)::select)
+                .<UnaryOperator<List<Range>>>map(
+                        key -> new RangeFilter(queues.reader().cursor(), new KeyMatcher(platform, key)))
                 .orElse(UnaryOperator.identity());
         QueueRef queue = QueueAccess.readable(queues.catalog(), address.get("queue"));
         int maxBytes = QueueAccess.paceRead();

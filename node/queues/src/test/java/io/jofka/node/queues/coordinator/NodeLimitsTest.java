@@ -11,10 +11,10 @@ class NodeLimitsTest {
     void fullQueuesLeaveRoomForOthers() {
         NodeLimits limits = new NodeLimits(1, MemoryBudget.ofHeap().account(MemoryBudget.Part.QUEUES));
         for (int queue = 0; queue < 20; queue++) {
-            for (long own = 0; limits.hasMemory(own); own += 10_000) {
+            for (long own = 0; limits.hasMemory(own, 0); own += 10_000) {
                 limits.use(10_000);
             }
         }
-        assertThat(limits.hasMemory(50_000), is(true));
+        assertThat(limits.hasMemory(50_000, 0), is(true));
     }
 }

@@ -7,6 +7,7 @@ import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.lessThanOrEqualTo;
 
 import io.jofka.node.common.Outcome;
+import io.jofka.node.queues.proto.Ending;
 import io.jofka.node.queues.proto.Fired;
 import io.jofka.node.queues.proto.Hold;
 import io.jofka.node.queues.proto.Offset;
@@ -14,6 +15,9 @@ import io.jofka.node.queues.proto.PartitionScan;
 import io.jofka.node.queues.proto.Redrive;
 import io.jofka.node.queues.proto.Reply;
 import io.jofka.node.queues.proto.Request;
+import io.jofka.node.queues.proto.Resend;
+import io.jofka.node.queues.proto.Scan;
+import io.jofka.node.queues.proto.ScanPosition;
 import io.jofka.node.queues.proto.Schedule;
 import io.jofka.node.queues.proto.ScheduleState;
 import io.jofka.node.queues.proto.State;
@@ -27,13 +31,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Adds retention that follows the holds, single jobs that are cancelled or run now, limits and a schedule. */
+/** Adds retention that follows the holds, single jobs that are cancelled or run now, replays, limits and a schedule. */
 final class JobHistory extends QueueHistory {
     /** Each is planted between the machine and its node. */
     enum Bug {
         NONE,
         HOLD_IGNORES_OPEN_RECORDS,
         CANCEL_IS_A_DRY_RUN,
+        REPLAY_TAKES_CANCELLED,
         TOKENS_RETURN_BEFORE_THE_COMMIT,
         CONCURRENCY_IS_ONE_HIGHER,
         REPEAT_HAS_A_NEW_EPOCH,
@@ -76,7 +81,7 @@ final class JobHistory extends QueueHistory {
     @Override
     void disturb() {
         int partition = random.nextInt(SimulatedTopic.PARTITIONS);
-        switch (random.nextInt(8)) {
+        switch (random.nextInt(9)) {
             case 0, 1 -> select(partition);
             case 2 -> hold.getFromList().forEach(this::applyRetention);
             case 3 ->
@@ -84,8 +89,26 @@ final class JobHistory extends QueueHistory {
                         .skip(random.nextInt(inFlight.size() + 1))
                         .findFirst()
                         .ifPresent(this::append);
+            case 4 -> replay(partition);
             default -> super.disturb();
         }
+    }
+
+    private void replay(int partition) {
+        PartitionScan found = topic.scan(
+                Scan.newBuilder().setKeys(topic.settings.orderedByKey()).build(),
+                ScanPosition.newBuilder()
+                        .setPartition(SimulatedTopic.partition(partition))
+                        .setOffset(topic.start(partition) + random.nextInt(5))
+                        .setLastEpoch(-1)
+                        .setMaxSpans(20)
+                        .build(),
+                random);
+        Resend.Builder resend = Resend.newBuilder()
+                .setTimeMs(wallMs)
+                .addAllIncludes(bug == Bug.REPLAY_TAKES_CANCELLED ? List.of(Ending.Cause.CANCELLED) : List.of());
+        found.getSpansList().forEach(span -> resend.addRanges(Ids.range(found.getPartition(), span, wallMs)));
+        var _ = ask(Request.newBuilder().setResend(resend));
     }
 
     private void select(int partition) {
@@ -157,8 +180,9 @@ final class JobHistory extends QueueHistory {
     @Override
     void check(QueueLedger.Step step) {
         super.check(step);
-        // only a reset and a truncation bring records back
+        // only a reset, a replay and a truncation bring records back
         if (step.request().hasSeek()
+                || step.request().hasResend()
                 || step.request().getScanned().getPartitionsList().stream().anyMatch(PartitionScan::getDiverged)) {
             hold = Hold.getDefaultInstance();
         }

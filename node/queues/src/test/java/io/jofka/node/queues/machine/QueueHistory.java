@@ -59,7 +59,7 @@ class QueueHistory implements QueueLimits {
         ledger = new QueueLedger(topic);
     }
 
-    private QueueSettings settings(boolean ordered, int maxDeliveries, boolean paused) {
+    final QueueSettings settings(boolean ordered, int maxDeliveries, boolean paused) {
         return new QueueSettings(
                 true,
                 random.nextInt(1_000, 8_000),
@@ -82,7 +82,7 @@ class QueueHistory implements QueueLimits {
     }
 
     @Override
-    public boolean hasMemory(long ownBytes) {
+    public boolean hasMemory(long ownBytes, long addedBytes) {
         return true;
     }
 

@@ -54,6 +54,9 @@ final class QueueLedger {
     /** The records that an operator has run before their time. */
     private final Set<Long> hurried = new HashSet<>();
 
+    /** The records that have left the queue without being accepted. */
+    private final Set<Address> removed = new HashSet<>();
+
     private final Set<Long> usedLocks = new HashSet<>();
     private Map<Address, OpenRun> open = new HashMap<>();
     private long[] positions = new long[SimulatedTopic.PARTITIONS];
@@ -100,11 +103,16 @@ final class QueueLedger {
         for (int partition = 0; partition < positions.length; partition++) {
             for (long offset = 0; offset < Math.max(positions[partition], positionsBefore[partition]); offset++) {
                 Address address = new Address(partition, offset);
-                if (isReset(step, address)) {
+                boolean wasNew = offset >= positionsBefore[partition];
+                noteRemoval(step, address, before.get(address), wasNew);
+                if (!wasNew && !before.containsKey(address) && isResent(step, address)) {
+                    assertThat("14: resent " + address, open.containsKey(address), is(!removed.contains(address)));
+                    accepted.remove(address);
+                } else if (isReset(step, address)) {
                     accepted.remove(address);
                     locks.remove(address);
                 } else {
-                    checkChange(step, address, before.get(address), offset >= positionsBefore[partition]);
+                    checkChange(step, address, before.get(address), wasNew);
                 }
             }
         }
@@ -114,6 +122,30 @@ final class QueueLedger {
                 checkReply(step, reply.ticket(), (Reply) ok.value(), before);
             }
         }
+    }
+
+    private void noteRemoval(Step step, Address address, @Nullable OpenRun before, boolean wasNew) {
+        if (address.offset >= positions[address.partition]) {
+            removed.remove(address);
+        } else if (!open.containsKey(address) && (before != null || wasNew)) {
+            boolean withdrawsRepeat = before != null
+                    && before.getRange().getResentMs() != 0
+                    && (isReset(step, address)
+                            || (selects(step, address.partition, address.offset)
+                                    && before.getRange().getState().compareTo(State.DYING) < 0));
+            if (!withdrawsRepeat && (before == null || !acks(step, address, before, Ack.Action.ACCEPT))) {
+                removed.add(address);
+            }
+        }
+    }
+
+    private static boolean isResent(Step step, Address address) {
+        return step.request.getResend().getRangesList().stream()
+                        .anyMatch(range -> range.getPartition().getPartition() == address.partition
+                                && range.getFirst() <= address.offset
+                                && address.offset < range.getFirst() + range.getCount())
+                && step.effects.replies().stream()
+                        .anyMatch(reply -> reply.ticket().hasResend() && reply.outcome() instanceof Outcome.Ok<?>);
     }
 
     private void readStored(Step step) {

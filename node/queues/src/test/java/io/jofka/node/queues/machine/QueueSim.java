@@ -40,6 +40,7 @@ class QueueSim {
     @CsvSource({
         "HOLD_IGNORES_OPEN_RECORDS, 10: deleted",
         "CANCEL_IS_A_DRY_RUN, 11:",
+        "REPLAY_TAKES_CANCELLED, 14:",
         "TOKENS_RETURN_BEFORE_THE_COMMIT, 12: rate",
         "CONCURRENCY_IS_ONE_HIGHER, 12: concurrency",
         "REPEAT_HAS_A_NEW_EPOCH, 13:",

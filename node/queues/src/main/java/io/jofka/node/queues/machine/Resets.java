@@ -1,0 +1,89 @@
+package io.jofka.node.queues.machine;
+
+import io.jofka.api.fault.Fault;
+import io.jofka.node.common.Outcome;
+import io.jofka.node.queues.proto.Ending;
+import io.jofka.node.queues.proto.Reply;
+import io.jofka.node.queues.proto.Seek;
+import java.util.List;
+import java.util.Objects;
+
+/** Moves the positions of a queue. */
+record Resets(QueueState queue, Seek request) {
+    Outcome<Reply.Builder> apply() {
+        if (!queue.members.all().isEmpty() || !queue.open.locks.isEmpty()) {
+            return Outcome.rejected(
+                    Fault.NON_EMPTY_GROUP,
+                    "The queue has members or locked records. Pause it, stop its share consumers, and wait for the running jobs.");
+        }
+        if (!request.getOffsetsList().stream()
+                .allMatch(to -> queue.partitions.containsKey(Ids.of(to.getPartition())))) {
+            return Outcome.rejected(Fault.UNKNOWN_TOPIC_OR_PARTITION, "A partition is not one of the queue.");
+        }
+        if (!request.getKeepsJobs() && request.getOffsetsList().stream().anyMatch(this::reachesCancelled)) {
+            return Outcome.rejected(
+                    Fault.POLICY_VIOLATION,
+                    "The reset would deliver cancelled records. Use 'jofka queue reset', which leaves them out.");
+        }
+        List<Seek.To> targets = request.getOffsetsList().stream()
+                .filter(to -> !request.getOnlyBack() || distance(to) <= 0)
+                .toList();
+        if (targets.size() < request.getOffsetsCount() && targets.stream().allMatch(to -> distance(to) == 0)) {
+            return Outcome.rejected(
+                    Fault.POLICY_VIOLATION,
+                    "There is nothing to replay: the queue has not reached that time yet. To skip its earlier records, reset it to offsets or to latest.");
+        }
+        Reply.Builder reply = Reply.newBuilder();
+        targets.forEach(to -> apply(to, reply));
+        if (!request.getDryRun()) {
+            queue.open.dropFreeSlots();
+        }
+        return new Outcome.Ok<>(reply);
+    }
+
+    private void apply(Seek.To to, Reply.Builder reply) {
+        PartitionState partition = partition(to);
+        long offset = to.getStart().getOffset();
+        boolean stays =
+                request.getKeepsJobs() && distance(to) <= 0 && (!partition.open.isEmpty() || reachesCancelled(to));
+        (stays ? reply.addKeptBuilder() : reply.addMovedBuilder())
+                .setPartition(partition.message)
+                .setOffset(partition.position);
+        if (request.getDryRun()) {
+            return;
+        }
+        if (stays) {
+            // the position is stored again, in case the log has lost it
+            queue.markDirty(partition);
+            return;
+        }
+        for (InFlightRange run : OpenRecords.between(partition, 0, offset - 1)) {
+            long end = Math.min(offset, run.end());
+            reply.setRemoved(reply.getRemoved() + end - run.first);
+            if (!run.isResent()) {
+                queue.removed.set(partition, run.first, end, Ending.Cause.SKIPPED);
+            }
+        }
+        long before = partition.position;
+        queue.seek(partition, to.getStart());
+        if (request.getRestores()) {
+            queue.removed.set(partition, 0, offset, Ending.Cause.DONE);
+        } else {
+            queue.removed.set(partition, before, offset, Ending.Cause.SKIPPED);
+        }
+    }
+
+    private boolean reachesCancelled(Seek.To to) {
+        return !request.getIncludesCancelled()
+                && RemovedRecords.hasCancelled(partition(to), to.getStart().getOffset());
+    }
+
+    /** Negative for a move backwards. */
+    private long distance(Seek.To to) {
+        return to.getStart().getOffset() - partition(to).position;
+    }
+
+    private PartitionState partition(Seek.To to) {
+        return Objects.requireNonNull(queue.partitions.get(Ids.of(to.getPartition())));
+    }
+}

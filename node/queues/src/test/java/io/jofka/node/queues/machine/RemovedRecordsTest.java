@@ -1,0 +1,116 @@
+package io.jofka.node.queues.machine;
+
+import static org.hamcrest.MatcherAssert.assertThat;
+import static org.hamcrest.Matchers.containsString;
+import static org.hamcrest.Matchers.greaterThan;
+import static org.hamcrest.Matchers.is;
+import static org.hamcrest.Matchers.lessThan;
+
+import io.jofka.node.common.Outcome;
+import io.jofka.node.queues.proto.Ending;
+import io.jofka.node.queues.proto.Partition;
+import io.jofka.node.queues.proto.Range;
+import io.jofka.node.queues.proto.Reply;
+import io.jofka.node.queues.proto.Resend;
+import io.jofka.node.queues.proto.RestoreOpen;
+import io.jofka.node.queues.proto.SaveOpen;
+import io.jofka.node.queues.proto.Start;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class RemovedRecordsTest {
+    private static final int OFFSETS = 20_000;
+    private static final Partition PARTITION = SimulatedTopic.partition(0);
+
+    private final QueueHistory limits = new QueueHistory(1);
+    private final Ending.Cause[] expected = new Ending.Cause[OFFSETS];
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3})
+    void overlappingChangesAgreeWithAnArrayAfterAFailoverAndARestore(long seed) {
+        SplittableRandom random = new SplittableRandom(seed);
+        Arrays.fill(expected, Ending.Cause.DONE);
+        QueueState queue = pausedQueue();
+        List<QueueRecord> log = new ArrayList<>();
+        for (int i = 0; i < 8_000; i++) {
+            int first = random.nextInt(OFFSETS);
+            int end = Math.min(OFFSETS, first + random.nextInt(i % 1_000 == 0 ? 2_000 : 4));
+            Ending.Cause cause = Ending.Cause.forNumber(random.nextInt(3));
+            Arrays.fill(expected, first, end, cause);
+            queue.removed.set(partition(queue), first, end, cause);
+            queue.store(log);
+        }
+        QueueState loaded = new QueueState(SimulatedTopic.QUEUE, limits);
+        log.forEach(record -> loaded.replay(record.key(), record.value()));
+        loaded.loaded(0);
+        QueueState restored = pausedQueue();
+        int pages = 0;
+        for (Reply reply = Reply.newBuilder()
+                        .setNext(Ids.offset(Ids.of(PARTITION), 0))
+                        .build();
+                reply.hasNext();
+                pages++) {
+            reply = value(new OpenPages(loaded)
+                    .save(SaveOpen.newBuilder()
+                            .setFrom(reply.getNext())
+                            .setBefore(OFFSETS)
+                            .build()));
+            var _ = value(new OpenPages(restored)
+                    .restore(RestoreOpen.newBuilder()
+                            .setPartition(PARTITION)
+                            .setPage(reply.getPage())
+                            .build()));
+        }
+        assertThat(pages, greaterThan(1));
+        for (int offset = 0; offset < OFFSETS; offset++) {
+            assertThat(
+                    RemovedRecords.causeAt(partition(restored), offset).orElse(Ending.Cause.DONE),
+                    is(expected[offset]));
+        }
+        restored.removed.deleteBefore(partition(restored), OFFSETS);
+        assertThat(restored.removed.heapBytes(), is(0L));
+    }
+
+    @Test
+    void withoutMemoryTheOldestAreForgottenAndAReplayOfThemIsRejected() {
+        QueueState queue = pausedQueue(new QueueHistory(1) {
+            @Override
+            public boolean hasMemory(long ownBytes, long addedBytes) {
+                return ownBytes < 10_000;
+            }
+        });
+        for (int offset = 0; offset < OFFSETS; offset += 2) {
+            queue.removed.set(partition(queue), offset, offset + 1L, Ending.Cause.CANCELLED);
+        }
+        assertThat(queue.removed.heapBytes(), lessThan(12_000L));
+        Resend first = Resend.newBuilder()
+                .addRanges(Range.newBuilder().setPartition(PARTITION).setCount(1))
+                .build();
+        assertThat(new Resends(queue, first).apply().toString(), containsString("no longer knows"));
+    }
+
+    private QueueState pausedQueue() {
+        return pausedQueue(limits);
+    }
+
+    private static QueueState pausedQueue(QueueHistory limits) {
+        QueueTopics topics = new SimulatedTopic(limits.settings(false, 1, true)).view();
+        QueueState queue = new QueueState(SimulatedTopic.QUEUE, limits);
+        queue.define(topics.queue(queue.id).orElseThrow(), topics);
+        queue.seek(partition(queue), Start.newBuilder().setOffset(OFFSETS).build());
+        return queue;
+    }
+
+    private static PartitionState partition(QueueState queue) {
+        return queue.partitions.firstEntry().getValue();
+    }
+
+    private static Reply value(Outcome<Reply.Builder> outcome) {
+        return ((Outcome.Ok<Reply.Builder>) outcome).value().build();
+    }
+}

@@ -1,0 +1,137 @@
+package io.jofka.tests.queues;
+
+import static org.hamcrest.MatcherAssert.assertThat;
+import static org.hamcrest.Matchers.contains;
+import static org.hamcrest.Matchers.containsString;
+import static org.hamcrest.Matchers.is;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.jofka.cli.EmbeddedCli;
+import io.jofka.tests.harness.Await;
+import io.jofka.tests.harness.NodeOptions;
+import io.jofka.tests.harness.TestNode;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Replays and resets repeat finished jobs, and leave the others alone. */
+class ReplayIT {
+    private static final String SLOW = "'queue.backoff.ms':'1d','share.record.lock.duration.ms':600000";
+
+    @SuppressWarnings("NullAway.Init")
+    private static TestNode node;
+
+    @SuppressWarnings("NullAway.Init")
+    @TempDir
+    private static Path folder;
+
+    @BeforeAll
+    static void start() {
+        node = TestNode.start(Receiver.allowed(NodeOptions.fresh("replay"))
+                .withProperty("jofka.groups.partitions", "1")
+                .withProperty("jofka.queues.max-open-records", "1000"));
+    }
+
+    @AfterAll
+    static void stop() {
+        node.close();
+    }
+
+    private static String cli(String line) {
+        return new EmbeddedCli(node.rest(), folder).run(line).ok();
+    }
+
+    private static List<String> jobs(TestQueue queue, int count) {
+        return IntStream.range(0, count).mapToObj(queue::job).toList();
+    }
+
+    private static void finish(TestQueue queue, int count) {
+        for (int left = count; left > 0; ) {
+            List<JsonNode> jobs = queue.receive(Math.min(left, 200));
+            queue.acknowledge(jobs, "").orFail();
+            left -= jobs.size();
+        }
+    }
+
+    @Test
+    void onlyJobsThatAreDoneComeBackAndCanBeWithdrawn() {
+        TestQueue queue = TestQueue.create(node.api(), "mixed", 1, SLOW);
+        queue.produce(7, i -> i < 5 ? "{}" : "{'delayMs':3600000}");
+        List.of("accept", "release", "reject", "reject")
+                .forEach(action -> queue.acknowledge(queue.receive(1), ",'action':'" + action + "'")
+                        .orFail());
+        List<JsonNode> running = queue.receive(1);
+        cli("queue discard mixed mixed:0:3 mixed:0:5");
+        cli("queue redrive mixed mixed:0:6");
+        assertThat(cli("queue redrive mixed --state done"), is("Redrove 1 record.\n"));
+        assertThat(
+                jobs(queue, 7),
+                contains("ready 0", "delayed 1", "dead 1", "discarded 1", "locked 1", "cancelled 0", "ready 0"));
+        assertThat(cli("queue discard mixed --state resent"), is("Discarded 1 record.\n"));
+        assertThat(queue.job(0), is("done 1"));
+
+        queue.acknowledge(running, "").orFail();
+        cli("queue reset mixed --to earliest");
+        assertThat(
+                jobs(queue, 7),
+                contains("ready 0", "delayed 1", "ready 0", "ready 0", "ready 0", "cancelled 0", "ready 0"));
+    }
+
+    @Test
+    void aPeriodGoesByTheDueTimeOfEachRecord() {
+        TestQueue queue = TestQueue.create(node.api(), "period", 1, SLOW);
+        cli("config set --topic period retention.ms=-1");
+        queue.produce(4, i -> "{'value':'" + i + "','timestampMs':1000,'deliverAt':'202" + i + "-06-01T00:00:00Z'}");
+        finish(queue, 4);
+        cli("queue redrive period --state done --due-since 2021-01-01 --due-before 2023-01-01");
+        assertThat(cli("queue discard period --due-before 2021-01-01"), is("Discarded 0 records.\n"));
+        assertThat(cli("queue discard period --due-since 2022-01-01"), is("Discarded 1 record.\n"));
+        assertThat(TestQueue.valuesOf(queue.receive(10)), contains("1"));
+        assertThat(
+                queue.post("/redrive", "{'state':'done','dueSince':'soon'}").text(), containsString("must be a time"));
+    }
+
+    @Test
+    void aPurgeCountsItsWholeBacklogAndAReplayLeavesItOut() {
+        TestQueue queue = TestQueue.create(node.api(), "purged", 1, SLOW);
+        queue.produce(3_000, i -> i == 0 ? "{'delayMs':3600000}" : "{}");
+        finish(queue, 10);
+        assertThat(
+                queue.post("/reset", "{'to':'latest'}").json().path("removed").asInt(), is(2_990));
+        assertThat(cli("queue redrive purged --state done"), is("Redrove 10 records.\n"));
+        assertThat(List.of(queue.job(0), queue.job(2_000)), contains("skipped ?", "skipped ?"));
+    }
+
+    @Test
+    void aReplayThatDoesNotFitChangesNothing() {
+        TestQueue queue = TestQueue.create(node.api(), "large", 2, "'queue.order':'key'," + SLOW);
+        queue.produce(1_200, i -> "{'key':'k" + i + "'}");
+        finish(queue, 1_200);
+        assertThat(queue.post("/redrive", "{'state':'done'}").status(), is(412));
+        assertThat(queue.describe().path("ready").asInt(), is(0));
+        cli("queue reset large --to earliest");
+        queue.awaitCount("ready", 1_200);
+    }
+
+    @Test
+    void aReceiverCanTellAReplayFromARetry() throws IOException {
+        TestQueue queue = TestQueue.create(node.api(), "hook", 1, "");
+        List<Map<String, String>> posts = new CopyOnWriteArrayList<>();
+        try (Receiver receiver = new Receiver(post -> posts.add(post.headers()) ? 200 : 500)) {
+            queue.put("/push", "{'url':'" + receiver.url() + "'}").orFail();
+            queue.produce(1);
+            Await.until(TestQueue.DEADLINE, "it is done", () -> queue.job(0).startsWith("done"));
+            cli("queue redrive hook --state done");
+            Await.until(TestQueue.DEADLINE, "the replay", () -> posts.getLast().containsKey("jofka-resent-at"));
+            assertThat(posts.getFirst().containsKey("jofka-resent-at"), is(false));
+            assertThat(posts.getLast().get("webhook-id"), is(posts.getFirst().get("webhook-id")));
+        }
+    }
+}
