@@ -1,5 +1,6 @@
 package io.jofka.node.boot;
 
+import io.helidon.microprofile.openapi.OpenApiCdiExtension;
 import io.helidon.microprofile.server.JaxRsCdiExtension;
 import io.helidon.microprofile.server.ServerBuilderAccess;
 import io.helidon.microprofile.server.ServerCdiExtension;
@@ -16,6 +17,7 @@ import jakarta.enterprise.inject.spi.BeanManager;
 import jakarta.enterprise.inject.spi.BeforeBeanDiscovery;
 import jakarta.enterprise.inject.spi.Extension;
 import jakarta.enterprise.inject.spi.ProcessInjectionPoint;
+import jakarta.enterprise.inject.spi.ProcessObserverMethod;
 import jakarta.inject.Singleton;
 import jakarta.interceptor.Interceptor;
 import java.lang.management.ManagementFactory;
@@ -54,6 +56,13 @@ public class NodeExtension implements Extension {
                 && type.getName().startsWith("io.jofka.")
                 && !beanClasses.contains(type)) {
             injectedServices.add(type);
+        }
+    }
+
+    /** MicroProfile OpenAPI then builds its model for the first request that needs it, instead of delaying every start. */
+    void deferOpenApiModel(@Observes ProcessObserverMethod<?, OpenApiCdiExtension> event) {
+        if (event.getAnnotatedMethod().getJavaMember().getName().equals("buildModel")) {
+            event.veto();
         }
     }
 
