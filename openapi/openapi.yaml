@@ -4972,6 +4972,7 @@ components:
         guid: {type: string, description: "The GUID to keep, in the mode IMPORT"}
         version: {type: integer, format: int32, description: "The version to keep, in the mode IMPORT. Otherwise it must be the next version"}
         deleted: {type: boolean, description: "Whether an imported version is soft-deleted"}
+        withdrawn: {type: boolean, description: "Whether an imported version was the newest when it was deleted"}
       example: {schema: '{"type":"record","name":"Order","fields":[{"name":"id","type":"long"}]}'}
     SchemaContent:
       type: object
@@ -4999,6 +5000,7 @@ components:
         metadata: {$ref: '#/components/schemas/SchemaAttachment'}
         ruleSet: {$ref: '#/components/schemas/SchemaAttachment'}
         deleted: {type: boolean, description: "Present if the version is soft-deleted"}
+        withdrawn: {type: boolean, description: "Present if it was the newest when it was deleted. Its defaults and aliases then do not apply to other versions"}
     SubjectVersion:
       type: object
       required: [subject, version]

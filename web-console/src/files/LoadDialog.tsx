@@ -161,7 +161,7 @@ export default function LoadDialog({
       {!read.loaded?.isDump && values.fields}
       {ambiguous && (
         <Checkbox checked={hasDecimalPoints} change={setDecimalPoints}>
-          The point in numbers such as {ambiguous} does not separate thousands, although the file has semicolons
+          The point in numbers such as {ambiguous} does not separate thousands
         </Checkbox>
       )}
       {error && (

@@ -5,7 +5,7 @@ export interface Table {
   rows: string[][];
   /** Number of the row with the header, starting at 1. */
   headerRow: number;
-  /** A cell such as 1.250 in a file with semicolons, where the point mostly separates thousands. */
+  /** A cell such as 1.250 in a file where the point may separate thousands. */
   ambiguous?: string;
 }
 
@@ -42,6 +42,14 @@ function headerOf(rows: string[][]): number {
       ),
     ) + 1
   );
+}
+
+/** Commas between the cells imply decimal points. In a file with tabs, other numbers can show them. */
+function ambiguousNumber(cells: string[], delimiter: string): string | undefined {
+  const find = (pattern: RegExp) => cells.find((cell) => pattern.test(cell.trim()));
+  const hasDecimalPoints =
+    delimiter === ',' || (delimiter !== ';' && find(/^-?\d+\.(\d{1,2}|\d{4,})$/) && !find(/^-?[\d.]+,\d+$/));
+  return hasDecimalPoints ? undefined : find(/^-?[1-9]\d{0,2}\.\d{3}$/);
 }
 
 /** Reads CSV or TSV. A header row of 0 means that there is none. */
@@ -83,7 +91,5 @@ export function tableOf(text: string, given?: number): Table {
         : `Two columns are named "${twice}".`,
     );
   }
-  const ambiguous =
-    meta.delimiter === ';' ? rows.flat().find((cell) => /^\s*-?[1-9]\d{0,2}\.\d{3}\s*$/.test(cell)) : undefined;
-  return { names, rows, headerRow, ambiguous };
+  return { names, rows, headerRow, ambiguous: ambiguousNumber(rows.flat(), meta.delimiter) };
 }

@@ -23,7 +23,10 @@ import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringDeserializer;
+import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -242,5 +245,32 @@ class EverydayActionsIT {
             String member = consumer.groupMetadata().memberId();
             assertThat(api.get("/groups/classic/lag").json().findValuesAsText("member"), contains(member, member));
         }
+    }
+
+    @Test
+    void aGroupThatLacksOnlyATransactionMarkerHasNoLag() {
+        api.createTopic("marked", 1, Map.of());
+        try (var producer = new KafkaProducer<>(
+                Map.<String, Object>of("bootstrap.servers", node.kafka(), "transactional.id", "marked"),
+                new StringSerializer(),
+                new StringSerializer())) {
+            producer.initTransactions();
+            producer.beginTransaction();
+            var _ = producer.send(new ProducerRecord<>("marked", "paid"));
+            producer.commitTransaction();
+        }
+        api.patch("/groups/marked/offsets", json("{'to':'0','topics':['marked']}"))
+                .orFail();
+        Await.until(
+                Duration.ofMinutes(1),
+                "the marker",
+                () -> api.get("/groups/marked/lag").json().get("lagRecords").asInt() == 2);
+        api.patch("/groups/marked/offsets", json("{'to':'1'}")).orFail();
+        assertThat(api.get("/groups/marked/lag").json().get("lagRecords").asInt(), is(0));
+        Await.until(
+                Duration.ofMinutes(1),
+                "a sample without lag",
+                () -> api.get("/groups/marked/lag/history").text().contains("\"lagRecords\":0"));
+        api.delete("/topics/marked").orFail();
     }
 }

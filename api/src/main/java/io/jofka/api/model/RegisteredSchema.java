@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param guid null if the registry has no GUIDs
  * @param deleted whether the version is soft-deleted
+ * @param withdrawn true if it was the newest when it was deleted, so that its defaults and aliases no longer count
  */
 public record RegisteredSchema(
         String subject,
@@ -20,12 +21,27 @@ public record RegisteredSchema(
         List<SchemaReference> references,
         @Nullable Object metadata,
         @Nullable Object ruleSet,
-        boolean deleted) {
+        boolean deleted,
+        @Nullable Boolean withdrawn) {
     /** Registries leave out the type of Avro schemas, and empty references. */
     public RegisteredSchema {
         Objects.requireNonNull(schema);
         schemaType = Objects.requireNonNullElse(schemaType, "AVRO");
         references = List.copyOf(Objects.requireNonNullElse(references, List.of()));
+    }
+
+    public RegisteredSchema(
+            String subject,
+            int version,
+            int id,
+            @Nullable String guid,
+            String schemaType,
+            String schema,
+            List<SchemaReference> references,
+            @Nullable Object metadata,
+            @Nullable Object ruleSet,
+            boolean deleted) {
+        this(subject, version, id, guid, schemaType, schema, references, metadata, ruleSet, deleted, null);
     }
 
     public SchemaSpec spec() {

@@ -400,7 +400,8 @@ final class NodeCore implements AutoCloseable {
                     platform.partitions().replicas(),
                     FeatureContext.find(features, Groups.class).coordinators(),
                     () -> connections.watched() + kafka.connections(),
-                    metadata.withFailureMonitor(platform.net()));
+                    metadata.withFailureMonitor(platform.net()),
+                    unread -> unread.hasOnlyMarkers(platform.partitions().fetch()));
             health.markOpen(
                     new SyncCheck(
                             node.nodeId(),

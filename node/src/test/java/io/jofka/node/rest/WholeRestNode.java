@@ -53,7 +53,7 @@ public final class WholeRestNode extends RestNode {
         super(login, live.clusterMetrics());
         this.live = live;
         log.admitting(transactions::admit);
-        live.start(cluster, cluster, cluster, groups, () -> 0, new NoNetwork());
+        live.start(cluster, cluster, cluster, groups, () -> 0, new NoNetwork(), _ -> false);
         with(BEANS, _ -> {
             Records records = new Records(platform, extensions, IdempotencyConfig.defaults(), () -> 0);
             TestAdmin.serve(platform, extensions);

@@ -34,9 +34,14 @@ final class CsvRecords implements RecordInput {
     /** A row after the last one. The parser accepts a quote that is never closed, which would swallow it. */
     private static final String END = "\uffff";
 
-    /** Where spreadsheets separate cells with semicolons, they mostly separate thousands with points. */
+    /** Spreadsheets with a decimal comma separate thousands with points, and cells with anything but commas. */
     private static final Pattern MAY_BE_GROUPED = Pattern.compile("\\s*-?[1-9]\\d{0,2}\\.\\d{3}\\s*");
 
+    private static final Pattern DECIMAL_POINT =
+            Pattern.compile("(?m)(^|[\\t|])-?\\d+\\.(\\d{1,2}|\\d{4,})(?=[\\t|\\r\\n])");
+    private static final Pattern DECIMAL_COMMA = Pattern.compile("(?m)(^|[\\t|])\"?-?[\\d.]+,\\d+\"?(?=[\\t|\\r\\n])");
+
+    private final boolean mayHaveGroupedNumbers;
     private final String topic;
     private final Options options;
     private final Consumer<String> notes;
@@ -64,6 +69,10 @@ final class CsvRecords implements RecordInput {
         String sample = new String(in.readNBytes(SAMPLE_BYTES), StandardCharsets.ISO_8859_1);
         in.reset();
         layout = CsvLayout.of(sample, options);
+        mayHaveGroupedNumbers = layout.delimiter() == ';'
+                || (layout.delimiter() != ','
+                        && (!DECIMAL_POINT.matcher(sample).find()
+                                || DECIMAL_COMMA.matcher(sample).find()));
         // one character for each byte, so that an invalid one is reported with its row
         InputStream end = new ByteArrayInputStream(("\n" + END).getBytes(StandardCharsets.UTF_8));
         rows = CsvLayout.reader(
@@ -185,7 +194,7 @@ final class CsvRecords implements RecordInput {
             return CsvDump.read(topic, row);
         }
         var fields = options.mapping().fields(row);
-        if (options.rejectsAmbiguousNumbers() && layout.delimiter() == ';') {
+        if (options.rejectsAmbiguousNumbers() && mayHaveGroupedNumbers) {
             fields.forEach(CsvRecords::rejectIfGrouped);
         }
         String keyCell = row.getOrDefault(options.keyField(), "");
@@ -202,9 +211,8 @@ final class CsvRecords implements RecordInput {
 
     private static void rejectIfGrouped(String column, @Nullable Object cell) {
         if (cell instanceof String text && MAY_BE_GROUPED.matcher(text).matches()) {
-            throw new IllegalArgumentException(
-                    "the point of " + text.strip() + " in the column '" + column
-                            + "' may separate thousands, as in most files with semicolons. Remove it, or add --decimal-point if it does not");
+            throw new IllegalArgumentException("the point of " + text.strip() + " in the column '" + column
+                    + "' may separate thousands. Remove it, or add --decimal-point if it does not");
         }
     }
 

@@ -76,7 +76,7 @@ final class InputOptions {
 
     @Option(
             names = "--decimal-point",
-            description = "For a typed topic: 1.250 has three decimals, although the file has semicolons.")
+            description = "For a typed topic: the point in 1.250 does not separate thousands.")
     private boolean hasDecimalPoints;
 
     @Mixin
@@ -121,7 +121,7 @@ final class InputOptions {
                 (headerLine != null || columns != null || withoutQuotes) && !isTable,
                 "--header-line, --columns and --no-quotes are only for --format csv and tsv");
         Usage.rejectIf(mapping.isUsed() && !isTable, "--rename, --drop and --null are only for --format csv and tsv");
-        Usage.rejectIf(hasDecimalPoints && used != Format.csv, "--decimal-point is only for --format csv");
+        Usage.rejectIf(hasDecimalPoints && !isTable, "--decimal-point is only for --format csv and tsv");
         Usage.rejectIf(delimiter != null && used != Format.csv, "--delimiter is only for --format csv");
         Usage.rejectIf(
                 headerLine != null && columns != null,

@@ -349,6 +349,10 @@ class PlainJsonIT {
                 containsString("1.250 in the column 'total'"));
         cli.run("produce grouped --decimal-point DIR/rows.csv").ok();
         assertThat(topic.column("value"), contains("{'n':1,'total':12.5}", "{'n':2,'total':1.25}"));
+        Files.writeString(folder.resolve("rows.tsv"), "n\ttotal\n1\t980\n2\t1.250\n");
+        assertThat(cli.run("produce grouped -f tsv DIR/rows.tsv").failed(5), containsString("--decimal-point"));
+        Files.writeString(folder.resolve("rows.tsv"), "n\ttotal\n1\t9.8\n2\t1.250\n");
+        cli.run("produce grouped -f tsv DIR/rows.tsv").ok();
     }
 
     @ParameterizedTest

@@ -8,12 +8,15 @@ import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.is;
 
+import io.jofka.cli.EmbeddedCli;
 import io.jofka.tests.harness.NodeOptions;
 import io.jofka.tests.harness.TestNode;
+import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Producers and readers of a subject with more than one change. */
 class VersionHistoryIT {
@@ -82,16 +85,25 @@ class VersionHistoryIT {
     }
 
     @Test
-    void onlyAPermanentDeletionChangesWhatAStoredRecordReadsAs() {
+    void aRollbackWithdrawsADefaultAndRetiringAVersionChangesNothing(@TempDir Path folder) {
         TypedTopic topic = typed("withdrawn");
         topic.register("-value", order(""));
         topic.produce("{'value':{'n':1}}").orFail();
         topic.register("-value", order(field("'vat'", 91)));
         topic.deleteSubject("-value/versions/2");
         topic.register("-value", order(field("'vat'", 19)));
-        assertThat(text(topic.read("&readerVersion=latest").at("/0/value")), is("{'n':1,'vat':91}"));
-        topic.deleteSubject("-value/versions/2?permanent=true");
+        assertThat(text(topic.read("&readerVersion=latest").at("/0/value")), is("{'n':1,'vat':19}"));
+        topic.register("-value", order(field("'vat'", 7)));
+        topic.deleteSubject("-value/versions/3");
         topic.deleteSubject("-value/versions/1");
+        EmbeddedCli cli = new EmbeddedCli(node.rest(), folder);
+        cli.run("backup DIR/saved --topic withdrawn").ok();
+        cli.run("restore DIR/saved --prefix old-").ok();
+        assertThat(
+                node.api()
+                        .get("/topics/old-withdrawn/records?from=earliest&readerVersion=latest")
+                        .text(),
+                containsString("\"vat\":19"));
         assertThat(text(topic.read("&readerVersion=latest").at("/0/value")), is("{'n':1,'vat':19}"));
     }
 
@@ -113,5 +125,16 @@ class VersionHistoryIT {
                 containsString("No single version"));
         topic.post("/records?coerce=true", body("{'value':{'amount':'1.5'}}")).orFail();
         assertThat(topic.column("value"), contains("{'amount':1.5}"));
+    }
+
+    @Test
+    void theRowsOfAFileDoNotGetDifferentDefaults() {
+        TypedTopic topic = typed("mixed");
+        topic.register("-value", order(",{'name':'cents','type':'int'}" + field("'vat'", 19)));
+        topic.register("-value", order(",{'name':'cents','type':'long'}" + field("'vat'", 7)));
+        String rows = body("{'value':{'n':'1','cents':'5'}},{'value':{'n':'2','cents':'5000000000'}}");
+        assertThat(topic.post("/records?coerce=true", rows).text(), containsString("Name one version"));
+        topic.post("/records?coerce=true&valueVersion=2", rows).orFail();
+        assertThat(topic.read("").findValuesAsText("vat"), contains("7", "7"));
     }
 }

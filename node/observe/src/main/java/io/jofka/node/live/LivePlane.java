@@ -40,6 +40,7 @@ import io.jofka.node.rest.data.exchange.MediaTypes;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -118,7 +119,8 @@ public final class LivePlane implements AutoCloseable {
             ReplicaDescriptions replicas,
             ConsumerGroups groups,
             IntSupplier clients,
-            Network net) {
+            Network net,
+            Predicate<LagMeter.Unread> hasOnlyMarkers) {
         ClusterMonitor started = new ClusterMonitor(
                 new ClusterView(self, images, () -> quorum.raftSummary().leader()),
                 net,
@@ -132,7 +134,7 @@ public final class LivePlane implements AutoCloseable {
                 new ClusterFeeds(events, metricFeed, flowFeed));
         monitor = started;
         started.start();
-        LagMeter measured = new LagMeter(self, replicas, groups);
+        LagMeter measured = new LagMeter(self, replicas, groups, hasOnlyMarkers);
         lags = measured;
         StatsCollector collecting =
                 new StatsCollector(self, images, new TopicMeter(self, replicas, clock), measured, reports, stats);

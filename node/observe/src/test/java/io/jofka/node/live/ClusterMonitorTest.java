@@ -45,7 +45,7 @@ class ClusterMonitorTest {
         live.serve(port);
         QuietNode node = new QuietNode(List.of(ORDERS), 1, 2, 3);
         node.ends.put(new TopicPartition(ORDERS.id(), 0), 7L);
-        live.start(node, node, node, node, () -> 5, port);
+        live.start(node, node, node, node, () -> 5, port, _ -> false);
         return live;
     }
 

@@ -56,7 +56,8 @@ public record SavedRegistry(
                 of.references(),
                 of.metadata(),
                 of.ruleSet(),
-                deleted);
+                deleted,
+                of.withdrawn());
     }
 
     /** For example "3 schema versions of 1 subject". */

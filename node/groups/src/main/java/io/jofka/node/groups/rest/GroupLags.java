@@ -78,6 +78,7 @@ record GroupLags(Platform platform, GroupCalls groups, GroupOffsets offsets) {
             PartitionSet partitions, Map<TopicPartition, Long> committed, Map<TopicPartition, String> members) {
         List<Optional<LeaderDescription>> led = platform.partitions().replicas().describeLeaders(partitions.toList());
         List<Row> rows = new ArrayList<>();
+        RecordTimes times = new RecordTimes(platform.partitions().fetch());
         for (int i = 0; i < led.size(); i++) {
             TopicPartition partition = partitions.toList().get(i);
             long end = led.get(i)
@@ -88,8 +89,9 @@ record GroupLags(Platform platform, GroupCalls groups, GroupOffsets offsets) {
                     .orElse(-1L);
             long next = committed.getOrDefault(partition, start);
             long position = Math.max(start, next);
+            long unread = end >= 0 && times.hasOnlyMarkers(partition, next, end) ? end : next;
             long records =
-                    next < 0 || end < 0 ? -1 : OffsetGaps.used(platform.images().current(), partition, next, end);
+                    next < 0 || end < 0 ? -1 : OffsetGaps.used(platform.images().current(), partition, unread, end);
             platform.images()
                     .current()
                     .topic(partition.topicId())

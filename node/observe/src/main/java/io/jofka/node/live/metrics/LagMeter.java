@@ -1,5 +1,6 @@
 package io.jofka.node.live.metrics;
 
+import io.jofka.node.broker.FetchService;
 import io.jofka.node.broker.PartitionOffsets;
 import io.jofka.node.broker.ReplicaDescriptions;
 import io.jofka.node.broker.ReplicaDescriptions.LeaderDescription;
@@ -23,8 +24,10 @@ import io.jofka.node.live.proto.NodeStats;
 import io.jofka.node.live.proto.TopicGroups;
 import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.OffsetGaps;
+import io.jofka.node.records.read.RecordTimes;
 import io.jofka.node.shard.PartitionSet;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -36,6 +39,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.function.Predicate;
 
 /**
  * Measures the lag of the groups that this node coordinates. Called by one thread, which waits for the coordinators on
@@ -52,14 +56,31 @@ public final class LagMeter {
     /** Lags that are kept for each scrape. */
     private static final int MAX_LARGEST = 1_000;
 
+    /** Limits the reads of one measurement, and the results that are kept. */
+    private static final int MAX_NEW_MARKER_CHECKS = 200;
+
+    private static final int MAX_MARKER_CHECKS = 10_000;
     private static final long UNKNOWN = -1;
 
     private final int self;
     private final ReplicaDescriptions replicas;
     private final ConsumerGroups groups;
+    private final Predicate<Unread> hasOnlyMarkers;
+    /** What the last measurement has found out about short lags. */
+    private Map<Unread, Boolean> markerChecks = Map.of();
+
     private volatile List<TopicLag> largest = List.of();
 
-    public LagMeter(int self, ReplicaDescriptions replicas, ConsumerGroups groups) {
+    /** The offsets of a partition that a group has not committed. */
+    public record Unread(TopicPartition partition, long first, long end) {
+        public boolean hasOnlyMarkers(FetchService log) {
+            return new RecordTimes(log).hasOnlyMarkers(partition, first, end);
+        }
+    }
+
+    /** @param hasOnlyMarkers may read the log */
+    public LagMeter(int self, ReplicaDescriptions replicas, ConsumerGroups groups, Predicate<Unread> hasOnlyMarkers) {
+        this.hasOnlyMarkers = hasOnlyMarkers;
         this.self = self;
         this.replicas = replicas;
         this.groups = groups;
@@ -87,6 +108,7 @@ public final class LagMeter {
         Map<String, Map<TopicPartition, Long>> committed = committed(image, names);
         boolean complete = committed.size() == listing.get().groups().size();
         Map<TopicPartition, PartitionOffsets> ends = fetchEndOffsets(committed);
+        skipMarkers(committed.values(), ends);
         Map<UUID, TopicGroups.Builder> readers = new HashMap<>();
         List<TopicLag> all = new ArrayList<>();
         committed.forEach((group, offsets) -> {
@@ -106,6 +128,33 @@ public final class LagMeter {
                 .toList();
         readers.values().forEach(stats::addTopicGroups);
         stats.setShards(complete ? shards : 0);
+    }
+
+    /** Moves the offsets to the end where only transaction markers follow, since many clients never commit past these. */
+    private void skipMarkers(
+            Collection<Map<TopicPartition, Long>> committed, Map<TopicPartition, PartitionOffsets> ends) {
+        Map<Unread, Boolean> checks = new HashMap<>();
+        int readsLeft = MAX_NEW_MARKER_CHECKS;
+        for (Map<TopicPartition, Long> offsets : committed) {
+            for (Map.Entry<TopicPartition, Long> offset : offsets.entrySet()) {
+                Unread unread = new Unread(
+                        offset.getKey(),
+                        offset.getValue(),
+                        ends.getOrDefault(offset.getKey(), PartitionOffsets.UNKNOWN)
+                                .highWatermark());
+                boolean isShort = unread.first >= 0
+                        && unread.first < unread.end
+                        && unread.end - unread.first <= RecordTimes.MAX_MARKERS;
+                Boolean known = markerChecks.get(unread);
+                if (isShort
+                        && checks.size() < MAX_MARKER_CHECKS
+                        && (known != null || readsLeft-- > 0)
+                        && checks.computeIfAbsent(unread, _ -> known != null ? known : hasOnlyMarkers.test(unread))) {
+                    offset.setValue(unread.end);
+                }
+            }
+        }
+        markerChecks = checks;
     }
 
     private int countLedShards(ClusterImage image) {

@@ -56,7 +56,7 @@ class FiguresTest {
         NodeStats.Builder measured = NodeStats.newBuilder()
                 .addAllTopics(
                         meters.getOrDefault(id, new TopicMeter(id, node, clock)).measure(node.current()));
-        new LagMeter(id, node, node).measure(node.current(), measured);
+        new LagMeter(id, node, node, _ -> false).measure(node.current(), measured);
         stats.update(id, measured.build());
     }
 
@@ -106,7 +106,7 @@ class FiguresTest {
         ends(100, 50);
         one.committed.put("near", Map.of(FIRST, 99L, SECOND, 50L));
         one.committed.put("far", Map.of(FIRST, 60L, SECOND, 45L));
-        LagMeter meter = new LagMeter(1, one, one);
+        LagMeter meter = new LagMeter(1, one, one, _ -> false);
         meter.measure(one.current(), NodeStats.newBuilder());
         assertThat(meter.largest(), contains(new TopicLag("far", "orders", 45), new TopicLag("near", "orders", 1)));
         meter.measure(new QuietNode(List.of(ORDERS), 1).current(), NodeStats.newBuilder());

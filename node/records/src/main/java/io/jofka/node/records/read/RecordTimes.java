@@ -11,13 +11,16 @@ import io.jofka.node.broker.FetchService.FetchPosition;
 import io.jofka.node.broker.FetchService.FetchRequest;
 import io.jofka.node.broker.FetchService.Isolation;
 import io.jofka.node.common.TopicPartition;
+import io.jofka.node.storage.StorageFailure;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.OptionalLong;
 
-/** Looks up the timestamps of records. Thread-safe; call on virtual threads. */
+/** Finds the next record after an offset, and its timestamp. Thread-safe; call on virtual threads. */
 public record RecordTimes(FetchService log) {
 
+    public static final int MAX_MARKERS = 32;
+    private static final int MAX_MARKER_BYTES = 128;
     private static final int MAX_FETCHES = 3;
     private static final int LATER_FETCH_BYTES = 16 << 10;
 
@@ -44,6 +47,33 @@ public record RecordTimes(FetchService log) {
             }
         }
         return OptionalLong.empty();
+    }
+
+    /** Whether a few offsets, up to but not including {@code end}, are known to hold only transaction markers. */
+    public boolean hasOnlyMarkers(TopicPartition partition, long first, long end) {
+        if (end <= first || end - first > MAX_MARKERS) {
+            return false;
+        }
+        int bytes = (int) (end - first) * MAX_MARKER_BYTES;
+        List<FetchOutcome> outcomes = log.fetch(new FetchRequest(
+                List.of(new FetchPosition(partition, first, bytes)), 0, bytes, 0, Isolation.READ_UNCOMMITTED));
+        try {
+            if (!(outcomes.getFirst() instanceof FetchOutcome.Data data)
+                    || data.slice().isEmpty()
+                    || data.slice().nextOffset() < end) {
+                return false;
+            }
+            for (BatchReader batch : BatchSequence.of(data.slice().toBuffer(), InflationLimits.defaults())) {
+                if (!batch.header().isControl() && batch.header().baseOffset() < end) {
+                    return false;
+                }
+            }
+            return true;
+        } catch (BadBatch | StorageFailure unreadable) {
+            return false;
+        } finally {
+            FetchOutcome.close(outcomes);
+        }
     }
 
     private static OptionalLong first(ByteBuffer bytes, long offset) {

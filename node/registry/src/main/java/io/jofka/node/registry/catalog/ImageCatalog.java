@@ -75,6 +75,11 @@ public record ImageCatalog(RegistryReads reads, Supplier<SchemaParsing> parsing)
 
     private static Version version(String subject, StoredVersion stored) {
         return new Version(
-                subject, stored.getNumber(), stored.getId(), stored.getDeleted(), stored.getKeepsProducers());
+                subject,
+                stored.getNumber(),
+                stored.getId(),
+                stored.getDeleted(),
+                stored.getKeepsProducers(),
+                stored.getWithdrawn());
     }
 }

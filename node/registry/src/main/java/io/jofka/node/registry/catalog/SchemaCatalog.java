@@ -12,8 +12,9 @@ public interface SchemaCatalog {
     /**
      * @param deleted whether it is soft-deleted
      * @param keepsProducers false if all producers of plain JSON were moved to it, so that older versions are out of use
+     * @param withdrawn whether it was deleted while it was the newest
      */
-    record Version(String subject, int number, int id, boolean deleted, boolean keepsProducers) {}
+    record Version(String subject, int number, int id, boolean deleted, boolean keepsProducers, boolean withdrawn) {}
 
     /** Grows with every change; 0 if the registry was never changed. Quick enough to ask for every record. */
     long revision();

@@ -16,8 +16,12 @@ record VersionDeletion(RowDraft draft, String subject, boolean permanent) {
         if (permanent) {
             return remove(versions);
         }
-        versions.forEach(version ->
-                draft.putVersion(subject, version.toBuilder().setDeleted(true).build()));
+        List<StoredVersion> newest =
+                draft.state().newestFirst(subject, false).limit(2).toList();
+        boolean isRollback = newest.size() == 2 && versions.equals(newest.subList(0, 1));
+        versions.forEach(version -> draft.putVersion(
+                subject,
+                version.toBuilder().setDeleted(true).setWithdrawn(isRollback).build()));
         return RegistryReply.newBuilder().addAllVersions(versions).build();
     }
 

@@ -23,6 +23,9 @@ record SchemaViews(RegistryState state, SchemaParsing parsing, RegistryCall call
         if (version.getDeleted()) {
             view.put("deleted", true);
         }
+        if (version.getWithdrawn()) {
+            view.put("withdrawn", true);
+        }
         return view;
     }
 

@@ -34,7 +34,8 @@ final class ClassBinding {
                     fit -> fit.match().missing().size())
             .thenComparingInt(fit -> fit.match().incompatibleFields())
             .thenComparingInt(fit -> fit.match().otherTypes())
-            .thenComparingInt(fit -> fit.match().otherFields());
+            .thenComparingInt(fit -> fit.match().otherFields())
+            .thenComparing(fit -> fit.version().withdrawn());
 
     private final ClassFields fields;
     /** Oldest version first. */

@@ -44,11 +44,13 @@ final class ClassProjection {
                 .filter(version -> catalog.mayRead(version.id(), mayDescribe))
                 .toList();
         if (recordName.isEmpty()) {
-            List<ParsedSchema> all =
-                    readable.stream().map(version -> parsed(catalog, version)).toList();
             int own = readable.stream().map(Version::id).toList().indexOf(schema.id);
             if (own >= 0) {
-                defaults.putAll(firstDefaults(all.subList(own, all.size()), fields, aliases, mapDepths));
+                defaults.putAll(firstDefaults(
+                        VersionProjection.history(catalog, readable.subList(own, readable.size()), schema.type),
+                        fields,
+                        aliases,
+                        mapDepths));
             }
             isExact = false;
             conversion = Optional.empty();
@@ -133,9 +135,8 @@ final class ClassProjection {
         if (from < 0 || to < 0) {
             throw SchemaLookup.metadataBehind("schema " + reader.id());
         }
-        List<ParsedSchema> history = versions.subList(Math.min(from, to), Math.max(from, to) + 1).stream()
-                .map(version -> parsed(catalog, version))
-                .toList();
+        List<ParsedSchema> history = VersionProjection.history(
+                catalog, versions.subList(Math.min(from, to), Math.max(from, to) + 1), schema.type);
         return new Conversion(to < from ? history.getFirst() : history.getLast(), history);
     }
 

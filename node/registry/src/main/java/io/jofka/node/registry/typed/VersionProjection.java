@@ -40,9 +40,8 @@ record VersionProjection(int id, ParsedSchema reader, List<ParsedSchema> history
                         "Subject '" + own.subject() + "' has no " + written.type + " schema with this readerVersion."));
         int from = versions.indexOf(own);
         int to = versions.indexOf(wanted);
-        List<ParsedSchema> history = versions.subList(Math.min(from, to), Math.max(from, to) + 1).stream()
-                .map(version -> ClassProjection.parsed(catalog, version))
-                .toList();
+        List<Version> range = versions.subList(Math.min(from, to), Math.max(from, to) + 1);
+        List<ParsedSchema> history = history(catalog, range, written.type);
         ParsedSchema reader = to < from ? history.getFirst() : history.getLast();
         Map<String, String> defaults = new HashMap<>();
         Map<String, Integer> mapDepths = new HashMap<>();
@@ -51,15 +50,25 @@ record VersionProjection(int id, ParsedSchema reader, List<ParsedSchema> history
             version.propertyDefaults().forEach(defaults::putIfAbsent);
         }
         defaults.keySet().removeIf(path -> reader.property(path, mapDepths).isEmpty());
-        for (int i = 1; i < history.size(); i++) {
-            int at = Math.min(from, to) + i;
+        for (int i = 1; i < range.size(); i++) {
             if (written.type == SchemaType.AVRO
-                    && versions.get(at).number() > versions.get(at - 1).number() + 1) {
-                requireNoHiddenRename(fields(history.get(i - 1), recordName), fields(history.get(i), recordName));
+                    && range.get(i).number() > range.get(i - 1).number() + 1) {
+                requireNoHiddenRename(
+                        fields(ClassProjection.parsed(catalog, range.get(i - 1)), recordName),
+                        fields(ClassProjection.parsed(catalog, range.get(i)), recordName));
             }
         }
         return new VersionProjection(
                 wanted.id(), reader, history, new FieldRules(defaults, Map.of(), FieldRules.KEEPS_NULLS, mapDepths));
+    }
+
+    /** The schemas that lead from the first of these versions to the last. A withdrawn one is a dead end, but its Protobuf field numbers stay used. */
+    static List<ParsedSchema> history(SchemaCatalog catalog, List<Version> range, SchemaType type) {
+        boolean needsAll = type == SchemaType.PROTOBUF || range.getLast().withdrawn();
+        return range.stream()
+                .filter(version -> needsAll || !version.withdrawn() || version.equals(range.getFirst()))
+                .map(version -> ClassProjection.parsed(catalog, version))
+                .toList();
     }
 
     private static SchemaFields fields(ParsedSchema schema, String recordName) {

@@ -22,7 +22,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,7 +56,7 @@ final class VersionSelection {
 
     /** For each candidate with a JSON Schema, the properties that only other ones declare. */
     private final Map<Integer, Set<String>> undeclared = new ConcurrentHashMap<>();
-    /** The ids of all versions of the subject, also deleted ones; oldest first. */
+    /** The ids of the versions of the subject that are not withdrawn; oldest first. */
     private final List<Integer> history;
     /** The indexes in the history of the versions with aliases. */
     private final Supplier<List<Integer>> renames = Suppliers.memoize(this::findRenames);
@@ -63,7 +65,10 @@ final class VersionSelection {
         this.catalog = catalog;
         this.part = part;
         this.candidates = candidates;
-        this.history = versions.stream().map(Version::id).toList();
+        this.history = versions.stream()
+                .filter(version -> !version.withdrawn())
+                .map(Version::id)
+                .toList();
     }
 
     /** The versions that are not deleted, or the one of them that is pinned; oldest first. */
@@ -153,7 +158,10 @@ final class VersionSelection {
                     }
                 }
             } catch (InvalidValue rejected) {
-                // no producer can have sent this JSON with that version
+                // no producer can have sent this JSON with that version, but other rows of its file may get it
+                if (coerce && isConflict) {
+                    requireOtherColumns(candidates.get(older), value, rejected);
+                }
             }
         }
         return false;
@@ -182,6 +190,25 @@ final class VersionSelection {
                     + "', which the newest one lacks, or name a version or schema id.");
         }
         return lacking;
+    }
+
+    /** Rejects a row that an older version with another meaning would accept, but for the content of a cell. */
+    private void requireOtherColumns(Candidate older, JsonOutline row, InvalidValue rejection) {
+        Set<String> columns = catalog.parsed(older.id())
+                .map(schema -> Stream.concat(
+                                schema.propertyPaths().stream(),
+                                schema.recordNames().stream()
+                                        .flatMap(name -> schema.fields(name, Set.of()).stream())
+                                        .flatMap(fields -> fields.types().keySet().stream()))
+                        .collect(Collectors.toSet()))
+                .orElse(Set.of());
+        String cell = rejection.pointer().replaceFirst("^/([^/]*).*", "$1");
+        if (row.hasAnyOf(Set.of(cell)) && row.withOnly(columns::contains).equals(row)) {
+            throw new InvalidValue(
+                            "Only a newer version accepts this cell, and it has other defaults or types than the version that other rows get."
+                                    + " Name one version for the whole file, with valueVersion or --schema-id.")
+                    .within(cell);
+        }
     }
 
     private Set<String> findUndeclared(int rank) {
