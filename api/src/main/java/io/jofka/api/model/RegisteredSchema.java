@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param guid null if the registry has no GUIDs
  * @param deleted whether the version is soft-deleted
- * @param withdrawn true if it was the newest when it was deleted, so that its defaults and aliases no longer count
+ * @param withdrawn true if it was rolled back or withdrawn, so that its defaults and aliases no longer count
  */
 public record RegisteredSchema(
         String subject,

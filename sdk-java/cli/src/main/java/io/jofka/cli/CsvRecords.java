@@ -41,6 +41,8 @@ final class CsvRecords implements RecordInput {
             Pattern.compile("(?m)(^|[\\t|])-?\\d+\\.(\\d{1,2}|\\d{4,})(?=[\\t|\\r\\n])");
     private static final Pattern DECIMAL_COMMA = Pattern.compile("(?m)(^|[\\t|])\"?-?[\\d.]+,\\d+\"?(?=[\\t|\\r\\n])");
 
+    private static final Pattern SHORTENED = Pattern.compile("\\d[.,]\\d{1,5}E\\+\\d\\d");
+
     private final boolean mayHaveGroupedNumbers;
     private final String topic;
     private final Options options;
@@ -201,6 +203,10 @@ final class CsvRecords implements RecordInput {
         String key = options.mapping().isNull(keyCell) ? "" : keyCell;
         if (key.isEmpty() && options.keyField() != null) {
             notes.accept("rows with an empty " + options.keyField() + " have no key");
+        }
+        if (SHORTENED.matcher(key).matches()) {
+            notes.accept(
+                    "some keys look like 1.23457E+15, as if a spreadsheet has rounded them; different rows may then share a key");
         }
         return new InputRecord(
                 new ProducerRecord<>(

@@ -135,6 +135,14 @@ final class SchemaCommands {
                         + ".");
     }
 
+    @Command(
+            description =
+                    "Soft-delete a mistaken version, so that its defaults and aliases no longer apply to other records.")
+    void withdraw(@Parameters(paramLabel = SUBJECT) String subject, @Parameters(paramLabel = "VERSION") int version) {
+        schemas().withdraw(subject, version);
+        report(List.of(version), "Withdrew version " + version + " of " + subject + ".");
+    }
+
     @Command(description = "Show or set the compatibility level.")
     void compatibility(
             @Parameters(paramLabel = SUBJECT, arity = "0..1", description = OR_GLOBAL) @Nullable String subject,

@@ -99,6 +99,11 @@ public final class SchemaAdmin {
                 .strip());
     }
 
+    /** Soft-deletes a mistaken version, so that its defaults and aliases no longer apply to the records of other versions. */
+    public void withdraw(String subject, int version) {
+        delete(path("/subjects/{}/versions/{}?withdraw=true", subject, version));
+    }
+
     /** Returns the compatibility level that applies to a subject; the global one for null. */
     public String compatibility(@Nullable String subject) {
         return setting("/config", subject, "compatibilityLevel");

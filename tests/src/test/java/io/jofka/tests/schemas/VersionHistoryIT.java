@@ -13,10 +13,13 @@ import io.jofka.tests.harness.NodeOptions;
 import io.jofka.tests.harness.TestNode;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Producers and readers of a subject with more than one change. */
 class VersionHistoryIT {
@@ -136,5 +139,74 @@ class VersionHistoryIT {
         assertThat(topic.post("/records?coerce=true", rows).text(), containsString("Name one version"));
         topic.post("/records?coerce=true&valueVersion=2", rows).orFail();
         assertThat(topic.read("").findValuesAsText("vat"), contains("7", "7"));
+    }
+
+    @Test
+    void aRecordOfAnUndoneRenameKeepsItsValue() {
+        TypedTopic topic = typed("undone");
+        topic.register("-value", order(field("'a'", 1)));
+        topic.register("-value", order(field("'b','aliases':['a']", 1)));
+        topic.produce("{'value':{'n':1,'b':5}}").orFail();
+        topic.deleteSubject("-value/versions/2");
+        topic.register("-value", order(field("'c','aliases':['a']", 1)));
+        assertThat(latest(topic), is("{'n':1,'c':5}"));
+    }
+
+    private static String latest(TypedTopic topic) {
+        return text(topic.read("&readerVersion=latest").at("/0/value"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+        number | int32 n=1; int32 off=2;         | {'off':5} | true  | int32 n=1; int32 qty=2;         | {'n':0,'qty':0}
+        symbol | enum E { A=0; OLD=1; } E e=2;   | {'e':1}   | true  | enum E { A=0; NEW=1; } E e=2;   | {'e':'OLD'}
+        moved  | int32 n=1; int32 m=2;           | {'m':6}   | false | int32 off=2; int32 m=3;         | {'off':0,'m':6}
+        type   | int32 n=1; int32 m=2;           | {'m':6}   | false | bool m=2;                       | {'m':6}
+        """)
+    void aProtobufValueKeepsItsMeaning(
+            String name, String second, String value, boolean rollsBack, String third, String shown) {
+        TypedTopic topic = typed(name);
+        Consumer<String> register =
+                fields -> topic.register(name + "-value", "PROTOBUF", "syntax='proto3'; message O { " + fields + " }");
+        List.of("int32 n=1;", second).forEach(register);
+        topic.produce("{'value':" + value + "}").orFail();
+        if (rollsBack) {
+            topic.deleteSubject("-value/versions/2");
+        }
+        register.accept(third);
+        assertThat(latest(topic), is(shown));
+    }
+
+    @Test
+    void aVersionCanBeWithdrawnAfterItsCorrection(@TempDir Path folder) {
+        TypedTopic topic = typed("corrected");
+        topic.register("-value", order(",{'name':'at','type':'long'}"));
+        topic.produce("{'value':{'n':1,'at':1767225600}}").orFail();
+        List.of(91, 19)
+                .forEach(vat -> topic.register(
+                        "-value",
+                        order(",{'name':'at','type':{'type':'long','logicalType':'timestamp-millis'}}"
+                                + field("'vat'", vat))));
+        topic.deleteSubject("-value/versions/2");
+        new EmbeddedCli(node.rest(), folder)
+                .run("schema withdraw corrected-value 2")
+                .ok();
+        assertThat(latest(topic), is("{'n':1,'at':1767225600,'vat':19}"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"float, 150000.01, as 150000.02", "double, 1.23457E+11, may have rounded"})
+    void aCellThatWouldBecomeAnotherAmountIsRejected(String type, String cell, String error) {
+        List<TypedTopic> topics = List.of(typed("avro-" + type), typed("proto-" + type));
+        topics.getFirst().register("-value", order(",{'name':'x','type':'" + type + "'}"));
+        topics.getLast()
+                .register(
+                        "proto-" + type + "-value",
+                        "PROTOBUF",
+                        "syntax='proto3'; message O { int32 n=1; " + type + " x=2; }");
+        topics.forEach(topic -> assertThat(
+                topic.post("/records?coerce=true", body("{'value':{'n':'1','x':'" + cell + "'}}"))
+                        .text(),
+                containsString(error)));
     }
 }

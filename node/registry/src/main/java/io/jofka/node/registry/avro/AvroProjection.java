@@ -93,7 +93,12 @@ final class AvroProjection {
             case ARRAY, MAP -> items(writer, reader, path, AvroInput.nextDepth(depth));
             case ENUM -> out.string(symbol(writer.type.names.get(in.index(writer.type)), path));
             default ->
-                printer.value(isReinterpreted(writer.type, reader.type) ? reader.type : writer.type, null, depth);
+                printer.value(
+                        view.version().isAuto() && isReinterpreted(writer.type, reader.type)
+                                ? reader.type
+                                : writer.type,
+                        null,
+                        depth);
         }
     }
 
@@ -126,7 +131,7 @@ final class AvroProjection {
                 && !(numbers.contains(writer.type.kind) && numbers.contains(reader.type.kind));
     }
 
-    /** Whether the same bytes have become text, or have gained or lost a logical type. */
+    /** Whether the same bytes have become text, or have gained or lost a logical type. Only a class needs them in its own type. */
     private static boolean isReinterpreted(AvroType writer, AvroType reader) {
         Set<Schema.Type> texts = EnumSet.of(Schema.Type.STRING, Schema.Type.BYTES);
         return writer.kind == reader.kind

@@ -105,7 +105,12 @@ public final class AvroSchema implements ParsedSchema {
     /** This schema with the names that the aliases of later versions give it. */
     private Schema applyAliases(List<ParsedSchema> laterVersions) {
         Schema renamed = root.schema;
+        AvroSchema before = this;
         for (ParsedSchema later : laterVersions) {
+            renamed = before.hasAliases()
+                    ? UndoneRenames.apply(renamed, before.root, ((AvroSchema) later).root)
+                    : renamed;
+            before = (AvroSchema) later;
             renamed = later.hasAliases() ? Schema.applyAliases(renamed, ((AvroSchema) later).root.schema) : renamed;
         }
         return renamed;

@@ -86,6 +86,9 @@ final class JsonToAvro {
                 .anyMatch(branch -> branch.kind == Schema.Type.INT || branch.kind == Schema.Type.LONG)) {
             CsvCell.checkInteger(cell);
         }
+        if ((has(type, Schema.Type.FLOAT) || has(type, Schema.Type.DOUBLE)) && !has(type, Schema.Type.LONG)) {
+            CsvCell.checkFloat(cell, !has(type, Schema.Type.DOUBLE));
+        }
         for (AvroType branch : type.branches()) {
             if (branch.logical instanceof AvroDecimal decimal) {
                 CsvCell.checkDecimal(cell, decimal.scale());

@@ -12,7 +12,7 @@ public interface SchemaCatalog {
     /**
      * @param deleted whether it is soft-deleted
      * @param keepsProducers false if all producers of plain JSON were moved to it, so that older versions are out of use
-     * @param withdrawn whether it was deleted while it was the newest
+     * @param withdrawn whether it was rolled back, or withdrawn on request
      */
     record Version(String subject, int number, int id, boolean deleted, boolean keepsProducers, boolean withdrawn) {}
 

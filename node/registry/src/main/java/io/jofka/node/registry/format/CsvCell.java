@@ -1,6 +1,7 @@
 package io.jofka.node.registry.format;
 
 import io.jofka.node.rest.data.schema.InvalidValue;
+import java.math.BigDecimal;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
@@ -13,6 +14,8 @@ public final class CsvCell {
 
     /** How spreadsheets show amounts and ids of 12 to 20 digits. */
     private static final Pattern SHORTENED = Pattern.compile("-?\\d\\.\\d{1,5}E\\+1[1-9]");
+
+    private static final Pattern AMOUNT = Pattern.compile("-?\\d{1,30}(\\.\\d{1,2})?");
 
     private CsvCell() {}
 
@@ -48,6 +51,22 @@ public final class CsvCell {
     public static void checkNumber(String cell) {
         if (SHORTENED.matcher(cell.strip()).matches()) {
             checkDecimal(cell, -1);
+        }
+    }
+
+    /** Also rejects an id or an amount that a binary floating-point field would store as another number. */
+    public static void checkFloat(String cell, boolean isSinglePrecision) {
+        checkNumber(cell);
+        String text = cell.strip();
+        if (AMOUNT.matcher(text).matches()) {
+            BigDecimal stored = new BigDecimal(
+                    isSinglePrecision
+                            ? Float.toString(Float.parseFloat(text))
+                            : Double.toString(Double.parseDouble(text)));
+            if (stored.compareTo(new BigDecimal(text)) != 0) {
+                throw new InvalidValue("The field would store " + text + " as " + stored.toPlainString()
+                        + ". Round the number, or use a more precise type.");
+            }
         }
     }
 }

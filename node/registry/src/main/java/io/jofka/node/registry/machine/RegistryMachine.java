@@ -66,7 +66,11 @@ public final class RegistryMachine {
         return switch (command.getChangeCase()) {
             case ADD -> new VersionAddition(draft, subject, command.getAdd()).decide(mode);
             case DELETE ->
-                new VersionDeletion(draft, subject, command.getDelete().getPermanent())
+                new VersionDeletion(
+                                draft,
+                                subject,
+                                command.getDelete().getPermanent(),
+                                command.getDelete().getWithdraws())
                         .decide(command.getDelete().getVersion());
             case CONFIG -> configure(draft, subject, command.getConfig());
             case MODE -> setMode(draft, subject, command.getMode());

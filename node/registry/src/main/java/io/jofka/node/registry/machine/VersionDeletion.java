@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Decides the deletion of a version or of a whole subject. */
-record VersionDeletion(RowDraft draft, String subject, boolean permanent) {
+record VersionDeletion(RowDraft draft, String subject, boolean permanent, boolean withdraws) {
     /** @param number 0 for all versions */
     RegistryReply decide(int number) {
         draft.state().requireSubject(subject, true);
@@ -19,9 +19,19 @@ record VersionDeletion(RowDraft draft, String subject, boolean permanent) {
         List<StoredVersion> newest =
                 draft.state().newestFirst(subject, false).limit(2).toList();
         boolean isRollback = newest.size() == 2 && versions.equals(newest.subList(0, 1));
-        versions.forEach(version -> draft.putVersion(
+        // a rollback also withdraws the versions above its target that were deleted before
+        List<StoredVersion> changed = isRollback
+                ? draft.state()
+                        .newestFirst(subject, true)
+                        .takeWhile(version -> !version.equals(newest.getLast()))
+                        .toList()
+                : versions;
+        changed.forEach(version -> draft.putVersion(
                 subject,
-                version.toBuilder().setDeleted(true).setWithdrawn(isRollback).build()));
+                version.toBuilder()
+                        .setDeleted(true)
+                        .setWithdrawn(isRollback || withdraws)
+                        .build()));
         return RegistryReply.newBuilder().addAllVersions(versions).build();
     }
 
@@ -45,7 +55,7 @@ record VersionDeletion(RowDraft draft, String subject, boolean permanent) {
         if (permanent && !version.getDeleted()) {
             throw new RegistryError(40407, name + " was not deleted first before being permanently deleted");
         }
-        if (!permanent && version.getDeleted()) {
+        if (!permanent && !withdraws && version.getDeleted()) {
             throw new RegistryError(40406, name + " was soft deleted. Set permanent=true to delete permanently");
         }
         return version;

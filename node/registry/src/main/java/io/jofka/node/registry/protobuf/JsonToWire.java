@@ -219,6 +219,8 @@ final class JsonToWire {
         if (scalar.type.getJavaType() == FieldDescriptor.JavaType.INT
                 || scalar.type.getJavaType() == FieldDescriptor.JavaType.LONG) {
             CsvCell.checkInteger(text);
+        } else if (scalar.type == FieldDescriptor.Type.FLOAT || scalar.type == FieldDescriptor.Type.DOUBLE) {
+            CsvCell.checkFloat(text, scalar.type == FieldDescriptor.Type.FLOAT);
         }
         if (takesString(field)) {
             field(field, 1);

@@ -112,13 +112,9 @@ public final class ProtobufSchema implements ParsedSchema {
                         written,
                         other.messages.named("." + written.name()),
                         history.getFirst().equals(reader),
-                        field -> history.stream().anyMatch(version -> ((ProtobufSchema) version).lacks(field)));
-    }
-
-    /** Whether this version has the message of a field, but not its number. */
-    private boolean lacks(MessageType.Field field) {
-        MessageType owner = messages.find(field.descriptor.getContainingType().getFullName());
-        return owner != null && owner.field(field.number) == null;
+                        new MessageHistory(history.stream()
+                                .map(version -> ((ProtobufSchema) version).messages)
+                                .toList()));
     }
 
     @Override

@@ -15,7 +15,6 @@ import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -43,8 +42,7 @@ final class WireToJson {
     private int depth;
     private boolean isReaderOlder;
 
-    /** Whether a version between the two lacks the number of a field, which is then reused rather than renamed. */
-    private Predicate<Field> wasRemoved = _ -> false;
+    private MessageHistory history = MessageHistory.NONE;
 
     /** The current message in the version whose field names are wanted, if that is another one. */
     private @Nullable MessageType expected;
@@ -60,8 +58,8 @@ final class WireToJson {
     }
 
     /** Writes the values as they are, with the fields that the message has in another version. */
-    void writeAs(MessageType type, MessageType other, boolean isOtherOlder, Predicate<Field> removed) {
-        wasRemoved = removed;
+    void writeAs(MessageType type, MessageType other, boolean isOtherOlder, MessageHistory versions) {
+        history = versions;
         isReaderOlder = isOtherOlder;
         expected = other;
         write(type);
@@ -255,7 +253,16 @@ final class WireToJson {
 
     private @Nullable Field counterpart(MessageType type, Field wanted, MessageType other) {
         Field same = type.counterpart(wanted, other);
-        return same != null && (same.name.equals(wanted.name) || !wasRemoved.test(same))
+        if (!view.version().isAuto() && (same == null || !same.name.equals(wanted.name))) {
+            Field named = type.field(wanted.name);
+            if (named != null && history.keepsName(named)) {
+                return named;
+            }
+            if (same != null && other.field(same.name) != null && history.keepsName(same)) {
+                return null;
+            }
+        }
+        return same != null && (same.name.equals(wanted.name) || !history.lacksNumber(same))
                 ? same
                 : names(wanted)
                         .flatMap(view.reader()::aliasesOf)
@@ -271,7 +278,9 @@ final class WireToJson {
 
     /** Whether the other version has a name for the same number, or takes the same bytes for another kind of value. */
     private boolean isReinterpreted(Field written, Field wanted, int from, int to) {
-        if (written.number != wanted.number || written.wireType != wanted.wireType) {
+        if (written.number != wanted.number
+                || written.wireType != wanted.wireType
+                || (!view.version().isAuto() && written.type != wanted.type)) {
             return false;
         }
         return switch (wanted.type.getJavaType()) {
@@ -284,14 +293,15 @@ final class WireToJson {
         };
     }
 
-    /** A symbol that the reader's version still has was not renamed, whatever its number is there. */
+    /** A symbol was not renamed if its number was unused in between, or if the reader's version still has it. */
     private boolean keepsSymbol(Field written, Field wanted, int number) {
         EnumValueDescriptor symbol = written.type == FieldDescriptor.Type.ENUM
                 ? written.descriptor.getEnumType().findValueByNumber(number)
                 : null;
-        return !view.version().isAuto()
-                && symbol != null
-                && wanted.descriptor.getEnumType().findValueByName(symbol.getName()) != null;
+        return symbol != null
+                && (history.lacksValue(written, number)
+                        || (!view.version().isAuto()
+                                && wanted.descriptor.getEnumType().findValueByName(symbol.getName()) != null));
     }
 
     /** The name as it is declared, unless the reader knows the field only by its JSON name. */

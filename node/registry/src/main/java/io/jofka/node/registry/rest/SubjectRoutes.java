@@ -141,7 +141,10 @@ record SubjectRoutes(RegistryReads reads, SchemaParsing parsing, RegistryChanges
         boolean permanent = call.flag("permanent");
         RegistryCommand command = RegistryCommand.newBuilder()
                 .setSubject(call.subject())
-                .setDelete(DeleteVersions.newBuilder().setVersion(version).setPermanent(permanent))
+                .setDelete(DeleteVersions.newBuilder()
+                        .setVersion(version)
+                        .setPermanent(permanent)
+                        .setWithdraws(version != 0 && call.flag("withdraw")))
                 .build();
         RegistryReply reply = version == 0
                 ? changes.change("deleteSubject", "permanent=" + permanent, command)

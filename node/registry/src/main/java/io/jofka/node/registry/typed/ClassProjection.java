@@ -47,7 +47,7 @@ final class ClassProjection {
             int own = readable.stream().map(Version::id).toList().indexOf(schema.id);
             if (own >= 0) {
                 defaults.putAll(firstDefaults(
-                        VersionProjection.history(catalog, readable.subList(own, readable.size()), schema.type),
+                        VersionProjection.history(catalog, readable, own, readable.size() - 1),
                         fields,
                         aliases,
                         mapDepths));
@@ -135,8 +135,7 @@ final class ClassProjection {
         if (from < 0 || to < 0) {
             throw SchemaLookup.metadataBehind("schema " + reader.id());
         }
-        List<ParsedSchema> history = VersionProjection.history(
-                catalog, versions.subList(Math.min(from, to), Math.max(from, to) + 1), schema.type);
+        List<ParsedSchema> history = VersionProjection.history(catalog, versions, from, to);
         return new Conversion(to < from ? history.getFirst() : history.getLast(), history);
     }
 

@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /**
  * Shows the values of one version with the field names and defaults of the version that a reader has asked for.
@@ -41,7 +42,7 @@ record VersionProjection(int id, ParsedSchema reader, List<ParsedSchema> history
         int from = versions.indexOf(own);
         int to = versions.indexOf(wanted);
         List<Version> range = versions.subList(Math.min(from, to), Math.max(from, to) + 1);
-        List<ParsedSchema> history = history(catalog, range, written.type);
+        List<ParsedSchema> history = history(catalog, versions, from, to);
         ParsedSchema reader = to < from ? history.getFirst() : history.getLast();
         Map<String, String> defaults = new HashMap<>();
         Map<String, Integer> mapDepths = new HashMap<>();
@@ -62,13 +63,31 @@ record VersionProjection(int id, ParsedSchema reader, List<ParsedSchema> history
                 wanted.id(), reader, history, new FieldRules(defaults, Map.of(), FieldRules.KEEPS_NULLS, mapDepths));
     }
 
-    /** The schemas that lead from the first of these versions to the last. A withdrawn one is a dead end, but its Protobuf field numbers stay used. */
-    static List<ParsedSchema> history(SchemaCatalog catalog, List<Version> range, SchemaType type) {
-        boolean needsAll = type == SchemaType.PROTOBUF || range.getLast().withdrawn();
-        return range.stream()
-                .filter(version -> needsAll || !version.withdrawn() || version.equals(range.getFirst()))
-                .map(version -> ClassProjection.parsed(catalog, version))
+    /**
+     * The schemas on the path between two of these versions, from the older to the newer. Withdrawn versions are a side branch of the
+     * version before them, so a path that begins there first leads back to that version.
+     */
+    static List<ParsedSchema> history(SchemaCatalog catalog, List<Version> versions, int one, int other) {
+        int first = Math.min(one, other);
+        int last = Math.max(one, other);
+        int lastBase = base(versions, last);
+        IntStream back = lastBase < first
+                ? IntStream.of(first)
+                : IntStream.iterate(first, at -> at >= Math.max(0, base(versions, first)), at -> at - 1);
+        IntStream forward = IntStream.rangeClosed(first + 1, last)
+                .filter(at -> at > lastBase || !versions.get(at).withdrawn());
+        return IntStream.concat(back, forward)
+                .mapToObj(at -> ClassProjection.parsed(catalog, versions.get(at)))
                 .toList();
+    }
+
+    /** The index of the last version up to this one that is not withdrawn, or -1. */
+    private static int base(List<Version> versions, int index) {
+        int at = index;
+        while (at >= 0 && versions.get(at).withdrawn()) {
+            at--;
+        }
+        return at;
     }
 
     private static SchemaFields fields(ParsedSchema schema, String recordName) {
