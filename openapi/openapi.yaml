@@ -2297,7 +2297,9 @@ paths:
       x-right: delete subject
       tags: [Schemas]
       summary: Delete a version of a subject
-      parameters: [{$ref: '#/components/parameters/Permanent'}]
+      parameters:
+        - {$ref: '#/components/parameters/Permanent'}
+        - {name: withdraw, in: query, description: "Its defaults and aliases were a mistake, and no longer apply to other versions. It may be soft-deleted already", schema: {type: boolean}}
       responses:
         '200': {description: "The deleted version", content: {application/json: {schema: {type: integer, format: int32}}}}
         default: {$ref: '#/components/responses/RegistryError'}
@@ -3813,12 +3815,14 @@ components:
       properties:
         all: {type: boolean, description: "All dead records"}
         records: {type: array, maxItems: 1000, items: {$ref: '#/components/schemas/RecordAddress'}, description: "These records instead. If one is locked or done, nothing changes"}
-        state: {type: string, description: "All in this state instead: ready, delayed, dying, dead, done, or resent for those that were done and wait again"}
+        state: {type: string, description: "All in this state instead: ready, delayed, dying, dead, or resent for those that were done and are open again. A redrive also takes done, cancelled, discarded or skipped, with a key or the start of a period"}
         key: {type: string, maxLength: 4096, description: "All with this key instead. Without a state, the dead ones, and for a discard also those that wait"}
         resend: {type: boolean, description: "A redrive also delivers listed records again that are done"}
-        includeCancelled: {type: boolean, description: "A resend also takes records that were cancelled, discarded or skipped"}
+        includeCancelled: {type: boolean, description: "A resend also takes records that were cancelled"}
         dueSince: {type: string, description: "Only those that are due at or after this time, in RFC 3339 or such as -1h. A record without a delay is due at its timestamp"}
         dueBefore: {type: string, description: "Only those that are due before this time"}
+        finishedSince: {type: string, description: "Only those that were accepted or removed in or after the minute of this time"}
+        finishedBefore: {type: string, description: "The end of that period, rounded up to a whole minute"}
       example: {all: true}
     JobStatus:
       type: object
@@ -4972,7 +4976,7 @@ components:
         guid: {type: string, description: "The GUID to keep, in the mode IMPORT"}
         version: {type: integer, format: int32, description: "The version to keep, in the mode IMPORT. Otherwise it must be the next version"}
         deleted: {type: boolean, description: "Whether an imported version is soft-deleted"}
-        withdrawn: {type: boolean, description: "Whether an imported version was the newest when it was deleted"}
+        withdrawn: {type: boolean, description: "Whether an imported version is withdrawn"}
       example: {schema: '{"type":"record","name":"Order","fields":[{"name":"id","type":"long"}]}'}
     SchemaContent:
       type: object
@@ -5000,7 +5004,7 @@ components:
         metadata: {$ref: '#/components/schemas/SchemaAttachment'}
         ruleSet: {$ref: '#/components/schemas/SchemaAttachment'}
         deleted: {type: boolean, description: "Present if the version is soft-deleted"}
-        withdrawn: {type: boolean, description: "Present if it was the newest when it was deleted. Its defaults and aliases then do not apply to other versions"}
+        withdrawn: {type: boolean, description: "Present if it was rolled back or withdrawn. Its defaults and aliases then do not apply to other versions"}
     SubjectVersion:
       type: object
       required: [subject, version]

@@ -143,6 +143,8 @@ final class OptionSamples {
             Map.entry("queue push --secret-file", "JobsIT"),
             Map.entry("queue push --headers-file", "JobsIT"),
             Map.entry("queue redrive --resend", "JobsIT"),
+            Map.entry("queue redrive --finished-since", "ReplayIT"),
+            Map.entry("queue redrive --finished-before", "ReplayIT"),
             Map.entry("queue redrive --due-since", "ReplayIT"),
             Map.entry("queue redrive --due-before", "ReplayIT"),
             Map.entry("queue discard --due-since", "ReplayIT"),

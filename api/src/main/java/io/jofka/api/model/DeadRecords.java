@@ -6,13 +6,16 @@ import org.jspecify.annotations.Nullable;
 /**
  * Selects records of a queue: all dead ones, those listed, or those with a state, key or due time.
  *
- * @param state {@code ready}, {@code delayed}, {@code dying}, {@code dead}, {@code done}, or {@code "resent"} for those
+ * @param state {@code ready}, {@code delayed}, {@code dying}, {@code dead}, {@code done}, {@code cancelled},
+ *     {@code discarded}, {@code skipped}, or {@code "resent"} for those
  *     that were done and wait again
  * @param key without a state, it selects the dead records, and for a discard also those that wait
  * @param resend whether a redrive also delivers listed records again that are done
- * @param includeCancelled whether a resend also takes records that were cancelled, discarded or skipped
+ * @param includeCancelled whether a resend also takes records that were cancelled
  * @param dueSince a time such as {@code 2026-01-01T00:00:00Z} or {@code -1h}. A record without a delay is due at its timestamp
  * @param dueBefore the end of that period, which is not included
+ * @param finishedSince selects by the minute in which records were accepted or removed
+ * @param finishedBefore the end of that period
  */
 public record DeadRecords(
         @Nullable Boolean all,
@@ -22,9 +25,11 @@ public record DeadRecords(
         @Nullable Boolean resend,
         @Nullable Boolean includeCancelled,
         @Nullable String dueSince,
-        @Nullable String dueBefore) {
+        @Nullable String dueBefore,
+        @Nullable String finishedSince,
+        @Nullable String finishedBefore) {
     public DeadRecords(@Nullable Boolean all, @Nullable List<RecordAddress> records) {
-        this(all, records, null, null, null, null, null, null);
+        this(all, records, null, null, null, null, null, null, null, null);
     }
 
     public static DeadRecords of(RecordAddress... records) {
@@ -32,11 +37,17 @@ public record DeadRecords(
     }
 
     public static DeadRecords matching(@Nullable String state, @Nullable String key) {
-        return new DeadRecords(null, null, state, key, null, null, null, null);
+        return new DeadRecords(null, null, state, key, null, null, null, null, null, null);
     }
 
     /** Narrows the selection to the records whose due time is in a period. */
     public DeadRecords due(@Nullable String since, @Nullable String before) {
-        return new DeadRecords(all, records, state, key, resend, includeCancelled, since, before);
+        return new DeadRecords(
+                all, records, state, key, resend, includeCancelled, since, before, finishedSince, finishedBefore);
+    }
+
+    /** Narrows the selection to the records that were accepted or removed in a period. */
+    public DeadRecords finished(String since, @Nullable String before) {
+        return new DeadRecords(all, records, state, key, resend, includeCancelled, dueSince, dueBefore, since, before);
     }
 }

@@ -30,7 +30,8 @@ final class JobSelection {
     @Option(
             names = "--state",
             paramLabel = "STATE",
-            description = "All that are ready, delayed, dying, dead, done or resent.")
+            description =
+                    "All that are ready, delayed, dying, dead or resent; for redrive also done, cancelled, discarded or skipped.")
     private @Nullable String state;
 
     @Option(
@@ -68,7 +69,9 @@ final class JobSelection {
                 resends ? Boolean.TRUE : null,
                 includesCancelled ? Boolean.TRUE : null,
                 dueSince == null ? null : Times.normalized(dueSince),
-                dueBefore == null ? null : Times.normalized(dueBefore));
+                dueBefore == null ? null : Times.normalized(dueBefore),
+                null,
+                null);
     }
 
     static RecordAddress address(String text) {

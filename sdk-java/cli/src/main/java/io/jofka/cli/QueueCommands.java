@@ -4,6 +4,7 @@ import static io.jofka.cli.Column.number;
 import static io.jofka.cli.Column.text;
 
 import io.jofka.api.fault.Fault;
+import io.jofka.api.model.DeadRecords;
 import io.jofka.api.model.Push;
 import io.jofka.api.model.PushAttempt;
 import io.jofka.api.model.PushSpec;
@@ -196,16 +197,26 @@ final class QueueCommands {
             @Mixin JobSelection jobs,
             @Option(names = "--resend", description = "Also deliver the named records again if they are done.")
                     boolean resends,
+            @Option(names = "--include-cancelled", description = "With --resend: also if they were cancelled.")
+                    boolean includesCancelled,
             @Option(
-                            names = "--include-cancelled",
-                            description =
-                                    "With --resend or --state done: also those that were cancelled, discarded or skipped.")
-                    boolean includesCancelled) {
+                            names = "--finished-since",
+                            paramLabel = "TIME",
+                            description = "With --state: only those that were accepted or removed since that minute.")
+                    @Nullable
+                    String since,
+            @Option(names = "--finished-before", paramLabel = "TIME", description = "The end of that period.") @Nullable
+                    String before) {
+        Usage.rejectIf(before != null && since == null, "--finished-before needs --finished-since");
+        DeadRecords all = jobs.records(resends, includesCancelled);
+        DeadRecords selected = since == null
+                ? all
+                : all.finished(Times.normalized(since), before == null ? null : Times.normalized(before));
         report(
                 new RecordCount(
                         jobs.isDryRun
-                                ? queues().planRedrive(jobs.queue, jobs.records(resends, includesCancelled))
-                                : queues().redrive(jobs.queue, jobs.records(resends, includesCancelled))),
+                                ? queues().planRedrive(jobs.queue, selected)
+                                : queues().redrive(jobs.queue, selected)),
                 jobs.isDryRun ? "Would redrive " : "Redrove ");
     }
 
@@ -229,7 +240,9 @@ final class QueueCommands {
                         + (locked == null ? "." : ", but not " + locked + " that workers have."));
     }
 
-    @Command(description = "Deliver all records again that were produced since a time, or skip all.")
+    @Command(
+            description =
+                    "Deliver all records again that were produced since a time, or skip all. It cannot be undone; to repeat some jobs, use redrive.")
     void reset(
             @Parameters(paramLabel = QUEUE) String queue,
             @Option(

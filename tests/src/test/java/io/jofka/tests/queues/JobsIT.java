@@ -283,7 +283,7 @@ class JobsIT {
             assertThat(TestQueue.valuesOf(repeated), contains("2"));
             queue.acknowledge(repeated, "").orFail();
         }
-        List.of("redrive again again:0:2 --resend", "discard again again:0:2", "discard again --key k1")
+        List.of("redrive again again:0:2 --resend", "discard again --state resent", "discard again --key k1")
                 .forEach(line -> cli("queue " + line));
         assertThat(queue.job(2), is("done 1"));
         assertThat(List.of(queue.job(0), queue.job(1)), contains("delayed 0", "discarded 1"));
@@ -441,9 +441,10 @@ class JobsIT {
         IntStream.range(0, 2)
                 .forEach(_ -> queue.post("/reset", "{'offsets':[{'topic':'back','partition':0,'offset':1}]}")
                         .orFail());
+        assertThat(List.of(queue.job(0), queue.job(1)), contains("dead 1", "ready 0"));
         queue.post("/reset", "{'offsets':[{'topic':'back','partition':0,'offset':2}]}")
                 .orFail();
-        assertThat(List.of(queue.job(0), queue.job(1)), contains("dead 1", "ready 0"));
+        assertThat(List.of(queue.job(0), queue.job(1)), contains("dead 1", "done 1"));
         cli("queue discard back --key k0");
         cli("queue reset back --to earliest");
         assertThat(queue.job(0), is("discarded 1"));

@@ -70,7 +70,7 @@ class ReplayIT {
         List<JsonNode> running = queue.receive(1);
         cli("queue discard mixed mixed:0:3 mixed:0:5");
         cli("queue redrive mixed mixed:0:6");
-        assertThat(cli("queue redrive mixed --state done"), is("Redrove 1 record.\n"));
+        assertThat(cli("queue redrive mixed --state done --finished-since=-1h"), is("Redrove 1 record.\n"));
         assertThat(
                 jobs(queue, 7),
                 contains("ready 0", "delayed 1", "dead 1", "discarded 1", "locked 1", "cancelled 0", "ready 0"));
@@ -90,6 +90,12 @@ class ReplayIT {
         cli("config set --topic period retention.ms=-1");
         queue.produce(4, i -> "{'value':'" + i + "','timestampMs':1000,'deliverAt':'202" + i + "-06-01T00:00:00Z'}");
         finish(queue, 4);
+        assertThat(
+                cli("queue redrive period --state done --finished-since=-1h --dry-run"),
+                is("Would redrive 4 records.\n"));
+        assertThat(
+                cli("queue redrive period --state done --finished-since 2020-01-01 --finished-before=-1h"),
+                is("Redrove 0 records.\n"));
         cli("queue redrive period --state done --due-since 2021-01-01 --due-before 2023-01-01");
         assertThat(cli("queue discard period --due-before 2021-01-01"), is("Discarded 0 records.\n"));
         assertThat(cli("queue discard period --due-since 2022-01-01"), is("Discarded 1 record.\n"));
@@ -105,8 +111,11 @@ class ReplayIT {
         finish(queue, 10);
         assertThat(
                 queue.post("/reset", "{'to':'latest'}").json().path("removed").asInt(), is(2_990));
-        assertThat(cli("queue redrive purged --state done"), is("Redrove 10 records.\n"));
+        assertThat(cli("queue redrive purged --state done --finished-since=-1h"), is("Redrove 10 records.\n"));
         assertThat(List.of(queue.job(0), queue.job(2_000)), contains("skipped ?", "skipped ?"));
+        assertThat(cli("queue redrive purged --state skipped --finished-since=-1h"), is("Redrove 2,990 records.\n"));
+        assertThat(cli("queue discard purged --state resent"), is("Discarded 10 records.\n"));
+        assertThat(List.of(queue.job(0), queue.job(2_000)), contains("delayed 0", "ready 0"));
     }
 
     @Test
@@ -114,7 +123,7 @@ class ReplayIT {
         TestQueue queue = TestQueue.create(node.api(), "large", 2, "'queue.order':'key'," + SLOW);
         queue.produce(1_200, i -> "{'key':'k" + i + "'}");
         finish(queue, 1_200);
-        assertThat(queue.post("/redrive", "{'state':'done'}").status(), is(412));
+        assertThat(queue.post("/redrive", "{'state':'done','dueSince':'-1h'}").status(), is(412));
         assertThat(queue.describe().path("ready").asInt(), is(0));
         cli("queue reset large --to earliest");
         queue.awaitCount("ready", 1_200);
@@ -128,10 +137,25 @@ class ReplayIT {
             queue.put("/push", "{'url':'" + receiver.url() + "'}").orFail();
             queue.produce(1);
             Await.until(TestQueue.DEADLINE, "it is done", () -> queue.job(0).startsWith("done"));
-            cli("queue redrive hook --state done");
+            cli("queue redrive hook --state done --finished-since=-1h");
             Await.until(TestQueue.DEADLINE, "the replay", () -> posts.getLast().containsKey("jofka-resent-at"));
             assertThat(posts.getFirst().containsKey("jofka-resent-at"), is(false));
             assertThat(posts.getLast().get("webhook-id"), is(posts.getFirst().get("webhook-id")));
         }
+    }
+
+    @Test
+    void aRepeatCanBeCancelledAndARecoveredJobKeepsItsDelay() {
+        TestQueue queue = TestQueue.create(node.api(), "undo", 1, SLOW);
+        queue.produce(2, i -> "{'key':'k','delayMs':" + i * 3_600_000 + "}");
+        finish(queue, 1);
+        List.of(
+                        "queue redrive undo --state done --key k",
+                        "queue discard undo --key k",
+                        "queue redrive undo --state done --key k",
+                        "queue redrive undo undo:0:1 --resend --include-cancelled")
+                .forEach(ReplayIT::cli);
+        assertThat(jobs(queue, 2), contains("cancelled 0", "delayed 0"));
+        assertThat(queue.post("/redrive", "{'state':'done'}").text(), containsString("finishedSince"));
     }
 }

@@ -145,6 +145,7 @@ record Acknowledgements(QueueState queue, long nowMs) {
 
             // filtered records are not added to the history, where they would evict all other entries
             queue.history.forget(run.range());
+            queue.finished.add(run.partition, run.first, run.end(), Ending.Cause.DONE, nowMs);
             queue.open.remove(run);
         } else {
             queue.finish(run, Ending.Cause.DONE, nowMs);

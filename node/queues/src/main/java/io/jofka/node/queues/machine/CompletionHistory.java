@@ -104,7 +104,8 @@ final class CompletionHistory {
         return bySlot.values().stream()
                 .filter(one -> one.getRange().getFirst() <= offset && reaches(one, partition, offset))
                 .max(Comparator.comparingLong(Ending::getNumber))
-                .or(() -> RemovedRecords.causeAt(partition, offset)
+                .or(() -> Optional.of(queue.finished.causeAt(partition, offset))
+                        .filter(cause -> cause != Ending.Cause.DONE)
                         .map(cause -> Ending.newBuilder().setCause(cause).build()))
                 .or(() -> Optional.of(Ending.newBuilder()
                                 .setRange(Range.newBuilder().setDeliveries(1))
@@ -120,7 +121,7 @@ final class CompletionHistory {
     /** Drops the history from the partition's position on; called after a reset or truncation. */
     void restart(PartitionState partition) {
         partition.historyStart = partition.position;
-        queue.removed.restart(partition);
+        queue.finished.restart(partition);
         for (var slot : List.copyOf(bySlot.entrySet())) {
             if (reaches(slot.getValue(), partition, partition.position)) {
                 changed.add(slot.getKey());

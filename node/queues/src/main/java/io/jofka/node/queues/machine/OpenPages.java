@@ -3,9 +3,9 @@ package io.jofka.node.queues.machine;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.queues.proto.Ending;
+import io.jofka.node.queues.proto.LabelledRanges;
 import io.jofka.node.queues.proto.OpenRun;
 import io.jofka.node.queues.proto.Range;
-import io.jofka.node.queues.proto.RemovedRanges;
 import io.jofka.node.queues.proto.Reply;
 import io.jofka.node.queues.proto.RestoreOpen;
 import io.jofka.node.queues.proto.SaveOpen;
@@ -30,10 +30,12 @@ record OpenPages(QueueState queue) {
             reply.getPageBuilder().setRemovalsStart(Math.min(before, partition.removalsStart));
         }
         long from = request.getFrom().getOffset();
-        long end = RemovedRecords.between(partition, from, before)
+        long end = queue.finished
+                .causes
+                .between(partition, from, before)
                 .skip(PAGE_REMOVALS)
                 .findFirst()
-                .map(Removal::first)
+                .map(LabelledRange::first)
                 .orElse(before);
         int bytes = 0;
         for (InFlightRange run : partition.from(from)) {
@@ -54,9 +56,10 @@ record OpenPages(QueueState queue) {
             bytes += saved.getSerializedSize();
             reply.getPageBuilder().addRuns(saved);
         }
-        List<Removal> removals = RemovedRecords.between(partition, from, end).toList();
+        List<LabelledRange> removals =
+                queue.finished.causes.between(partition, from, end).toList();
         if (!removals.isEmpty()) {
-            reply.getPageBuilder().setRemoved(Removal.encode(removals));
+            reply.getPageBuilder().setRemoved(LabelledRange.encode(removals));
         }
         return new Outcome.Ok<>(end < before ? reply.setNext(Ids.offset(partition.id, end)) : reply);
     }
@@ -76,9 +79,10 @@ record OpenPages(QueueState queue) {
             return Outcome.rejected(
                     Fault.INVALID_BODY, "The page is damaged, or the queue was not reset to the offset of its cut.");
         }
-        queue.removed.markUnknownBefore(partition, request.getPage().getRemovalsStart());
-        Removal.decode(request.getPage().getRemoved())
-                .forEach(removal -> queue.removed.set(partition, removal.first(), removal.end(), removal.cause()));
+        queue.finished.forgetCausesBefore(partition, request.getPage().getRemovalsStart());
+        LabelledRange.decode(request.getPage().getRemoved())
+                .forEach(removal -> queue.finished.setCause(
+                        partition, removal.first(), removal.end(), Ending.Cause.forNumber((int) removal.label())));
         for (OpenRun saved : runs) {
             InFlightRange run = InFlightRange.of(partition, saved);
             if (!OpenRecords.conflicts(run)) {
@@ -88,13 +92,14 @@ record OpenPages(QueueState queue) {
         return new Outcome.Ok<>(Reply.newBuilder());
     }
 
-    private static boolean isValid(RemovedRanges ranges, long position) {
+    private static boolean isValid(LabelledRanges ranges, long position) {
         return ranges.getLengthsCount() == ranges.getGapsCount()
-                && ranges.getCausesCount() == ranges.getGapsCount()
-                && Removal.decode(ranges).stream()
+                && ranges.getLabelsCount() == ranges.getGapsCount()
+                && LabelledRange.decode(ranges).stream()
                         .allMatch(removal -> removal.first() >= 0
                                 && removal.end() <= position
-                                && removal.cause() != Ending.Cause.UNRECOGNIZED);
+                                && removal.label() > 0
+                                && removal.label() <= Ending.Cause.SKIPPED_VALUE);
     }
 
     private static boolean isValid(OpenRun run, long position) {

@@ -8,7 +8,6 @@ import java.util.ArrayDeque;
 import java.util.HashSet;
 import java.util.NavigableSet;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -44,8 +43,8 @@ final class PartitionState {
     long historyStart;
     /** See {@link Position#getRemovalsStart}. */
     long removalsStart;
-    /** Kept by {@link RemovedRecords}, by their first offsets. */
-    final TreeMap<Long, RemovedRecords.Block> removed = new TreeMap<>();
+    /** See {@link Position#getTimesStart}; -1 if the log had none. */
+    long timesStart;
     /** Records before this offset are opened without a worker, because a request needs one of them. */
     long openUntil;
 
@@ -152,6 +151,7 @@ final class PartitionState {
                 .setSince(since)
                 .setHistoryStart(historyStart)
                 .setRemovalsStart(removalsStart)
+                .setTimesStart(timesStart)
                 .build();
     }
 
@@ -160,6 +160,7 @@ final class PartitionState {
         epoch = stored.getEpoch();
         expired = stored.getExpired();
         since = stored.getSince();
+        timesStart = stored.hasTimesStart() || position == 0 ? stored.getTimesStart() : -1;
         removalsStart = stored.getRemovalsStart();
         historyStart = stored.hasHistoryStart() ? stored.getHistoryStart() : position;
         scanAgain();

@@ -77,7 +77,7 @@ final class QueueDecisions<T> {
                 queue.schedules.fired(request.getFired(), now.ms());
                 yield new Outcome.Ok<>(reply);
             }
-            case SEEK -> new Resets(queue, request.getSeek()).apply();
+            case SEEK -> new Resets(queue, request.getSeek(), now.wallMs()).apply();
             case RESEND -> new Resends(queue, request.getResend()).apply();
             case SAVE_OPEN -> new OpenPages(queue).save(request.getSaveOpen());
             case RESTORE_OPEN -> new OpenPages(queue).restore(request.getRestoreOpen());

@@ -28,7 +28,7 @@ final class QueueState {
     final OpenRecords open = new OpenRecords();
     final Members members = new Members();
     final CompletionHistory history = new CompletionHistory(this);
-    final RemovedRecords removed;
+    final FinishedRecords finished;
     final Schedules schedules = new Schedules();
     final RateLimit rate = new RateLimit();
     final TreeMap<TopicPartition, PartitionState> partitions = new TreeMap<>(Ids.ORDER);
@@ -48,16 +48,16 @@ final class QueueState {
     QueueState(long id, QueueLimits limits) {
         this.id = id;
         this.limits = limits;
-        this.removed = new RemovedRecords(this, limits);
+        this.finished = new FinishedRecords(this, limits);
     }
 
     void replay(StoredKey key, @Nullable StoredValue value) {
         if (CompletionHistory.owns(key)) {
             int slot = key.getPosition().getPartition();
-            if (slot < RemovedRecords.FIRST_SLOT) {
+            if (slot < FinishedRecords.FIRST_SLOT) {
                 history.replay(slot, value);
             } else {
-                removed.replay(slot, value);
+                finished.replay(slot, value);
             }
             return;
         }
@@ -96,7 +96,7 @@ final class QueueState {
      * @param lockedUntilMs the earliest end of a lock, since workers could not extend theirs meanwhile
      */
     void loaded(long lockedUntilMs) {
-        removed.loaded();
+        finished.loaded(lockedUntilMs);
         Map<PartitionState, Long> rewinds = new LinkedHashMap<>();
         for (InFlightRange run : replayed) {
             if (run != null && OpenRecords.conflicts(run)) {
@@ -168,7 +168,7 @@ final class QueueState {
         partition.expired = 0;
         if (existed) {
             seek(partition, source.getStarts(partition.id.partition()));
-            removed.set(partition, 0, partition.position, Ending.Cause.SKIPPED);
+            finished.setCause(partition, 0, partition.position, Ending.Cause.SKIPPED);
         } else {
             seek(partition, 0);
         }
@@ -197,8 +197,8 @@ final class QueueState {
                 || !defined().definition().getPush().getWhere().isEmpty()) {
             history.add(run, cause, nowMs, limits.hasSpareMemory());
         }
-        if (cause != Ending.Cause.EXPIRED && (cause != Ending.Cause.DONE || run.isResent())) {
-            removed.set(run.partition, run.first, run.end(), cause);
+        if (cause != Ending.Cause.EXPIRED) {
+            finished.add(run.partition, run.first, run.end(), cause, nowMs);
         }
         open.remove(run);
     }
@@ -273,9 +273,9 @@ final class QueueState {
         dirtyPartitions.clear();
         members.store(id, into);
         history.store(into);
-        removed.store(into);
+        finished.store(into);
         schedules.store(id, into);
-        long bytes = open.heapBytes() + history.heapBytes() + removed.heapBytes();
+        long bytes = open.heapBytes() + history.heapBytes() + finished.heapBytes();
         limits.use(bytes - usedBytes);
         usedBytes = bytes;
     }

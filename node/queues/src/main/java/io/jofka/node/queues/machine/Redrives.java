@@ -10,7 +10,6 @@ import io.jofka.node.queues.proto.Reply;
 import io.jofka.node.queues.proto.State;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -51,11 +50,10 @@ record Redrives(QueueState queue, Redrive request, long nowMs) {
     }
 
     private Range listed(int index) {
-        return Range.newBuilder()
+        return (request.getResends() ? request.getScanned(index).toBuilder() : Range.newBuilder())
                 .setPartition(request.getRecords(index).getPartition())
                 .setFirst(request.getRecords(index).getOffset())
                 .setCount(1)
-                .setKeyHash(index < request.getKeyHashesCount() ? request.getKeyHashes(index) : 0)
                 .build();
     }
 
@@ -84,8 +82,7 @@ record Redrives(QueueState queue, Redrive request, long nowMs) {
             return open.getFirst().state == State.LOCKED ? " is locked: a worker has it." : "";
         }
         if (!request.getIncludesCancelled()) {
-            if (RemovedRecords.causeAt(partition(record), record.getFirst())
-                    .equals(Optional.of(Ending.Cause.CANCELLED))) {
+            if (queue.finished.causeAt(partition(record), record.getFirst()) == Ending.Cause.CANCELLED) {
                 return request.getDiscards() ? "" : " was cancelled.";
             }
             if (request.getResends() && record.getFirst() < partition(record).removalsStart) {
@@ -99,13 +96,12 @@ record Redrives(QueueState queue, Redrive request, long nowMs) {
     }
 
     private void apply(Range range, Reply.Builder reply) {
-        InFlightRange again = new InFlightRange(partition(range), range.getFirst(), range.getKeyHash());
-        again.count = 1;
-        if (request.getResends() && !OpenRecords.conflicts(again)) {
-            again.timeMs = nowMs;
-            again.resentMs = nowMs;
+        if (request.getResends()
+                && OpenRecords.between(partition(range), range.getFirst(), range.getFirst())
+                        .isEmpty()) {
             if (!request.getDryRun()) {
-                queue.open.add(again);
+                boolean wasDone = queue.finished.causeAt(partition(range), range.getFirst()) == Ending.Cause.DONE;
+                Resends.open(queue, Resends.reopened(partition(range), range, range.getFirst(), wasDone, nowMs));
             }
             reply.setRecords(reply.getRecords() + 1);
             return;
@@ -152,14 +148,14 @@ record Redrives(QueueState queue, Redrive request, long nowMs) {
 
     /** A record that waits keeps its attempts, and goes before all others if the request lists it. */
     private void redrive(InFlightRange run) {
-        if (request.getDiscards() && run.isResent() && run.isUnfinished()) {
+        if (request.getWithdraws() && run.isResent()) {
             // its earlier ending holds again
             queue.open.remove(run);
         } else if (request.getDiscards()) {
             queue.finish(run, run.isUnfinished() ? Ending.Cause.CANCELLED : Ending.Cause.DISCARDED, nowMs);
             if (request.getSelectedCount() > 0) {
                 // a selection such as a customer's key cancels its dead records too
-                queue.removed.set(run.partition, run.first, run.end(), Ending.Cause.CANCELLED);
+                queue.finished.setCause(run.partition, run.first, run.end(), Ending.Cause.CANCELLED);
             }
         } else if (run.state != State.READY || request.getRecordsCount() > 0) {
             queue.open.change(run, () -> {

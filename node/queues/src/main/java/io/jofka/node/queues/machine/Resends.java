@@ -7,9 +7,11 @@ import io.jofka.node.queues.proto.Range;
 import io.jofka.node.queues.proto.Reply;
 import io.jofka.node.queues.proto.Resend;
 import io.jofka.node.queues.proto.State;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Optional;
 
 /** Opens finished records again. It changes neither the position nor any open record. */
 record Resends(QueueState queue, Resend request) {
@@ -20,52 +22,85 @@ record Resends(QueueState queue, Resend request) {
             if (partition == null) {
                 return Outcome.rejected(Fault.UNKNOWN_TOPIC_OR_PARTITION, "A partition is not one of the queue.");
             }
-            if (range.getFirst() < partition.removalsStart
-                    && !request.getIncludesList().contains(Ending.Cause.CANCELLED)) {
-                return Outcome.rejected(
-                        Fault.POLICY_VIOLATION,
-                        "The queue no longer knows which records of partition " + partition.id.partition()
-                                + " were cancelled before offset " + partition.removalsStart
-                                + ". Select later ones, or add includeCancelled (--include-cancelled).");
+            Optional<String> unknown = whatIsForgotten(partition, range.getFirst());
+            if (unknown.isPresent()) {
+                return Outcome.rejected(Fault.POLICY_VIOLATION, unknown.get());
             }
             finished(partition, range).forEach(run -> append(runs, run));
         }
         if (!runs.isEmpty() && !queue.hasCapacityFor(request.getPlannedRuns() + runs.size())) {
             return Outcome.rejected(
                     Fault.PRECONDITION_FAILED,
-                    "So many records do not fit into the queue's limit of open records. Redrive them in parts, with dueSince and dueBefore.");
+                    "So many records do not fit into the queue's limit of open records. Redrive them in shorter periods.");
         }
         if (!request.getDryRun()) {
-            runs.forEach(queue.open::add);
+            runs.forEach(run -> open(queue, run));
         }
         return new Outcome.Ok<>(Reply.newBuilder()
                 .setRuns(runs.size())
                 .setRecords(runs.stream().mapToLong(run -> run.count).sum()));
     }
 
+    private Optional<String> whatIsForgotten(PartitionState partition, long offset) {
+        if (request.hasSinceMs() && request.getSinceMs() < partition.timesStart * FinishedRecords.MINUTE_MS) {
+            return Optional.of("The queue knows when its records have finished only since "
+                    + Instant.ofEpochMilli(partition.timesStart * FinishedRecords.MINUTE_MS)
+                    + ". Select earlier ones with dueSince (--due-since).");
+        }
+        boolean needsCause = !request.getCausesList().containsAll(List.of(Ending.Cause.DONE, Ending.Cause.CANCELLED));
+        return needsCause && offset < partition.removalsStart
+                ? Optional.of(
+                        "The queue no longer knows which records of partition " + partition.id.partition()
+                                + " were cancelled before offset " + partition.removalsStart
+                                + ". Select later ones with dueSince (--due-since), or reset it with includeCancelled (--include-cancelled).")
+                : Optional.empty();
+    }
+
     private List<InFlightRange> finished(PartitionState partition, Range range) {
         long first = range.getFirst();
         int count = Math.clamp(partition.position - first, 0, range.getCount());
-        BitSet excluded = new BitSet();
-        BitSet removed = new BitSet();
+        BitSet open = new BitSet();
         OpenRecords.between(partition, first, first + count - 1)
                 .forEach(run ->
-                        excluded.set(Math.clamp(run.first - first, 0, count), Math.clamp(run.end() - first, 0, count)));
-        RemovedRecords.between(partition, first, first + count)
-                .forEach(removal -> (request.getIncludesList().contains(removal.cause()) ? removed : excluded)
-                        .set((int) (removal.first() - first), (int) (removal.end() - first)));
+                        open.set(Math.clamp(run.first - first, 0, count), Math.clamp(run.end() - first, 0, count)));
+        long[] causes = queue.finished.causes.get(partition, first, count);
+        long[] minutes = queue.finished.minutes.get(partition, first, count);
         List<InFlightRange> runs = new ArrayList<>();
-        for (int i = excluded.nextClearBit(0); i < count; i = excluded.nextClearBit(i + 1)) {
-            InFlightRange run = new InFlightRange(partition, first + i, range.getKeyHash());
-            // a record that has never run keeps its due time
-            run.state = removed.get(i) ? range.getState() : State.READY;
-            run.timeMs = run.state == State.DELAYED ? range.getTimeMs() : request.getTimeMs();
-            run.resentMs = request.getTimeMs();
-            run.count = 1;
-            run.bytes = range.getBytes() / range.getCount();
-            append(runs, run);
+        for (int i = open.nextClearBit(0); i < count; i = open.nextClearBit(i + 1)) {
+            boolean isInPeriod = !request.hasSinceMs()
+                    || (minutes[i] >= request.getSinceMs() / FinishedRecords.MINUTE_MS
+                            && minutes[i] * FinishedRecords.MINUTE_MS < request.getBeforeMs());
+            if (isInPeriod && request.getCausesValueList().contains((int) causes[i])) {
+                append(
+                        runs,
+                        reopened(
+                                partition,
+                                range,
+                                first + i,
+                                causes[i] == Ending.Cause.DONE_VALUE,
+                                request.getTimeMs()));
+            }
         }
         return runs;
+    }
+
+    /** A record that was done becomes a repeat. Any other becomes an ordinary job again, with its due time. */
+    static InFlightRange reopened(PartitionState partition, Range scanned, long offset, boolean wasDone, long nowMs) {
+        InFlightRange run = new InFlightRange(partition, offset, scanned.getKeyHash());
+        run.state = wasDone ? State.READY : scanned.getState();
+        run.timeMs = run.state == State.DELAYED ? scanned.getTimeMs() : nowMs;
+        run.resentMs = wasDone ? nowMs : 0;
+        run.count = 1;
+        run.bytes = scanned.getBytes() / scanned.getCount();
+        return run;
+    }
+
+    static void open(QueueState queue, InFlightRange run) {
+        if (!run.isResent()) {
+            run.reason = "The record was removed, and then redriven.";
+            queue.finished.setCause(run.partition, run.first, run.end(), Ending.Cause.DONE);
+        }
+        queue.open.add(run);
     }
 
     private static void append(List<InFlightRange> runs, InFlightRange next) {

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Objects;
 
 /** Moves the positions of a queue. */
-record Resets(QueueState queue, Seek request) {
+record Resets(QueueState queue, Seek request, long nowMs) {
     Outcome<Reply.Builder> apply() {
         if (!queue.members.all().isEmpty() || !queue.open.locks.isEmpty()) {
             return Outcome.rejected(
@@ -52,30 +52,33 @@ record Resets(QueueState queue, Seek request) {
         if (request.getDryRun()) {
             return;
         }
-        if (stays) {
-            // the position is stored again, in case the log has lost it
-            queue.markDirty(partition);
-            return;
-        }
         for (InFlightRange run : OpenRecords.between(partition, 0, offset - 1)) {
             long end = Math.min(offset, run.end());
-            reply.setRemoved(reply.getRemoved() + end - run.first);
-            if (!run.isResent()) {
-                queue.removed.set(partition, run.first, end, Ending.Cause.SKIPPED);
+            reply.setRemoved(reply.getRemoved() + (stays && !run.isResent() ? 0 : end - run.first));
+            if (run.isResent()) {
+                queue.open.remove(queue.open.splitOut(run, 0, offset - 1));
+            } else if (!stays) {
+                queue.finished.add(partition, run.first, end, Ending.Cause.SKIPPED, nowMs);
             }
+        }
+        // also if it stays, in case the log has lost the position
+        queue.markDirty(partition);
+        if (stays) {
+            return;
         }
         long before = partition.position;
         queue.seek(partition, to.getStart());
         if (request.getRestores()) {
-            queue.removed.set(partition, 0, offset, Ending.Cause.DONE);
-        } else {
-            queue.removed.set(partition, before, offset, Ending.Cause.SKIPPED);
+            queue.finished.setCause(partition, 0, offset, Ending.Cause.DONE);
+            queue.finished.forgetMinutesUntil(partition, nowMs / FinishedRecords.MINUTE_MS);
+        } else if (offset > before) {
+            queue.finished.add(partition, before, offset, Ending.Cause.SKIPPED, nowMs);
         }
     }
 
     private boolean reachesCancelled(Seek.To to) {
         return !request.getIncludesCancelled()
-                && RemovedRecords.hasCancelled(partition(to), to.getStart().getOffset());
+                && queue.finished.hasCancelled(partition(to), to.getStart().getOffset());
     }
 
     /** Negative for a move backwards. */

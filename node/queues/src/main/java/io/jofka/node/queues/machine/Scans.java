@@ -88,7 +88,7 @@ final class Scans {
     /** Locked records can still be accepted, and dying ones still get their copy. */
     private static void expire(QueueState queue, PartitionState partition, PartitionScan result, long nowMs) {
         long logStart = result.getLogStart();
-        queue.removed.deleteBefore(partition, logStart);
+        queue.finished.deleteBefore(partition, logStart);
         for (InFlightRange run : OpenRecords.between(partition, 0, logStart - 1)) {
             if (run.state != State.LOCKED && run.state != State.DYING) {
                 new Acknowledgements(queue, nowMs).expire(queue.open.splitOut(run, 0, logStart - 1));

@@ -15,6 +15,7 @@ import io.jofka.node.queues.proto.Offset;
 import io.jofka.node.queues.proto.Range;
 import io.jofka.node.queues.proto.Redrive;
 import io.jofka.node.queues.proto.Reply;
+import io.jofka.node.queues.proto.Resend;
 import io.jofka.node.queues.proto.State;
 import io.jofka.node.records.read.OffsetSpec;
 import io.jofka.node.rest.ProblemException;
@@ -87,8 +88,7 @@ record JobControl(Platform platform, QueueAdmin admin, QueueRef queue) {
             }
         }
         if (change.getResends()) {
-            change.getRecordsList()
-                    .forEach(record -> change.addKeyHashes(stored(record).getKeyHash()));
+            change.getRecordsList().forEach(record -> change.addScanned(stored(record)));
         }
         long records = 0;
         Reply reply;
@@ -139,12 +139,12 @@ record JobControl(Platform platform, QueueAdmin admin, QueueRef queue) {
                         failure.problem().detail() + " " + changed + " records were changed before.");
     }
 
-    /** For the records that are done. */
-    RecordCount resend(Redrive change, UnaryOperator<List<Range>> filter) {
+    /** For the records that have finished. */
+    RecordCount resend(Resend selection, UnaryOperator<List<Range>> filter, boolean isDryRun) {
         requireSelectable();
-        Replay replay = Replay.ofAll(records(), filter, change.getIncludesCancelled());
+        Replay replay = Replay.ofAll(records(), filter, selection);
         long planned = replay.plan();
-        return new RecordCount((change.getDryRun() || planned == 0) ? planned : replay.run());
+        return new RecordCount((isDryRun || planned == 0) ? planned : replay.run());
     }
 
     /** Redrives the dead records of a partition from an offset on. */

@@ -6,7 +6,9 @@ import io.jofka.api.model.DeadRecords;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.queues.coordinator.QueueCoordination;
 import io.jofka.node.queues.coordinator.QueueRef;
+import io.jofka.node.queues.proto.Ending;
 import io.jofka.node.queues.proto.Range;
+import io.jofka.node.queues.proto.Resend;
 import io.jofka.node.queues.proto.State;
 import io.jofka.node.records.read.OffsetSpec;
 import io.jofka.node.rest.body.BodyFields;
@@ -14,22 +16,52 @@ import io.jofka.node.server.Platform;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Selects records by their state, key and due time. Throws problems for invalid fields. */
 record JobQuery(Platform platform, QueueCoordination queues, QueueRef queue, DeadRecords fields) {
-    private static final String DONE = "done";
+    private static final List<String> FINISHED = List.of("done", "cancelled", "discarded", "skipped");
     private static final String RESENT = "resent";
 
     boolean isPresent() {
         return fields.state() != null || fields.key() != null || hasTimes();
     }
 
-    boolean selectsDone() {
-        return DONE.equals(fields.state());
+    boolean selectsResent() {
+        return RESENT.equals(fields.state());
+    }
+
+    /** Empty if it selects open records. */
+    Optional<Resend> finished() {
+        String state = fields.state();
+        boolean hasPeriod = fields.finishedSince() != null || fields.finishedBefore() != null;
+        if (state == null || !FINISHED.contains(state)) {
+            if (hasPeriod) {
+                throw BodyFields.invalid(
+                        "/state", "A period in which records have finished needs one of the states " + FINISHED + ".");
+            }
+            return Optional.empty();
+        }
+        if (fields.finishedSince() == null && fields.dueSince() == null && fields.key() == null) {
+            throw BodyFields.invalid(
+                    "/finishedSince",
+                    "Select finished records with finishedSince (--finished-since), dueSince (--due-since) or a key.");
+        }
+        Resend.Builder selection = Resend.newBuilder().addCauses(Ending.Cause.valueOf(state.toUpperCase(Locale.ROOT)));
+        if (hasPeriod) {
+            selection
+                    .setSinceMs(timeMs("finishedSince", fields.finishedSince(), 0))
+                    .setBeforeMs(timeMs("finishedBefore", fields.finishedBefore(), Long.MAX_VALUE));
+            if (selection.getBeforeMs() <= selection.getSinceMs()) {
+                throw BodyFields.invalid("/finishedBefore", "'finishedBefore' must be later than 'finishedSince'.");
+            }
+        }
+        return Optional.of(selection.build());
     }
 
     private boolean hasTimes() {
@@ -40,20 +72,23 @@ record JobQuery(Platform platform, QueueCoordination queues, QueueRef queue, Dea
         if (fields.state() == null) {
             return EnumSet.range(discards ? State.READY : State.DYING, State.DEAD);
         }
-        String state =
-                BodyFields.choice("state", fields.state(), List.of("ready", "delayed", "dying", "dead", DONE, RESENT));
-        return switch (state) {
-            case DONE -> throw BodyFields.invalid("/state", "Records that are done cannot be discarded.");
-            case RESENT -> EnumSet.range(State.READY, State.DELAYED);
-            default -> Set.of(State.valueOf(state.toUpperCase(Locale.ROOT)));
-        };
+        String state = BodyFields.choice(
+                "state",
+                fields.state(),
+                Stream.concat(
+                                Stream.of("ready", "delayed", "dying", "dead", RESENT),
+                                discards ? Stream.empty() : FINISHED.stream())
+                        .toList());
+        return selectsResent()
+                ? EnumSet.range(State.READY, State.DEAD)
+                : Set.of(State.valueOf(state.toUpperCase(Locale.ROOT)));
     }
 
     UnaryOperator<List<Range>> filter() {
         UnaryOperator<List<Range>> byContent = fields.key() == null && !hasTimes()
                 ? UnaryOperator.identity()
                 : new RangeFilter(queues.reader().cursor(), condition());
-        return RESENT.equals(fields.state())
+        return selectsResent()
                 ? ranges -> byContent.apply(ranges.stream()
                         .filter(range -> range.getResentMs() != 0)
                         .toList())

@@ -9,14 +9,13 @@ import io.jofka.node.queues.proto.Offset;
 import io.jofka.node.queues.proto.Partition;
 import io.jofka.node.queues.proto.Range;
 import io.jofka.node.queues.proto.Reply;
+import io.jofka.node.queues.proto.Resend;
 import io.jofka.node.queues.proto.Seek;
 import io.jofka.node.rest.ProblemException;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
@@ -69,9 +68,10 @@ record QueueRepositioning(JobControl jobs, Seek seek) {
     }
 
     private Replay replay(Reply reply, Map<Partition, Long> targets) {
-        Set<Ending.Cause> includes = EnumSet.of(Ending.Cause.DISCARDED, Ending.Cause.SKIPPED);
+        Resend.Builder selection = Resend.newBuilder()
+                .addAllCauses(List.of(Ending.Cause.DONE, Ending.Cause.DISCARDED, Ending.Cause.SKIPPED));
         if (seek.getIncludesCancelled()) {
-            includes.add(Ending.Cause.CANCELLED);
+            selection.addCauses(Ending.Cause.CANCELLED);
         }
         return new Replay(
                 jobs.records(),
@@ -82,7 +82,7 @@ record QueueRepositioning(JobControl jobs, Seek seek) {
                                 kept.getOffset()))
                         .toList(),
                 UnaryOperator.identity(),
-                includes);
+                selection.build());
     }
 
     /** Empty if the log cannot be read now. */

@@ -35,6 +35,7 @@ import io.jofka.node.queues.proto.Description;
 import io.jofka.node.queues.proto.Offset;
 import io.jofka.node.queues.proto.Range;
 import io.jofka.node.queues.proto.Redrive;
+import io.jofka.node.queues.proto.Resend;
 import io.jofka.node.queues.proto.Seek;
 import io.jofka.node.queues.proto.State;
 import io.jofka.node.queues.push.Destinations;
@@ -188,15 +189,18 @@ public final class QueuesResource {
                     "Only a redrive of listed records takes 'resend'. To select others, use the state 'done'.");
         }
         change.setIncludesCancelled(Boolean.TRUE.equals(dead.includeCancelled()));
-        if (change.getIncludesCancelled() && !change.getResends() && !query.selectsDone()) {
-            throw BodyFields.invalid("/includeCancelled", "Only a resend can include cancelled records.");
+        if (change.getIncludesCancelled() && !change.getResends()) {
+            throw BodyFields.invalid(
+                    "/includeCancelled",
+                    "Only a resend of listed records takes this. To select others, use the state 'cancelled'.");
         }
-        boolean replays = query.selectsDone() && !change.getDiscards();
-        Set<State> states = replays ? Set.of() : query.openStates(change.getDiscards());
+        change.setWithdraws(change.getDiscards() && query.selectsResent());
+        Optional<Resend> finished = query.finished().filter(_ -> !change.getDiscards());
+        Set<State> states = finished.isPresent() ? Set.of() : query.openStates(change.getDiscards());
         UnaryOperator<List<Range>> filter = query.filter();
         JobControl jobs = new JobControl(platform, admin, queue);
-        Supplier<RecordCount> ask = replays
-                ? () -> jobs.resend(change.build(), filter)
+        Supplier<RecordCount> ask = finished.isPresent()
+                ? () -> jobs.resend(finished.get(), filter, dryRun)
                 : () -> isSelection ? jobs.change(change.build(), states, filter) : jobs.change(change);
         String details = isSelection
                 ? "state=" + Objects.requireNonNullElse(dead.state(), change.getDiscards() ? "any" : "dead") + " byKey="

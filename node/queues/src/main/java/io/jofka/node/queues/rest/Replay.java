@@ -6,34 +6,29 @@ import com.google.common.collect.Lists;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.queues.coordinator.QueueRecords;
 import io.jofka.node.queues.machine.Ids;
-import io.jofka.node.queues.proto.Ending;
 import io.jofka.node.queues.proto.Range;
 import io.jofka.node.queues.proto.Reply;
 import io.jofka.node.queues.proto.Resend;
 import io.jofka.node.rest.ProblemException;
 import java.util.List;
-import java.util.Set;
 import java.util.function.UnaryOperator;
 
 /** Delivers finished records again. It reads the log, and the coordinator decides which records are finished. Blocks, and throws problems. */
-record Replay(
-        QueueRecords records, List<Section> sections, UnaryOperator<List<Range>> filter, Set<Ending.Cause> includes) {
+record Replay(QueueRecords records, List<Section> sections, UnaryOperator<List<Range>> filter, Resend selection) {
     private static final int STEP_RANGES = 2_000;
 
     /** The offsets of a partition from {@code first} up to, but not including, {@code end}. */
     record Section(TopicPartition partition, long first, long end) {}
 
     /** Covers all that the queue has taken so far. */
-    static Replay ofAll(QueueRecords records, UnaryOperator<List<Range>> filter, boolean includesRemoved) {
+    static Replay ofAll(QueueRecords records, UnaryOperator<List<Range>> filter, Resend selection) {
         return new Replay(
                 records,
                 valueOrThrow(records.queues().describe(records.queue()).join()).getPartitionsList().stream()
                         .map(progress -> new Section(Ids.of(progress.getPartition()), 0, progress.getPosition()))
                         .toList(),
                 filter,
-                includesRemoved
-                        ? Set.of(Ending.Cause.CANCELLED, Ending.Cause.DISCARDED, Ending.Cause.SKIPPED)
-                        : Set.of());
+                selection);
     }
 
     /** Counts the records, and throws a problem unless all of them can be resent. */
@@ -46,8 +41,7 @@ record Replay(
     }
 
     private long resend(boolean isDryRun) {
-        Resend.Builder step = Resend.newBuilder()
-                .addAllIncludes(includes)
+        Resend.Builder step = selection.toBuilder()
                 .setDryRun(isDryRun)
                 .setTimeMs(records.platform().clock().wallMs());
         long count = 0;

@@ -106,7 +106,10 @@ final class JobHistory extends QueueHistory {
                 random);
         Resend.Builder resend = Resend.newBuilder()
                 .setTimeMs(wallMs)
-                .addAllIncludes(bug == Bug.REPLAY_TAKES_CANCELLED ? List.of(Ending.Cause.CANCELLED) : List.of());
+                .setSinceMs(wallMs - random.nextInt(200_000))
+                .setBeforeMs(wallMs - random.nextInt(60_000))
+                .addCauses(Ending.Cause.DONE)
+                .addAllCauses(bug == Bug.REPLAY_TAKES_CANCELLED ? List.of(Ending.Cause.CANCELLED) : List.of());
         found.getSpansList().forEach(span -> resend.addRanges(Ids.range(found.getPartition(), span, wallMs)));
         var _ = ask(Request.newBuilder().setResend(resend));
     }

@@ -16,6 +16,7 @@ import io.jofka.node.queues.proto.OpenRun;
 import io.jofka.node.queues.proto.Range;
 import io.jofka.node.queues.proto.Reply;
 import io.jofka.node.queues.proto.Request;
+import io.jofka.node.queues.proto.Resend;
 import io.jofka.node.queues.proto.State;
 import io.jofka.node.queues.proto.StoredKey;
 import io.jofka.node.queues.proto.StoredValue;
@@ -54,8 +55,8 @@ final class QueueLedger {
     /** The records that an operator has run before their time. */
     private final Set<Long> hurried = new HashSet<>();
 
-    /** The records that have left the queue without being accepted. */
-    private final Set<Address> removed = new HashSet<>();
+    /** When the records were last accepted that have not been removed since. */
+    private final Map<Address, Long> acceptedMs = new HashMap<>();
 
     private final Set<Long> usedLocks = new HashSet<>();
     private Map<Address, OpenRun> open = new HashMap<>();
@@ -104,10 +105,13 @@ final class QueueLedger {
             for (long offset = 0; offset < Math.max(positions[partition], positionsBefore[partition]); offset++) {
                 Address address = new Address(partition, offset);
                 boolean wasNew = offset >= positionsBefore[partition];
-                noteRemoval(step, address, before.get(address), wasNew);
+                noteEnding(step, address, before.get(address), wasNew);
                 if (!wasNew && !before.containsKey(address) && isResent(step, address)) {
-                    assertThat("14: resent " + address, open.containsKey(address), is(!removed.contains(address)));
-                    accepted.remove(address);
+                    assertThat(
+                            "14: resent " + address,
+                            open.containsKey(address),
+                            is(isAcceptedIn(step.request.getResend(), address)));
+                    accepted.removeIf(one -> one.equals(address) && open.containsKey(one));
                 } else if (isReset(step, address)) {
                     accepted.remove(address);
                     locks.remove(address);
@@ -124,19 +128,20 @@ final class QueueLedger {
         }
     }
 
-    private void noteRemoval(Step step, Address address, @Nullable OpenRun before, boolean wasNew) {
-        if (address.offset >= positions[address.partition]) {
-            removed.remove(address);
-        } else if (!open.containsKey(address) && (before != null || wasNew)) {
-            boolean withdrawsRepeat = before != null
-                    && before.getRange().getResentMs() != 0
-                    && (isReset(step, address)
-                            || (selects(step, address.partition, address.offset)
-                                    && before.getRange().getState().compareTo(State.DYING) < 0));
-            if (!withdrawsRepeat && (before == null || !acks(step, address, before, Ack.Action.ACCEPT))) {
-                removed.add(address);
-            }
+    private void noteEnding(Step step, Address address, @Nullable OpenRun before, boolean wasNew) {
+        boolean ends = !open.containsKey(address)
+                && before != null
+                && !(isReset(step, address) && before.getRange().getResentMs() != 0);
+        if (ends && before != null && acks(step, address, before, Ack.Action.ACCEPT)) {
+            acceptedMs.put(address, step.wallMs);
+        } else if (ends || wasNew) {
+            acceptedMs.remove(address);
         }
+    }
+
+    private boolean isAcceptedIn(Resend period, Address address) {
+        long ms = acceptedMs.getOrDefault(address, -1L);
+        return ms >= period.getSinceMs() / 60_000 * 60_000 && ms < Math.ceilDiv(period.getBeforeMs(), 60_000) * 60_000;
     }
 
     private static boolean isResent(Step step, Address address) {

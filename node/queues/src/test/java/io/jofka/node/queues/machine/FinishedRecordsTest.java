@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class RemovedRecordsTest {
+class FinishedRecordsTest {
     private static final int OFFSETS = 20_000;
     private static final Partition PARTITION = SimulatedTopic.partition(0);
 
@@ -42,7 +42,7 @@ class RemovedRecordsTest {
             int end = Math.min(OFFSETS, first + random.nextInt(i % 1_000 == 0 ? 2_000 : 4));
             Ending.Cause cause = Ending.Cause.forNumber(random.nextInt(3));
             Arrays.fill(expected, first, end, cause);
-            queue.removed.set(partition(queue), first, end, cause);
+            queue.finished.setCause(partition(queue), first, end, cause);
             queue.store(log);
         }
         QueueState loaded = new QueueState(SimulatedTopic.QUEUE, limits);
@@ -68,12 +68,10 @@ class RemovedRecordsTest {
         }
         assertThat(pages, greaterThan(1));
         for (int offset = 0; offset < OFFSETS; offset++) {
-            assertThat(
-                    RemovedRecords.causeAt(partition(restored), offset).orElse(Ending.Cause.DONE),
-                    is(expected[offset]));
+            assertThat(restored.finished.causeAt(partition(restored), offset), is(expected[offset]));
         }
-        restored.removed.deleteBefore(partition(restored), OFFSETS);
-        assertThat(restored.removed.heapBytes(), is(0L));
+        restored.finished.deleteBefore(partition(restored), OFFSETS);
+        assertThat(restored.finished.heapBytes(), is(0L));
     }
 
     @Test
@@ -85,9 +83,9 @@ class RemovedRecordsTest {
             }
         });
         for (int offset = 0; offset < OFFSETS; offset += 2) {
-            queue.removed.set(partition(queue), offset, offset + 1L, Ending.Cause.CANCELLED);
+            queue.finished.setCause(partition(queue), offset, offset + 1L, Ending.Cause.CANCELLED);
         }
-        assertThat(queue.removed.heapBytes(), lessThan(12_000L));
+        assertThat(queue.finished.heapBytes(), lessThan(12_000L));
         Resend first = Resend.newBuilder()
                 .addRanges(Range.newBuilder().setPartition(PARTITION).setCount(1))
                 .build();
