@@ -181,8 +181,7 @@ run_options() {
   jvm_options
   native_options
   [ -f "$cache" ] || return 0
-  set -- "-XX:AOTCache=$cache" -Xlog:disable -Xlog:all=error:stderr \
-      -XX:ArchiveRelocationMode=0 -XX:-AOTReplayTraining
+  set -- "-XX:AOTCache=$cache" -Xlog:disable -Xlog:all=error:stderr -XX:ArchiveRelocationMode=0
   printf '%s\n' "$@"
 }
 
@@ -199,7 +198,7 @@ train() {
     IFS=$newline
     # shellcheck disable=SC2046
     set -- $(jvm_options; native_options) -Djofka.data-dir="$scratch/data" -Dserver.port=0 -Djofka.kafka.port=0 \
-        -Djofka.cluster.id=training -Djofka.peer.port=0 -Djofka.boot.train=true -jar "$dist/jofka-node.jar"
+        -Djofka.cluster.id=training -Djofka.peer.port=0 -Djofka.boot.train=true -Djofka.boot.train-time=10s -jar "$dist/jofka-node.jar"
     unset IFS
     set +f
     make_cache "$cache" "$@"

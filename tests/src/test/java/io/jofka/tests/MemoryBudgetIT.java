@@ -5,6 +5,7 @@ import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.everyItem;
 import static org.hamcrest.Matchers.greaterThan;
 import static org.hamcrest.Matchers.hasItems;
+import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.lessThan;
 import static org.hamcrest.Matchers.oneOf;
 
@@ -14,6 +15,7 @@ import io.jofka.tests.harness.NodeProcess;
 import io.jofka.tests.harness.Rest;
 import io.jofka.tests.queues.TestQueue;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.URI;
@@ -219,8 +221,14 @@ class MemoryBudgetIT {
     }
 
     private String readOnlyTheStatus(NodeProcess node, String path) throws IOException {
+        return readOnlyTheStatus(node, path, "*/*");
+    }
+
+    private String readOnlyTheStatus(NodeProcess node, String path, String type) throws IOException {
         Socket client = connect(node.rest());
-        client.getOutputStream().write(("GET /api/v1" + path + " HTTP/1.1\r\nHost: localhost\r\n\r\n").getBytes(UTF_8));
+        client.getOutputStream()
+                .write(("GET /api/v1" + path + " HTTP/1.1\r\nHost: localhost\r\nAccept: " + type + "\r\n\r\n")
+                        .getBytes(UTF_8));
         return new String(client.getInputStream().readNBytes(12), UTF_8);
     }
 
@@ -245,6 +253,40 @@ class MemoryBudgetIT {
             }
         } catch (IOException closed) {
             // the node does not read on without memory, until it or the test closes the connection
+        }
+    }
+
+    @Test
+    void streamsAndIdleConnectionsLeaveRoomForProbes() throws IOException {
+        try (NodeProcess node =
+                NodeProcess.start(NodeOptions.fresh("connections").withHeap(256))) {
+            node.api().createTopic("quiet", 1, Map.of());
+            Set<String> statuses = new HashSet<>();
+            for (int i = 0; i < 2_100; i++) {
+                statuses.add(readOnlyTheStatus(node, "/topics/quiet/records", "text/event-stream"));
+            }
+            assertThat(statuses, hasItems("HTTP/1.1 200", "HTTP/1.1 429"));
+            for (int i = 0; i < 1_500; i++) {
+                assertThat(readOnlyTheStatus(node, "/whoami"), is("HTTP/1.1 200"));
+            }
+            node.api().get("//health/live").orFail();
+            assertThat("idle ones were closed", used(node.api(), "rest_connections"), lessThan(80.0 * MIB));
+        }
+    }
+
+    @Test
+    void kafkaRequestsTakeAtMostAQuarterOfTheHeapOutsideOfIt() throws IOException {
+        try (NodeProcess node = NodeProcess.start(NodeOptions.fresh("direct").withHeap(256))) {
+            for (int i = 0; i < 40; i++) {
+                OutputStream out =
+                        connect(URI.create("kafka://" + node.kafka())).getOutputStream();
+                out.write(HexFormat.of().parseHex("0000000a0012000000000001ffff" + "001000000000000700000002ffff"));
+                out.write(new byte[900_000]);
+            }
+            Await.until(
+                    DEADLINE, "further requests use the heap", () -> used(node.api(), "kafka_requests") >= 16 * MIB);
+            closeClients();
+            Await.until(DEADLINE, "they have released it", () -> used(node.api(), "kafka_requests") == 0);
         }
     }
 }

@@ -1,117 +1,144 @@
 package io.jofka.node.boot;
 
-import io.jofka.node.common.Network;
 import io.jofka.node.peer.PeerAddress;
-import io.jofka.node.peer.PeerConfig;
-import io.jofka.node.peer.PeerNetwork;
-import java.io.DataInputStream;
+import io.jofka.node.settings.Settings;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.Socket;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.util.HexFormat;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import javax.net.SocketFactory;
-import javax.net.ssl.SSLContext;
+import java.util.concurrent.TimeUnit;
 
 /**
- * Sends the node typical requests of people, Kafka clients and other nodes, then stops it, so that the JVM's
- * ahead-of-time cache also has the classes of the first requests. Cached classes load faster and are shared by the
- * nodes on one machine.
+ * Gives the node typical work on both ports, with a group, a queue and a follower, and then stops it. The JVM's ahead-of-time
+ * cache gets the classes and the method profiles of that work, so that later nodes load and compile them sooner.
+ *
+ * @param peer where other nodes would reach this one; empty for a single node
  */
-final class AotCacheTraining implements Runnable {
-    private static final int UNKNOWN_NODE = 999;
-    private static final int CALL_MS = 2_000;
-    /** The smallest requests of the Kafka protocol: size, api key, version 0, correlation id, no client id, no topics. */
-    private static final List<String> FRAMES =
-            List.of("0000000a0012000000000001ffff", "0000000e0003000000000002ffff00000000");
+record AotCacheTraining(TrainingClient client, Settings settings, Optional<PeerAddress> peer) implements Runnable {
+    private static final String API = "/api/v1";
+    private static final String CURL = "User-Agent: curl\r\nAccept: */*\r\n";
+    private static final String TEXT = "{'value':'" + "0123456789".repeat(10) + "'}";
+    private static final String JSON = "{'key':'k1','value':{'id':12,'items':['a',2.5],'paid':true}}";
 
-    private final String root;
-    private final int kafkaPort;
-    private final Optional<SSLContext> tls;
-    private final String clusterId;
-    private final Optional<PeerAddress> node;
-
-    /**
-     * @param tls for calls of the node to itself; empty if it does not use TLS
-     * @param node where other nodes would reach this one; empty for a single node
-     */
-    AotCacheTraining(
-            int restPort, int kafkaPort, Optional<SSLContext> tls, String clusterId, Optional<PeerAddress> node) {
-        this.root = (tls.isPresent() ? "https" : "http") + "://127.0.0.1:" + restPort;
-        this.tls = tls;
-        this.kafkaPort = kafkaPort;
-        this.clusterId = clusterId;
-        this.node = node;
+    /** Repeats a request about so many times. */
+    private interface Work {
+        void run(int times) throws IOException;
     }
 
     @Override
     public void run() {
-        try (HttpClient client = client()) {
-            send(client, "POST", "/api/v1/topics", "{\"name\":\"training\",\"partitions\":1}");
-            send(
-                    client,
-                    "POST",
-                    "/api/v1/topics/training/records",
-                    "{\"records\":[{\"key\":\"k\",\"value\":{\"a\":1}}]}");
-            send(client, "GET", "/api/v1/topics/training/records?from=earliest", "");
-            // most starts read a snapshot with H2
-            send(client, "POST", "/api/v1/raft/snapshots", "");
-            send(client, "GET", "/health/ready", "");
-            send(client, "GET", "/metrics", "");
-            speakKafka();
-            node.ifPresent(this::callAsNode);
-        } catch (IOException e) {
-            System.err.println("training: " + e.getMessage());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+        try {
+            train();
+        } catch (IOException | RuntimeException e) {
+            System.err.println("training: " + e);
         }
         System.exit(0);
     }
 
-    private HttpClient client() {
-        HttpClient.Builder client = HttpClient.newBuilder();
-        tls.ifPresent(client::sslContext);
-        return client.build();
-    }
-
-    private SocketFactory sockets() {
-        return tls.<SocketFactory>map(SSLContext::getSocketFactory).orElseGet(SocketFactory::getDefault);
-    }
-
-    private void speakKafka() throws IOException {
-        try (Socket socket = sockets().createSocket(InetAddress.getLoopbackAddress(), kafkaPort)) {
-            socket.setSoTimeout(CALL_MS);
-            DataInputStream responses = new DataInputStream(socket.getInputStream());
-            for (String frame : FRAMES) {
-                socket.getOutputStream().write(HexFormat.of().parseHex(frame));
-                responses.skipNBytes(responses.readInt());
+    private void train() throws IOException {
+        for (String topic : List.of("forced", "replicated", "jobs")) {
+            create(topic, topic.equals("replicated") ? topic : "forced", 1);
+        }
+        client.call("PUT", API + "/queues/workers", "{'topics':['jobs']}");
+        runGroupAndQueue(1);
+        // most starts read a snapshot with H2
+        client.call("POST", API + "/raft/snapshots", "");
+        client.call("GET", "/health/ready", "");
+        client.call("GET", "/metrics", "");
+        List<Work> work = new ArrayList<>(List.of(this::runGroupAndQueue));
+        work.addAll(Collections.nCopies(8, times -> client.post("forced", "", TEXT, times)));
+        work.addAll(Collections.nCopies(4, times -> client.post("forced", CURL, JSON + "," + TEXT, times)));
+        work.add(times -> client.post("replicated", CURL, JSON, times));
+        work.add(times -> client.produceAndFetch("forced", times));
+        Optional<EmbeddedServer> follower = peer.map(this::follower);
+        try {
+            if (follower.isPresent()) {
+                var _ = follower.get().start();
+                create("copied", "forced", 2);
+                work.add(times -> client.post("copied", CURL, JSON + "," + TEXT, times));
+                work.add(times -> client.produceAndFetch("copied", times));
             }
+            repeat(work, settings.number("jofka.boot.train-time"));
+        } finally {
+            follower.ifPresent(node -> node.stop(false));
         }
     }
 
-    /** Makes a call on each port; the empty requests are rejected, which is enough. */
-    private void callAsNode(PeerAddress address) {
-        PeerConfig config = PeerConfig.defaults(UNKNOWN_NODE, clusterId, "127.0.0.1", 0, 0);
-        try (PeerNetwork net = new PeerNetwork(config, _ -> Optional.of(address))) {
-            for (Network.Call call : List.of(Network.Call.COMMAND, Network.Call.FETCH)) {
-                CompletableFuture<byte[]> rejected = net.call(1, call, new byte[0], CALL_MS);
-                rejected.exceptionally(_ -> new byte[0]).join();
-            }
+    private void create(String topic, String durability, int replicas) throws IOException {
+        client.call(
+                "POST",
+                API + "/topics",
+                "{'name':'%s','partitions':4,'replicationFactor':%s,'configs':{'durability':'%s'}}"
+                        .formatted(topic, replicas, durability));
+    }
+
+    private EmbeddedServer follower(PeerAddress controller) {
+        int id = settings.integer("server.node-id");
+        return new EmbeddedServer(
+                Map.of(
+                        "server.node-id",
+                        Integer.toString(id + 1),
+                        "server.roles",
+                        "broker",
+                        "server.cluster.peers",
+                        id + "@127.0.0.1:" + controller.port(),
+                        "jofka.cluster.id",
+                        settings.text("jofka.cluster.id"),
+                        "jofka.data-dir",
+                        settings.path("jofka.data-dir") + "-follower",
+                        "server.port",
+                        "0",
+                        "jofka.kafka.port",
+                        "0",
+                        "jofka.peer.port",
+                        "0"),
+                (what, cause) -> System.err.println("training: " + what + ": " + cause),
+                System.err::println,
+                () -> {});
+    }
+
+    /** Runs all work at the same time, and each at least once. */
+    private static void repeat(List<Work> work, long durationMs) {
+        long endNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(durationMs);
+        work.stream()
+                .map(one -> CompletableFuture.runAsync(
+                        () -> {
+                            try {
+                                do {
+                                    one.run(durationMs == 0 ? 1 : 100);
+                                } while (endNanos - System.nanoTime() > 0);
+                            } catch (IOException e) {
+                                throw new UncheckedIOException(e);
+                            }
+                        },
+                        Thread.ofPlatform().daemon()::start))
+                .toList()
+                .forEach(CompletableFuture::join);
+    }
+
+    private void runGroupAndQueue(int times) throws IOException {
+        String member = API + "/groups/readers/members/one";
+        String page = client.call("PUT", member, "{'topics':['jobs'],'autoOffsetReset':'earliest'}");
+        for (int i = 0; i < Math.ceilDiv(times, 5); i++) {
+            client.call("POST", API + "/topics/jobs/records", "{'records':[" + JSON + "]}");
+            page = client.call("POST", member + "/poll", "{" + field("cursor", page) + ",'waitMs':0}");
+            String job = client.call("POST", API + "/queues/workers/receive", "{'waitMs':20000}");
+            client.call("POST", API + "/queues/workers/acknowledge", "{'acks':[{" + field("receipt", job) + "}]}");
+            client.call("GET", API + "/topics/forced/records?from=earliest&maxRecords=20", "");
         }
     }
 
-    private void send(HttpClient client, String method, String path, String body)
-            throws IOException, InterruptedException {
-        HttpRequest request = HttpRequest.newBuilder(URI.create(root + path))
-                .header("Content-Type", "application/json")
-                .method(method, HttpRequest.BodyPublishers.ofString(body))
-                .build();
-        client.send(request, HttpResponse.BodyHandlers.discarding());
+    /** The name and the string value of a member, as JSON. */
+    private static String field(String name, String json) throws IOException {
+        String start = "\"" + name + "\":\"";
+        int at = json.indexOf(start);
+        if (at < 0) {
+            throw new IOException("a response has no " + name + ": " + json);
+        }
+        return json.substring(at, json.indexOf('"', at + start.length()) + 1);
     }
 }

@@ -137,7 +137,7 @@ final class NodeCore implements AutoCloseable {
         EventLog events = live.events();
         node = new NodeContext(nodeId, clock, random, events, metrics);
         node.memory().registerMetrics(metrics);
-        connections = new ConnectionGuard(NodeConfigFactory.transport(settings), clock);
+        connections = new ConnectionGuard(NodeConfigFactory.transport(settings), clock, node.memory());
         requestIds = new RequestIds(random);
         problems = new ProblemWriter(nodeId, requestIds);
         cors = new CorsFilter(NodeConfigFactory.allowedOrigins(settings));
@@ -444,12 +444,9 @@ final class NodeCore implements AutoCloseable {
     }
 
     AotCacheTraining training(int restPort, int kafkaPort) {
-        String clusterId = settings.text("jofka.cluster.id");
         return new AotCacheTraining(
-                restPort,
-                kafkaPort,
-                ownClient(),
-                clusterId,
+                new TrainingClient(restPort, kafkaPort, ownClient()),
+                settings,
                 Optional.ofNullable(peers).map(PeerNetwork::address));
     }
 

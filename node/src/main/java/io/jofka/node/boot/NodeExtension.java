@@ -1,6 +1,6 @@
 package io.jofka.node.boot;
 
-import io.helidon.microprofile.openapi.OpenApiCdiExtension;
+import io.helidon.microprofile.openapi.LazyOpenApi;
 import io.helidon.microprofile.server.JaxRsCdiExtension;
 import io.helidon.microprofile.server.ServerBuilderAccess;
 import io.helidon.microprofile.server.ServerCdiExtension;
@@ -17,7 +17,6 @@ import jakarta.enterprise.inject.spi.BeanManager;
 import jakarta.enterprise.inject.spi.BeforeBeanDiscovery;
 import jakarta.enterprise.inject.spi.Extension;
 import jakarta.enterprise.inject.spi.ProcessInjectionPoint;
-import jakarta.enterprise.inject.spi.ProcessObserverMethod;
 import jakarta.inject.Singleton;
 import jakarta.interceptor.Interceptor;
 import java.lang.management.ManagementFactory;
@@ -47,8 +46,8 @@ public class NodeExtension implements Extension {
     private volatile boolean leaving;
 
     /** The features list their beans, because scanning their jars would slow down every start. */
-    void addBeans(@Observes BeforeBeanDiscovery discovery) {
-        beanClasses.forEach(type -> discovery.addAnnotatedType(type, type.getName()));
+    void addBeans(@Observes BeforeBeanDiscovery discovery, BeanManager beans) {
+        beanClasses.forEach(type -> discovery.addAnnotatedType(beans.createAnnotatedType(type), type.getName()));
     }
 
     void collectServices(@Observes ProcessInjectionPoint<?, ?> event) {
@@ -56,13 +55,6 @@ public class NodeExtension implements Extension {
                 && type.getName().startsWith("io.jofka.")
                 && !beanClasses.contains(type)) {
             injectedServices.add(type);
-        }
-    }
-
-    /** MicroProfile OpenAPI then builds its model for the first request that needs it, instead of delaying every start. */
-    void deferOpenApiModel(@Observes ProcessObserverMethod<?, OpenApiCdiExtension> event) {
-        if (event.getAnnotatedMethod().getJavaMember().getName().equals("buildModel")) {
-            event.veto();
         }
     }
 
@@ -99,6 +91,7 @@ public class NodeExtension implements Extension {
         NodeCore built = NodeFactory.create(read, new ProcessHost());
         core = built;
         ServerCdiExtension server = beans.getExtension(ServerCdiExtension.class);
+        server.addFeature(LazyOpenApi.feature());
         built.customise(ServerBuilderAccess.of(server));
         lateInit = built.routes(
                 server.serverRoutingBuilder(),

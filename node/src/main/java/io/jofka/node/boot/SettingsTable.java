@@ -153,6 +153,12 @@ final class SettingsTable {
                     "jofka.boot.train",
                     false,
                     "Starts the node, runs a short workload and stops, so that the JVM can write its startup cache."),
+            duration(
+                    "jofka.boot.train-time",
+                    "0s",
+                    0,
+                    DAY_MS,
+                    "How long that workload is repeated, so that the cache also gets method profiles."),
             flag(
                     "jofka.lab.enabled",
                     false,

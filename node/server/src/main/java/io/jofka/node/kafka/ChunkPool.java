@@ -27,6 +27,8 @@ final class ChunkPool {
     private static final int UNIT = 4 << 10;
 
     private static final long HEAP_RETRY_MS = 10;
+    /** Further buffers are on the heap. The JVM allows as much direct memory as heap, for all its users together. */
+    private static final long MAX_DIRECT_BYTES = Runtime.getRuntime().maxMemory() / 4;
 
     private final MemoryBudget.Account heap;
     private final int units;
@@ -40,6 +42,10 @@ final class ChunkPool {
 
     @GuardedBy("lock")
     private long idleBytes;
+
+    /** Of the idle buffers and those in use, without the smallest. */
+    @GuardedBy("lock")
+    private long directBytes;
 
     ChunkPool(long limitBytes, MemoryBudget.Account heap) {
         this.heap = heap;
@@ -76,6 +82,9 @@ final class ChunkPool {
             return null;
         }
         ByteBuffer bytes = take(size);
+        if (bytes == null && reserveHeap(size, waitMs)) {
+            bytes = ByteBuffer.allocate(size);
+        }
         if (bytes == null) {
             freeUnits.release(wanted);
             return null;
@@ -131,6 +140,10 @@ final class ChunkPool {
                 idleBytes -= size;
                 return bytes;
             }
+            if (size > SMALLEST && directBytes + size > MAX_DIRECT_BYTES) {
+                return null;
+            }
+            directBytes += (long) unitsOf(size) * UNIT;
         } finally {
             lock.unlock();
         }
@@ -143,7 +156,7 @@ final class ChunkPool {
 
     void recycle(ByteBuffer bytes) {
         int size = bytes.capacity();
-        if (size <= LARGEST) {
+        if (bytes.isDirect()) {
             lock.lock();
             try {
                 idleBytes += size;
@@ -165,6 +178,7 @@ final class ChunkPool {
         for (int i = 0; i < SIZES.length && idleBytes > room; i++) {
             while (idleBytes > room && idle.get(i).pollFirst() != null) {
                 idleBytes -= SIZES[i];
+                directBytes -= (long) unitsOf(SIZES[i]) * UNIT;
             }
         }
     }

@@ -124,7 +124,7 @@ public final class TestPlatform {
     /** A web server for a free port, with the limits of a node's. */
     public WebServerConfig.Builder webServer(Platform platform, HttpRouting.Builder routing) {
         platform.data().streams().start();
-        ConnectionGuard guard = new ConnectionGuard(TransportConfig.defaults(), clock);
+        ConnectionGuard guard = new ConnectionGuard(TransportConfig.defaults(), clock, MemoryBudget.ofHeap());
         WebServerConfig.Builder listener = WebServer.builder()
                 .address(InetAddress.getLoopbackAddress())
                 .port(0)

@@ -263,7 +263,7 @@ record ClusterStart(LocalCluster cluster, Arguments arguments) {
                         + ".\n       Choose others with --rest-port, --kafka-port and --peer-port, the first node's ports; each further node adds 10.");
     }
 
-    private static boolean isTaken(int port) {
+    static boolean isTaken(int port) {
         try (Socket socket = new Socket()) {
             socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 1_000);
             return true;

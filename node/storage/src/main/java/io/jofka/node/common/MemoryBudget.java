@@ -12,13 +12,13 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 
 /**
- * Divides 70 % of the heap among the parts of a node that clients can fill. The rest is for metadata, connections and garbage.
+ * Divides 74 % of the heap among the parts of a node that clients can fill. The rest is for metadata and garbage.
  *
  * <p>Each part has a guaranteed share, so that a full queue cannot starve the requests that would empty it. Beyond that share, it
  * borrows from a common pool. Caches borrow only what no other part needs, and evict entries to give it back. Thread-safe.
  */
 public final class MemoryBudget {
-    private static final int TOTAL_PER_MILLE = 700;
+    private static final int TOTAL_PER_MILLE = 740;
     /** Queues and keys keep their memory for days, so they leave this much of the pool to requests. */
     private static final int POOL_FOR_REQUESTS_PER_MILLE = 120;
 
@@ -27,6 +27,7 @@ public final class MemoryBudget {
     /** The guaranteed and the maximum share of the heap, in thousandths. */
     public enum Part {
         REST_REQUESTS(140, TOTAL_PER_MILLE),
+        REST_CONNECTIONS(40, 300),
         /** Those that are too large for the pooled buffers outside the heap. */
         KAFKA_REQUESTS(10, TOTAL_PER_MILLE),
         PEER_REQUESTS(20, TOTAL_PER_MILLE),

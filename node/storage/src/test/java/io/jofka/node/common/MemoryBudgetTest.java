@@ -39,7 +39,7 @@ class MemoryBudgetTest {
                 Arrays.stream(Part.values())
                         .mapToLong(part -> budget.account(part).used())
                         .sum(),
-                is(700_000L));
+                is(740_000L));
     }
 
     @Test

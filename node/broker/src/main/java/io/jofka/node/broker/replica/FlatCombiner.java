@@ -39,6 +39,11 @@ final class FlatCombiner<C extends FlatCombiner.Node<C>> {
         /** Bytes counted towards the limit of the queue. */
         abstract long sizeBytes();
 
+        /** The bytes in the queue right after this command was added. */
+        long queuedBytes() {
+            return totalBytes;
+        }
+
         /** The command submitted after this one in the same run. */
         @Nullable
         C next() {

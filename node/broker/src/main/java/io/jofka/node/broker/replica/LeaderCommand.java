@@ -36,6 +36,8 @@ abstract sealed class LeaderCommand extends FlatCombiner.Node<LeaderCommand> {
 
     /** Batches to append; {@code marker} is set if they end a transaction. */
     static final class Append extends LeaderCommand {
+        private static final int MAX_DEFERRED_BYTES = 8 << 10;
+
         final ByteBuffer batches;
         final List<BatchHeader> headers;
         final LeaderEvent.Ack ack;
@@ -75,6 +77,14 @@ abstract sealed class LeaderCommand extends FlatCombiner.Node<LeaderCommand> {
                 return Optional.of(firstSequence);
             }
             return order.admits(leader.partition(), first) ? Optional.of(FirstSequence.ANY) : Optional.empty();
+        }
+
+        /**
+         * Whether it may stay queued until the running flush ends, which then writes all such appends at once. Their own flush could
+         * not start sooner. Large ones are written by their own threads meanwhile.
+         */
+        boolean canAwaitFlush(PartitionSettings settings) {
+            return ack == LeaderEvent.Ack.ALL && settings.rules().forced() && queuedBytes() <= MAX_DEFERRED_BYTES;
         }
 
         LeaderEvent<LeaderCommand> proposal(long nowMs, FirstSequence first) {

@@ -12,7 +12,6 @@ import io.jofka.node.common.Invariant;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.metadata.PartitionImage;
 import io.jofka.node.partition.AppendResponse;
-import io.jofka.node.partition.CommittedReplicas;
 import io.jofka.node.partition.LeaderEffect;
 import io.jofka.node.partition.LeaderEvent;
 import io.jofka.node.partition.LeaderMachine;
@@ -23,7 +22,6 @@ import io.jofka.node.storage.StorageFailure;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,6 +46,9 @@ final class LeaderExecutor {
     private long gatheredBytes;
 
     private boolean flushing;
+    /** Whether appends wait, and only for the running flush. Any thread may read it. */
+    volatile boolean awaitsOnlyFlush;
+
     private long snapshotOffset;
     /** Producer state to store once the log is flushed up to its offset. */
     private @Nullable StateSnapshot pendingSnapshot;
@@ -100,6 +101,7 @@ final class LeaderExecutor {
             command = next;
         }
         boolean waiting = machine.isWaiting();
+        awaitsOnlyFlush = flushing && waiting && machine.isSoleInSyncReplica();
         if (waiting != inWaitingList) {
             inWaitingList = waiting;
             context.setWaiting(leader, waiting);
@@ -129,14 +131,6 @@ final class LeaderExecutor {
         }
     }
 
-    static CommittedReplicas committed(PartitionImage image) {
-        return new CommittedReplicas(
-                image.partitionEpoch(),
-                Set.copyOf(image.isr()),
-                Set.copyOf(image.replicas()),
-                Set.copyOf(image.adding()));
-    }
-
     /** @param image a newer image of the partition, which this node still leads */
     void reassign(PartitionImage image) {
         writeGathered();
@@ -147,7 +141,7 @@ final class LeaderExecutor {
             log.assignEpoch(image.leaderEpoch());
             step(new LeaderEvent.EpochRaised<>(image.leaderEpoch()));
         }
-        step(new LeaderEvent.IsrCommitted<>(committed(image)));
+        step(new LeaderEvent.IsrCommitted<>(LeaderOpener.committed(image)));
     }
 
     void configure(PartitionSettings settings) {
@@ -275,6 +269,7 @@ final class LeaderExecutor {
             case LeaderEffect.Response<LeaderCommand> e -> respond((Append) e.ticket(), e.response());
             case LeaderEffect.Flush<LeaderCommand> e -> {
                 flushing = true;
+
                 var _ = context.flushQueue().flushSoon(log).whenComplete(leader::onFlushEnded);
             }
             case LeaderEffect.ProposeIsr<LeaderCommand> e -> remote.propose(e);
@@ -371,6 +366,7 @@ final class LeaderExecutor {
 
     void onFlushEnded(long offset, @Nullable Throwable failure) {
         flushing = false;
+
         writeGathered();
 
         if (failed || finished) {

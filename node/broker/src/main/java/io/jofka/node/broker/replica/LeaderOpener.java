@@ -7,6 +7,7 @@ import io.jofka.api.batch.ControlRecord;
 import io.jofka.api.batch.InflationLimits;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.metadata.PartitionImage;
+import io.jofka.node.partition.CommittedReplicas;
 import io.jofka.node.partition.EndedTransaction;
 import io.jofka.node.partition.LeaderMachine;
 import io.jofka.node.partition.LeaderStart;
@@ -102,7 +103,7 @@ record LeaderOpener(int self, LeaderReplica.Context context, Repair repair, Prep
                         ended),
                 settings.rules(),
                 state.producers(),
-                LeaderExecutor.committed(image));
+                committed(image));
         LeaderReplica leader = new LeaderReplica(partition, log, machine, state.snapshotOffset(), settings, context);
         if (mayLackEnd) {
             leader.compareEndWith(image);
@@ -278,5 +279,13 @@ record LeaderOpener(int self, LeaderReplica.Context context, Repair repair, Prep
             throw new StorageFailure(
                     StorageFailure.Scope.PARTITION, "unreadable control batch at " + header.baseOffset(), e);
         }
+    }
+
+    static CommittedReplicas committed(PartitionImage image) {
+        return new CommittedReplicas(
+                image.partitionEpoch(),
+                Set.copyOf(image.isr()),
+                Set.copyOf(image.replicas()),
+                Set.copyOf(image.adding()));
     }
 }

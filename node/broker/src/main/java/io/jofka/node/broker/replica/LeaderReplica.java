@@ -292,9 +292,12 @@ public final class LeaderReplica {
         if (tier.isLoading() && append.headers.getFirst().hasProducerId()) {
             return CompletableFuture.completedFuture(LeaderTier.LOADING);
         }
-        if (!commands.submit(append)) {
+        if (!commands.push(append, false)) {
             return CompletableFuture.completedFuture(
                     new ProduceOutcome.Rejected(Fault.OVERLOADED, "The queue of this partition is full."));
+        }
+        if (!(owner.awaitsOnlyFlush && append.canAwaitFlush(settings))) {
+            commands.work();
         }
         return append.future;
     }

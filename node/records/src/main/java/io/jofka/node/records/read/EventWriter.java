@@ -17,7 +17,7 @@ public final class EventWriter implements RecordSink {
     private static final int SKIPPED_PER_CURSOR_EVENT = 1_000;
     private static final int RETRY_MS = 1_000;
 
-    private final JsonOut out = new JsonOut(CHUNK_BYTES + (CHUNK_BYTES >> 2));
+    private final JsonOut out = new JsonOut(0);
     private final SseEncoder events = new SseEncoder(out);
     private final GuardedStream stream;
     private final Supplier<String> cursor;
@@ -149,6 +149,10 @@ public final class EventWriter implements RecordSink {
     }
 
     public void flush() {
+        boolean hasCaughtUp = out.length() < CHUNK_BYTES;
         writer.send(stream::send);
+        if (hasCaughtUp) {
+            out.trimIfLarge();
+        }
     }
 }

@@ -88,7 +88,7 @@ record RecordStream(DataContext context) {
 
     /** Writes records as lines to the response. */
     private static final class Lines implements RecordSink {
-        private final JsonOut out = new JsonOut(CHUNK_BYTES + (CHUNK_BYTES >> 2));
+        private final JsonOut out = new JsonOut(0);
         private final GuardedStream stream;
         private final RecordWriter writer;
 
@@ -122,7 +122,11 @@ record RecordStream(DataContext context) {
         }
 
         void flush() {
+            boolean hasCaughtUp = out.length() < CHUNK_BYTES;
             writer.send(stream::send);
+            if (hasCaughtUp) {
+                out.trimIfLarge();
+            }
         }
     }
 }

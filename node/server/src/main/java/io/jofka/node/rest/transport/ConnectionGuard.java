@@ -8,14 +8,17 @@ import io.helidon.webserver.http.RoutingRequest;
 import io.helidon.webserver.http.RoutingResponse;
 import io.helidon.webserver.http.ServerRequest;
 import io.jofka.node.common.Clock;
+import io.jofka.node.common.MemoryBudget;
 import io.jofka.node.rest.transport.WatchedConnection.State;
 import java.io.IOException;
 import java.net.SocketAddress;
 import java.nio.channels.SocketChannel;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +33,14 @@ import org.jspecify.annotations.Nullable;
 public final class ConnectionGuard implements Filter {
     private static final System.Logger LOG = System.getLogger(ConnectionGuard.class.getName());
 
+    /** The buffers and the stack of a connection. */
+    private static final int CONNECTION_BYTES = 36 << 10;
+    /** Finding the oldest ones sorts all connections, so several are closed at once. */
+    private static final int EVICTED_AT_ONCE = 32;
+
+    private static final long ACCEPT_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
+    private final MemoryBudget.Account memory;
     private final Clock clock;
     private final long headNanos;
     private final long readNanos;
@@ -37,7 +48,8 @@ public final class ConnectionGuard implements Filter {
     private final int minBodyRate;
     private final Map<SocketAddress, WatchedConnection> connections = new ConcurrentHashMap<>();
 
-    public ConnectionGuard(TransportConfig config, Clock clock) {
+    public ConnectionGuard(TransportConfig config, Clock clock, MemoryBudget budget) {
+        this.memory = budget.account(MemoryBudget.Part.REST_CONNECTIONS);
         this.clock = clock;
         this.headNanos = TimeUnit.MILLISECONDS.toNanos(config.headMs());
         this.readNanos = TimeUnit.MILLISECONDS.toNanos(config.bodyReadMs());
@@ -50,10 +62,42 @@ public final class ConnectionGuard implements Filter {
         try {
             SocketAddress remote = channel.getRemoteAddress();
             if (remote != null) {
-                connections.put(remote, new WatchedConnection(channel, clock));
+                makeRoom();
+                if (connections.put(remote, new WatchedConnection(channel, clock)) == null) {
+                    memory.add(CONNECTION_BYTES);
+                }
             }
         } catch (IOException e) {
             LOG.log(System.Logger.Level.DEBUG, "A connection closed before its limits applied", e);
+        }
+    }
+
+    /** Without memory, closes the connections that have been idle for longest. If there are none, new ones wait in the backlog. */
+    private void makeRoom() {
+        if (memory.available() >= CONNECTION_BYTES) {
+            return;
+        }
+        sweep();
+        if (memory.available() >= CONNECTION_BYTES) {
+            return;
+        }
+        List<WatchedConnection> idle = connections.values().stream()
+                .filter(WatchedConnection::isIdle)
+                .map(connection -> Map.entry(connection.sinceNanos(), connection))
+                .sorted(Map.Entry.comparingByKey())
+                .limit(EVICTED_AT_ONCE)
+                .map(Map.Entry::getValue)
+                .toList();
+        idle.stream().filter(WatchedConnection::isIdle).forEach(connection -> close(connection.channel));
+        if (idle.isEmpty()) {
+            LockSupport.parkNanos(ACCEPT_PAUSE_NANOS);
+        }
+        sweep();
+    }
+
+    private void forget(SocketAddress remote, WatchedConnection connection) {
+        if (connections.remove(remote, connection)) {
+            memory.release(CONNECTION_BYTES);
         }
     }
 
@@ -132,9 +176,9 @@ public final class ConnectionGuard implements Filter {
         long now = clock.nanos();
         connections.forEach((remote, connection) -> {
             if (!connection.channel.isOpen()) {
-                connections.remove(remote, connection);
+                forget(remote, connection);
             } else if (connection.isOverdue(now, headNanos, readNanos, quietNanos)) {
-                connections.remove(remote, connection);
+                forget(remote, connection);
                 close(connection.channel);
             }
         });

@@ -19,13 +19,16 @@ import org.jspecify.annotations.Nullable;
  * The connection as seen by the web server's HTTP/1.1 parser, with our own reader and writer in front of the socket.
  */
 final class HttpContext implements ConnectionContext {
+
     private final ConnectionContext context;
     private final HttpExchange exchange = new HttpExchange();
+    private final @Nullable WatchedConnection connection;
     private final RequestReader reader;
     private final Http1ResponseWriter writer;
 
     HttpContext(ConnectionContext context, @Nullable WatchedConnection connection, HeadLimits limits) {
         this.context = context;
+        this.connection = connection;
         this.reader = new RequestReader(this::read, exchange, limits);
         this.writer = new Http1ResponseWriter(context.dataWriter(), exchange, connection, context.isSecure());
     }
@@ -51,11 +54,20 @@ final class HttpContext implements ConnectionContext {
         if (read > 0) {
             return context.dataReader().readBytes(read);
         }
+        if (connection != null && connection.isIdle()) {
+            yieldBeforeNextRequest();
+        }
         try {
             return context.serverSocket().get();
         } catch (UncheckedIOException e) {
             throw new ServerConnectionException("The connection cannot be read", e);
         }
+    }
+
+    /** By its next turn, a busy client has sent its next request. That saves a read that finds nothing, and a wake-up by the poller's thread. */
+    @SuppressWarnings("ThreadPriorityCheck") // only the cost depends on the scheduler
+    private static void yieldBeforeNextRequest() {
+        Thread.yield();
     }
 
     @Override

@@ -35,11 +35,11 @@ final class HttpExchange {
     }
 
     void onRequestHeaders(Headers request) {
-        last |= request.containsToken(HeaderValues.CONNECTION_CLOSE);
+        last |= hasToken(request, HeaderValues.CONNECTION_CLOSE);
         boolean body = request.contains(HeaderNames.TRANSFER_ENCODING)
                 || (request.contains(HeaderNames.CONTENT_LENGTH)
                         && !request.contains(HeaderValues.CONTENT_LENGTH_ZERO));
-        awaitingContinue = body && request.containsToken(HeaderValues.EXPECT_100);
+        awaitingContinue = body && hasToken(request, HeaderValues.EXPECT_100);
     }
 
     /** Call when the client has been asked to send its body. */
@@ -56,7 +56,7 @@ final class HttpExchange {
         if (isHttp10 || awaitingContinue) {
             response.set(HeaderValues.CONNECTION_CLOSE);
         }
-        last |= response.containsToken(HeaderValues.CONNECTION_CLOSE);
+        last |= hasToken(response, HeaderValues.CONNECTION_CLOSE);
         if (response.contains(HeaderNames.TRANSFER_ENCODING) && isStream(response)) {
             response.set(UNBUFFERED);
         }
@@ -64,6 +64,15 @@ final class HttpExchange {
             response.remove(HeaderNames.TRANSFER_ENCODING);
             chunked = true;
         }
+    }
+
+    /** Avoids splitting the header into tokens in the usual cases, which costs more than parsing it. */
+    private static boolean hasToken(Headers headers, Header token) {
+        if (!headers.contains(token.headerName())) {
+            return false;
+        }
+        Header header = headers.get(token.headerName());
+        return !(header.valueCount() == 1 && header.get().equals("keep-alive")) && headers.containsToken(token);
     }
 
     private static boolean isStream(Headers response) {

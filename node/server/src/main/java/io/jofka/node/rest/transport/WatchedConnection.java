@@ -49,6 +49,15 @@ final class WatchedConnection {
         }
     }
 
+    boolean isIdle() {
+        return state == State.IDLE;
+    }
+
+    /** When it entered its state, or last made progress. */
+    long sinceNanos() {
+        return sinceNanos;
+    }
+
     /** Records that the client has sent or received data. */
     void progress() {
         sinceNanos = clock.nanos();

@@ -11,6 +11,7 @@ import io.helidon.webserver.WebServerConfig;
 import io.helidon.webserver.http.HttpRouting;
 import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
+import io.jofka.node.common.MemoryBudget;
 import io.jofka.node.kafka.TestNode;
 import io.jofka.node.rest.CorsFilter;
 import io.jofka.node.rest.FaultHandlers;
@@ -60,7 +61,7 @@ class LimitsTest {
 
     private final SimulatedClock clock = new SimulatedClock();
 
-    private final ConnectionGuard guard = new ConnectionGuard(SMALL, clock);
+    private final ConnectionGuard guard = new ConnectionGuard(SMALL, clock, MemoryBudget.ofHeap());
     private final Semaphore admitted = new Semaphore(0);
     private final CountDownLatch release = new CountDownLatch(1);
 

@@ -27,11 +27,21 @@ public record Admission(
         AdmissionLimit searches,
         AdmissionLimit searchBytes,
         AdmissionLimit expansion) {
+    /** What they hold while they wait, besides their connection. */
+    private static final int LONG_POLL_BYTES = 16 << 10;
+
+    private static final int STREAM_BYTES = 32 << 10;
+
     public static Admission of(DataLimits limits, MemoryBudget budget) {
         long heap = budget.heapBytes();
         MemoryBudget.Account memory = budget.account(MemoryBudget.Part.REST_REQUESTS);
         AdmissionLimit bodies = limit(limits.bodyBudgetBytes(), Fault.OVERLOADED, "bytes of request bodies")
                 .chargedTo(memory);
+        // a tenth of the web server's requests stays free for short ones and for health checks
+        AdmissionLimit waiting = limit(
+                limits.concurrentRequests() - limits.concurrentRequests() / 10L,
+                Fault.TOO_MANY_REQUESTS,
+                "long polls and streams, which follows from jofka.rest.max-concurrent");
         return new Admission(
                 limit(limits.concurrentRequests(), Fault.OVERLOADED, "data requests"),
                 bodies,
@@ -39,8 +49,12 @@ public record Admission(
                         .within(bodies),
                 limit(heap * 2 / 5, Fault.OVERLOADED, "bytes for produce requests")
                         .chargedTo(memory),
-                limit(limits.longPolls(), Fault.TOO_MANY_REQUESTS, "long polls"),
-                limit(limits.sseClients(), Fault.TOO_MANY_REQUESTS, "live tails"),
+                limit(limits.longPolls(), Fault.TOO_MANY_REQUESTS, "long polls")
+                        .within(waiting)
+                        .chargedTo(memory, LONG_POLL_BYTES),
+                limit(limits.sseClients(), Fault.TOO_MANY_REQUESTS, "live tails")
+                        .within(waiting)
+                        .chargedTo(memory, STREAM_BYTES),
                 limit(limits.searches(), Fault.TOO_MANY_REQUESTS, "searches"),
                 limit(heap / 4, Fault.TOO_MANY_REQUESTS, "bytes for searches").chargedTo(memory),
                 limit(

@@ -19,6 +19,9 @@ public final class AdmissionLimit {
     private final AtomicLong used = new AtomicLong();
     private final LongAdder rejections = new LongAdder();
     private final long limit;
+    /** How much of the memory budget one unit of this limit takes. */
+    private final int unitBytes;
+
     private final Problem problem;
     private final @Nullable AdmissionLimit parent;
     private final MemoryBudget.@Nullable Account memory;
@@ -30,11 +33,16 @@ public final class AdmissionLimit {
 
     /** @param problem what clients receive when the limit is reached */
     public AdmissionLimit(long limit, Problem problem) {
-        this(limit, problem, null, null);
+        this(limit, problem, null, null, 1);
     }
 
     private AdmissionLimit(
-            long limit, Problem problem, @Nullable AdmissionLimit parent, MemoryBudget.@Nullable Account memory) {
+            long limit,
+            Problem problem,
+            @Nullable AdmissionLimit parent,
+            MemoryBudget.@Nullable Account memory,
+            int unitBytes) {
+        this.unitBytes = unitBytes;
         this.memory = memory;
         this.limit = limit;
         this.problem = problem;
@@ -43,12 +51,17 @@ public final class AdmissionLimit {
 
     /** A new limit like this one, whose use also counts against {@code total}. */
     AdmissionLimit within(AdmissionLimit total) {
-        return new AdmissionLimit(limit, problem, total, null);
+        return new AdmissionLimit(limit, problem, total, memory, unitBytes);
     }
 
     /** A new limit in bytes like this one, whose use also counts against the memory budget. */
     AdmissionLimit chargedTo(MemoryBudget.Account account) {
-        return new AdmissionLimit(limit, problem, null, account);
+        return chargedTo(account, 1);
+    }
+
+    /** The same for a limit that counts requests of this size. */
+    AdmissionLimit chargedTo(MemoryBudget.Account account, int bytesEach) {
+        return new AdmissionLimit(limit, problem, parent, account, bytesEach);
     }
 
     /** Acquires {@code amount}, to be released with {@link #release}. Throws a problem if the limit would be exceeded. */
@@ -89,14 +102,19 @@ public final class AdmissionLimit {
     }
 
     private boolean tryAcquire(long held, long amount) {
-        boolean isSmall = held + amount <= SMALL_REQUEST_BYTES;
-        if (used.addAndGet(amount) > limit
-                || (parent != null && !parent.tryAcquire(amount))
-                || (memory != null && !(isSmall ? memory.tryReserveSmall(amount) : memory.tryReserve(amount)))) {
+        if (used.addAndGet(amount) > limit || (parent != null && !parent.tryAcquire(amount))) {
             used.addAndGet(-amount);
             return false;
         }
-        return true;
+        boolean isSmall = unitBytes == 1 && held + amount <= SMALL_REQUEST_BYTES;
+        if (memory == null || (isSmall ? memory.tryReserveSmall(amount) : memory.tryReserve(amount * unitBytes))) {
+            return true;
+        }
+        used.addAndGet(-amount);
+        if (parent != null) {
+            parent.release(amount);
+        }
+        return false;
     }
 
     /** Runs a piece of work that counts as one. Throws a problem instead if the limit would be exceeded. */
@@ -116,7 +134,7 @@ public final class AdmissionLimit {
             parent.forceAcquire(amount);
         }
         if (memory != null) {
-            memory.add(amount);
+            memory.add(amount * unitBytes);
         }
     }
 

@@ -64,6 +64,9 @@ public final class MediaTypes {
             return offered.getFirst();
         }
         String accept = String.join(",", headers.get(HeaderNames.ACCEPT).allValues());
+        if (accept.equals("*/*") || accept.equals(offered.getFirst())) {
+            return offered.getFirst();
+        }
         String best = "";
         double bestQuality = 0;
         for (String type : offered) {

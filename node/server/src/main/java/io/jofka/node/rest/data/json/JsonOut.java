@@ -13,6 +13,8 @@ import java.util.Base64;
 public final class JsonOut {
     private static final byte[] HEX = "0123456789abcdef".getBytes(StandardCharsets.US_ASCII);
 
+    private static final int MAX_IDLE_BYTES = 16 << 10;
+
     private byte[] bytes;
     private int length;
 
@@ -37,6 +39,13 @@ public final class JsonOut {
     /** Frees the unused part of the array. */
     public void trim() {
         bytes = Arrays.copyOf(bytes, length);
+    }
+
+    /** For streams that are about to wait, of which there can be thousands. */
+    public void trimIfLarge() {
+        if (bytes.length > MAX_IDLE_BYTES) {
+            trim();
+        }
     }
 
     private void ensure(int more) {
