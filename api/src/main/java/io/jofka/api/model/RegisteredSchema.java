@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param guid null if the registry has no GUIDs
  * @param deleted whether the version is soft-deleted
  * @param withdrawn true if it was rolled back or withdrawn, so that its defaults and aliases no longer count
+ * @param parentVersion the version that was the newest when this one was registered, or 0; null if that is the one before
  */
 public record RegisteredSchema(
         String subject,
@@ -22,7 +23,8 @@ public record RegisteredSchema(
         @Nullable Object metadata,
         @Nullable Object ruleSet,
         boolean deleted,
-        @Nullable Boolean withdrawn) {
+        @Nullable Boolean withdrawn,
+        @Nullable Integer parentVersion) {
     /** Registries leave out the type of Avro schemas, and empty references. */
     public RegisteredSchema {
         Objects.requireNonNull(schema);
@@ -41,7 +43,7 @@ public record RegisteredSchema(
             @Nullable Object metadata,
             @Nullable Object ruleSet,
             boolean deleted) {
-        this(subject, version, id, guid, schemaType, schema, references, metadata, ruleSet, deleted, null);
+        this(subject, version, id, guid, schemaType, schema, references, metadata, ruleSet, deleted, null, null);
     }
 
     public SchemaSpec spec() {

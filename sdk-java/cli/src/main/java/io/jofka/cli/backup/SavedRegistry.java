@@ -57,7 +57,8 @@ public record SavedRegistry(
                 of.metadata(),
                 of.ruleSet(),
                 deleted,
-                of.withdrawn());
+                of.withdrawn(),
+                of.parentVersion());
     }
 
     /** For example "3 schema versions of 1 subject". */

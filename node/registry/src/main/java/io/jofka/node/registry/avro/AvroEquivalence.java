@@ -2,13 +2,10 @@ package io.jofka.node.registry.avro;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.NullNode;
-import io.jofka.node.registry.avro.AvroProjection.AliasedType;
 import io.jofka.node.registry.format.JsonOutline;
 import java.util.ArrayDeque;
-import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -19,53 +16,42 @@ import org.jspecify.annotations.Nullable;
 
 /** Decides whether JSON that two versions accept is the same value in both. It pairs their fields as reads do. Single use. */
 final class AvroEquivalence {
-    private record Pair(AliasedType older, AvroType newer, JsonOutline value) {}
+    private record Pair(AvroLineage lineage, JsonOutline value) {}
 
-    /** Without the renamed schema, which is slow to compare. */
     private record Seen(AvroType older, AvroType newer, JsonOutline value) {}
 
     private final Set<Seen> seen = new HashSet<>();
     private final Deque<Pair> pending = new ArrayDeque<>();
 
-    boolean isEquivalent(AliasedType older, AvroType newer, JsonOutline value) {
-        pending.add(new Pair(older, newer, value));
+    boolean isEquivalent(AvroLineage root, JsonOutline value) {
+        pending.add(new Pair(root, value));
         while (!pending.isEmpty()) {
             Pair next = pending.remove();
-            if (seen.add(new Seen(next.older().type(), next.newer(), next.value()))
-                    && !hasSameBranches(withoutNull(next.older()), withoutNull(next.newer()), next.value())) {
+            AvroType newer = Objects.requireNonNull(next.lineage().reader());
+            if (seen.add(new Seen(next.lineage().writer(), newer, next.value()))
+                    && !hasSameBranches(
+                            next.lineage(), AvroLineage.withoutNull(newer).size(), next.value())) {
                 return false;
             }
         }
         return true;
     }
 
-    private static List<AliasedType> withoutNull(AliasedType side) {
-        return side.branches().stream()
-                .filter(branch -> branch.type().kind != Schema.Type.NULL)
-                .sorted(Comparator.comparing(branch -> branch.type().name()))
-                .toList();
-    }
-
-    private static List<AvroType> withoutNull(AvroType type) {
-        return type.branches().stream()
-                .filter(branch -> branch.kind != Schema.Type.NULL)
-                .sorted(Comparator.comparing(AvroType::name))
-                .toList();
-    }
-
-    private boolean hasSameBranches(List<AliasedType> older, List<AvroType> newer, JsonOutline value) {
-        return older.size() == newer.size()
-                && IntStream.range(0, older.size())
-                        .allMatch(i -> (older.size() == 1
-                                        || older.get(i)
-                                                .type()
+    private boolean hasSameBranches(AvroLineage lineage, int count, JsonOutline value) {
+        return AvroLineage.withoutNull(lineage.writer()).size() == count
+                && IntStream.range(0, lineage.writer().branches().size())
+                        .mapToObj(lineage::branch)
+                        .filter(branch -> branch.writer().kind != Schema.Type.NULL)
+                        .allMatch(branch -> branch.reader() != null
+                                && (count == 1
+                                        || branch.reader()
                                                 .name()
-                                                .equals(newer.get(i).name()))
-                                && isSame(older.get(i), newer.get(i), older.size() == 1 ? value : JsonOutline.ANY));
+                                                .equals(branch.writer().name()))
+                                && isSame(branch, branch.reader(), count == 1 ? value : JsonOutline.ANY));
     }
 
-    private boolean isSame(AliasedType side, AvroType newer, JsonOutline value) {
-        AvroType older = side.type();
+    private boolean isSame(AvroLineage side, AvroType newer, JsonOutline value) {
+        AvroType older = side.writer();
         if (older.logical != null || newer.logical != null) {
             return Objects.equals(older.logical, newer.logical)
                     || (older.logical instanceof AvroDecimal && newer.logical instanceof AvroDecimal);
@@ -78,26 +64,25 @@ final class AvroEquivalence {
                         && hasSameFields(side, newer, value.withOnly(name -> older.indexOf(name) >= 0));
             case ARRAY, MAP ->
                 newer.kind == older.kind
-                        && pending.add(new Pair(
-                                side.child(0),
-                                newer.children[0],
-                                older.kind == Schema.Type.ARRAY ? value : JsonOutline.ANY));
+                        && pending.add(
+                                new Pair(side.child(0), older.kind == Schema.Type.ARRAY ? value : JsonOutline.ANY));
+
             default -> newer.kind == older.kind;
         };
     }
 
-    private boolean hasSameFields(AliasedType side, AvroType newer, JsonOutline value) {
-        AvroType older = side.type();
+    private boolean hasSameFields(AvroLineage side, AvroType newer, JsonOutline value) {
+        AvroType older = side.writer();
         for (Schema.Field before : older.schema.getFields()) {
-            String name = side.renamed().getFields().get(before.pos()).name();
-            boolean isNameReused = !name.equals(before.name()) && newer.indexOf(before.name()) >= 0;
+            int same = side.readerField(before.pos());
+            boolean isNameReused = newer.indexOf(before.name()) >= 0 && newer.indexOf(before.name()) != same;
             if (isNameReused) {
                 return false;
             }
-            Schema.Field field = newer.schema.getField(name);
-            if (field == null) {
+            if (same < 0) {
                 continue;
             }
+            Schema.Field field = newer.schema.getFields().get(same);
             // in a CSV row, null stands for the default of a field that cannot be null
             if (value.mayBeNull(before.name())
                     && before.hasDefaultValue()
@@ -114,7 +99,7 @@ final class AvroEquivalence {
                 }
                 member = newDefault.isNull() ? member : Optional.of(JsonOutline.ANY);
             }
-            member.ifPresent(one -> pending.add(new Pair(side.child(before.pos()), newer.children[field.pos()], one)));
+            member.ifPresent(one -> pending.add(new Pair(side.child(before.pos()), one)));
         }
         return true;
     }

@@ -2,8 +2,12 @@ package io.jofka.node.registry.avro;
 
 import io.jofka.node.registry.format.SchemaFields;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.apache.avro.Schema;
+import org.jspecify.annotations.Nullable;
 
 /** Lists the fields of a record. */
 final class AvroFields {
@@ -67,6 +71,33 @@ final class AvroFields {
                 record(type, path + ".");
                 yield SchemaFields.OBJECT;
             }
+        };
+    }
+
+    /** A field of a record. */
+    record Declaration(AvroType record, int index) {
+        AvroType type() {
+            return record.children[index];
+        }
+
+        byte @Nullable [] defaultData() {
+            return record.defaults[index];
+        }
+    }
+
+    static Optional<Declaration> find(AvroType type, String path) {
+        String[] names = path.split("\\.", 2);
+        return contents(type)
+                .filter(one -> one.kind == Schema.Type.RECORD && one.indexOf(names[0]) >= 0)
+                .findFirst()
+                .map(record -> new Declaration(record, record.indexOf(names[0])))
+                .flatMap(field -> names.length == 1 ? Optional.of(field) : find(field.type(), names[1]));
+    }
+
+    private static Stream<AvroType> contents(AvroType type) {
+        return switch (type.kind) {
+            case UNION, ARRAY, MAP -> Arrays.stream(type.children).flatMap(AvroFields::contents);
+            default -> Stream.of(type);
         };
     }
 }

@@ -8,6 +8,7 @@ import io.jofka.node.registry.format.JsonOutline;
 import io.jofka.node.registry.format.ParsedSchema;
 import io.jofka.node.registry.format.SchemaFields;
 import io.jofka.node.registry.format.SchemaSource;
+import io.jofka.node.registry.format.VersionPath;
 import io.jofka.node.rest.data.json.JsonOut;
 import io.jofka.node.rest.data.schema.InvalidValue;
 import io.jofka.node.rest.data.schema.JsonView;
@@ -18,8 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
-import org.apache.avro.AvroRuntimeException;
 import org.apache.avro.Schema;
 import org.jspecify.annotations.Nullable;
 
@@ -30,7 +29,6 @@ public final class AvroSchema implements ParsedSchema {
     private final String text;
     private final List<String> importNames;
     private final int defaultBytes;
-    private final boolean hasAliases;
 
     private AvroSchema(SchemaSource source) {
         AvroText.Parsed parsed = AvroText.parse(source);
@@ -40,11 +38,7 @@ public final class AvroSchema implements ParsedSchema {
         named.forEach((name, type) ->
                 defaults.encode(type, !source.imported() && !parsed.referenced().containsKey(name)));
         defaultBytes = defaults.bytes();
-        hasAliases = named.values().stream()
-                .anyMatch(type -> !type.schema.getAliases().isEmpty()
-                        || (type.kind == Schema.Type.RECORD
-                                && type.schema.getFields().stream()
-                                        .anyMatch(field -> !field.aliases().isEmpty())));
+
         text = parsed.text();
         importNames = source.imports().stream()
                 .map(SchemaSource.Import::name)
@@ -84,36 +78,13 @@ public final class AvroSchema implements ParsedSchema {
     }
 
     @Override
-    public boolean keepsMeaningOf(
-            ParsedSchema older, List<ParsedSchema> between, @Nullable String message, JsonOutline value) {
-        AvroSchema before = (AvroSchema) older;
-        try {
-            Schema renamed = before.applyAliases(
-                    Stream.concat(between.stream(), Stream.of(this)).toList());
-            return new AvroEquivalence()
-                    .isEquivalent(new AvroProjection.AliasedType(before.root, renamed), root, value);
-        } catch (AvroRuntimeException twoFieldsWithOneName) {
-            return false;
-        }
+    public boolean keepsMeaningOf(ParsedSchema older, VersionPath path, @Nullable String message, JsonOutline value) {
+        return new AvroEquivalence().isEquivalent(lineage(path), value);
     }
 
-    @Override
-    public boolean hasAliases() {
-        return hasAliases;
-    }
-
-    /** This schema with the names that the aliases of later versions give it. */
-    private Schema applyAliases(List<ParsedSchema> laterVersions) {
-        Schema renamed = root.schema;
-        AvroSchema before = this;
-        for (ParsedSchema later : laterVersions) {
-            renamed = before.hasAliases()
-                    ? UndoneRenames.apply(renamed, before.root, ((AvroSchema) later).root)
-                    : renamed;
-            before = (AvroSchema) later;
-            renamed = later.hasAliases() ? Schema.applyAliases(renamed, ((AvroSchema) later).root.schema) : renamed;
-        }
-        return renamed;
+    private static AvroLineage lineage(VersionPath path) {
+        return new AvroLineage(
+                path, version -> ((AvroSchema) path.steps().get(version).schema()).root);
     }
 
     @Override
@@ -147,7 +118,7 @@ public final class AvroSchema implements ParsedSchema {
 
     @Override
     public Optional<Property> property(String path, Map<String, Integer> mapDepths) {
-        return AvroFieldHistory.find(root, path)
+        return AvroFields.find(root, path)
                 .map(field -> new Property(
                         Optional.ofNullable(field.defaultData()).map(data -> {
                             JsonOut out = new JsonOut(data.length + 2);
@@ -172,28 +143,10 @@ public final class AvroSchema implements ParsedSchema {
     }
 
     @Override
-    public void toJsonAs(
-            ParsedSchema reader,
-            List<ParsedSchema> history,
-            byte[] data,
-            int from,
-            int to,
-            JsonView view,
-            JsonOut out) {
-        AvroSchema other = (AvroSchema) reader;
+    public void toJsonAs(VersionPath path, byte[] data, int from, int to, JsonView view, JsonOut out) {
         AvroInput in = input(data, from, to);
-        Schema renamed = ((AvroSchema) history.getFirst()).applyAliases(history.subList(1, history.size()));
-        boolean isOlder = history.getFirst().equals(reader);
-        Schema source = isOlder ? root.schema : renamed;
-        Schema target = isOlder ? renamed : other.root.schema;
-        var fields = new AvroFieldHistory(
-                history.stream().map(version -> ((AvroSchema) version).root).toList(), isOlder);
-        new AvroProjection(in, out, maxOutput(to - from) + other.defaultBytes, view, fields)
-                .value(
-                        new AvroProjection.AliasedType(root, source),
-                        new AvroProjection.AliasedType(other.root, target),
-                        "",
-                        0);
+        new AvroProjection(in, out, maxOutput(to - from) + ((AvroSchema) path.reader()).defaultBytes, view)
+                .value(lineage(path), "", 0);
         in.expectEnd();
     }
 

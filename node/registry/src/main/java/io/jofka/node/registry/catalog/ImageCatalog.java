@@ -80,6 +80,7 @@ public record ImageCatalog(RegistryReads reads, Supplier<SchemaParsing> parsing)
                 stored.getId(),
                 stored.getDeleted(),
                 stored.getKeepsProducers(),
-                stored.getWithdrawn());
+                stored.getWithdrawn(),
+                Math.min(stored.hasParent() ? stored.getParent() : Integer.MAX_VALUE, stored.getNumber() - 1));
     }
 }

@@ -13,8 +13,16 @@ public interface SchemaCatalog {
      * @param deleted whether it is soft-deleted
      * @param keepsProducers false if all producers of plain JSON were moved to it, so that older versions are out of use
      * @param withdrawn whether it was rolled back, or withdrawn on request
+     * @param parent the number of the version that was the newest when this one was registered, or 0
      */
-    record Version(String subject, int number, int id, boolean deleted, boolean keepsProducers, boolean withdrawn) {}
+    record Version(
+            String subject,
+            int number,
+            int id,
+            boolean deleted,
+            boolean keepsProducers,
+            boolean withdrawn,
+            int parent) {}
 
     /** Grows with every change; 0 if the registry was never changed. Quick enough to ask for every record. */
     long revision();

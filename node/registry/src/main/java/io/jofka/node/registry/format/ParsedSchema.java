@@ -49,15 +49,10 @@ public interface ParsedSchema {
     /**
      * Whether JSON that both schemas accept means the same with this one as with an older one of the same type.
      *
-     * @param between the versions between the two that {@linkplain #hasAliases have aliases}, oldest first
+     * @param path from the older schema to this one
      * @param value that JSON, or {@link JsonOutline#ANY}
      */
-    boolean keepsMeaningOf(ParsedSchema older, List<ParsedSchema> between, @Nullable String message, JsonOutline value);
-
-    /** Whether it gives other names to fields or types of earlier versions. */
-    default boolean hasAliases() {
-        return false;
-    }
+    boolean keepsMeaningOf(ParsedSchema older, VersionPath path, @Nullable String message, JsonOutline value);
 
     /** The declared properties by their paths, in a format that also accepts undeclared ones. */
     default List<String> propertyPaths() {
@@ -99,19 +94,8 @@ public interface ParsedSchema {
         return Optional.empty();
     }
 
-    /**
-     * Like {@link #toJson}, but with the field names and defaults of another version of the same type. No value is narrowed.
-     *
-     * @param history the versions from the older of the two to the newer, including both
-     */
-    default void toJsonAs(
-            ParsedSchema reader,
-            List<ParsedSchema> history,
-            byte[] data,
-            int from,
-            int to,
-            JsonView view,
-            JsonOut out) {
+    /** Like {@link #toJson}, but with the field names and defaults of the version at the end of the path. No value is narrowed. */
+    default void toJsonAs(VersionPath path, byte[] data, int from, int to, JsonView view, JsonOut out) {
         toJson(data, from, to, view, out);
     }
 

@@ -13,6 +13,7 @@ import io.jofka.node.registry.format.InvalidSchema;
 import io.jofka.node.registry.format.JsonOutline;
 import io.jofka.node.registry.format.ParsedSchema;
 import io.jofka.node.registry.format.SchemaSource;
+import io.jofka.node.registry.format.VersionPath;
 import io.jofka.node.rest.data.json.JsonOut;
 import io.jofka.node.rest.data.json.LargeNumbers;
 import io.jofka.node.rest.data.schema.InvalidValue;
@@ -28,6 +29,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.function.Predicate;
 import java.util.regex.MatchResult;
@@ -44,6 +47,7 @@ public final class JsonSchema implements ParsedSchema {
     private static final long STEPS_PER_SCHEMA_PART = 4;
     private static final long STEPS_FOR_COLUMNS = 1_000_000;
     private static final Pattern NOT_ASCII = Pattern.compile("\\P{ASCII}");
+    private static final Set<String> SCALARS = Set.of("null", "string", "number", "integer", "boolean");
     private static final int MAX_VISITS = 32;
 
     /** A recursive schema has endless paths. */
@@ -61,6 +65,9 @@ public final class JsonSchema implements ParsedSchema {
     private final String text;
     private final List<SchemaSource.Import> imports;
     private final JsonNode tree;
+    /** The imports that were needed so far, by their names. */
+    private final Map<String, JsonNode> documents = new ConcurrentHashMap<>();
+
     private final SchemaGraph graph;
     private volatile @Nullable CsvCoercion cells;
 
@@ -116,22 +123,24 @@ public final class JsonSchema implements ParsedSchema {
 
     @Override
     public Optional<Property> property(String path, Map<String, Integer> mapDepths) {
+        Nested at = new Nested(tree, tree, 0, false);
         JsonNode schema = tree;
         String above = "";
         boolean isRequired = false;
         for (String name : path.split("\\.", -1)) {
-            Nested owner = find(schema, part -> part.path("properties").has(name));
+            Nested owner = find(at, part -> part.path("properties").has(name));
             mapDepths.merge(above, owner.maps(), Math::max);
             isRequired = lists(owner.schema().path("required"), name);
             schema = owner.schema().path("properties").path(name);
+            at = owner.property(schema);
             above = above.isEmpty() ? name : above + "." + name;
         }
         if (schema.isMissingNode()) {
             return Optional.empty();
         }
         JsonNode declared =
-                find(schema, part -> part.has("default") || part.has("type")).schema();
-        Optional<String> fallback = Optional.ofNullable(declared.get("default"))
+                find(at, part -> part.has("default") || part.has("type")).schema();
+        Optional<String> fallback = Optional.ofNullable(at.isAlternative() ? null : declared.get("default"))
                 .map(value -> NOT_ASCII.matcher(value.toString()).replaceAll(JsonSchema::escaped));
         boolean isNullable = lists(declared.path("type"), "null")
                 || lists(schema.path("oneOf"), "null")
@@ -141,8 +150,7 @@ public final class JsonSchema implements ParsedSchema {
 
     /** The JSON is stored as it is, but its version tells readers the defaults. */
     @Override
-    public boolean keepsMeaningOf(
-            ParsedSchema older, List<ParsedSchema> between, @Nullable String message, JsonOutline value) {
+    public boolean keepsMeaningOf(ParsedSchema older, VersionPath path, @Nullable String message, JsonOutline value) {
         Map<String, String> before = older.propertyDefaults();
         return propertyDefaults().entrySet().stream()
                 .noneMatch(now ->
@@ -167,7 +175,8 @@ public final class JsonSchema implements ParsedSchema {
         Map<String, String> known = defaults.get();
         if (known == null) {
             Map<String, String> found = new HashMap<>();
-            for (String path : text.contains("\"default\"") ? propertyPaths() : List.<String>of()) {
+            for (String path :
+                    (text.contains("\"default\"") || !imports.isEmpty()) ? propertyPaths() : List.<String>of()) {
                 property(path, new HashMap<>())
                         .flatMap(Property::defaultJson)
                         .ifPresent(json -> found.put(path, json.intern()));
@@ -181,18 +190,17 @@ public final class JsonSchema implements ParsedSchema {
     @Override
     public List<String> propertyPaths() {
         List<String> paths = new ArrayList<>();
-        Deque<Map.Entry<String, JsonNode>> open = new ArrayDeque<>(List.of(Map.entry("", tree)));
+        Deque<Map.Entry<String, Nested>> open =
+                new ArrayDeque<>(List.of(Map.entry("", new Nested(tree, tree, 0, false))));
         while (!open.isEmpty() && paths.size() < MAX_PATHS) {
-            Map.Entry<String, JsonNode> owner = open.remove();
-            var _ = find(owner.getValue(), part -> {
-                part.path("properties").forEachEntry((name, property) -> {
-                    paths.add(owner.getKey() + name);
-                    if (paths.getLast().length() < MAX_PATH_LENGTH) {
-                        open.add(Map.entry(paths.getLast() + ".", property));
-                    }
-                });
-                return false;
-            });
+            Map.Entry<String, Nested> owner = open.remove();
+            parts(owner.getValue())
+                    .forEach(part -> part.schema().path("properties").forEachEntry((name, property) -> {
+                        paths.add(owner.getKey() + name);
+                        if (paths.getLast().length() < MAX_PATH_LENGTH) {
+                            open.add(Map.entry(paths.getLast() + ".", part.property(property)));
+                        }
+                    }));
         }
         return paths;
     }
@@ -211,27 +219,73 @@ public final class JsonSchema implements ParsedSchema {
                         (item.isObject() ? item.path("type") : item).asText().equals(text));
     }
 
-    /** A part of a schema that applies inside this many maps. */
-    private record Nested(JsonNode schema, int maps) {}
-
-    /** Looks through arrays, maps, combinations and references within the document. The result may be a missing node. */
-    private Nested find(JsonNode schema, Predicate<JsonNode> wanted) {
-        Deque<Nested> open = new ArrayDeque<>(List.of(new Nested(schema, 0)));
-        for (int visits = 0; visits < MAX_VISITS && !open.isEmpty(); visits++) {
-            Nested next = open.remove();
-            JsonNode part = next.schema();
-            if (wanted.test(part)) {
-                return next;
-            }
-            String reference = part.path("$ref").asText();
-            open.add(new Nested(
-                    reference.startsWith("#/") ? tree.at(reference.substring(1)) : part.path("items"), next.maps()));
-            open.add(new Nested(part.path("additionalProperties"), next.maps() + 1));
-            Stream.of("allOf", "anyOf", "oneOf")
-                    .forEach(name -> part.path(name).forEach(one -> open.add(new Nested(one, next.maps()))));
-            open.removeIf(candidate -> !candidate.schema().isObject());
+    /**
+     * A part of a document that applies inside this many maps.
+     *
+     * @param isAlternative whether it is in one of several choices for an object, so that its defaults need not apply
+     */
+    private record Nested(JsonNode schema, JsonNode document, int maps, boolean isAlternative) {
+        Nested property(JsonNode declared) {
+            return new Nested(declared, document, 0, isAlternative);
         }
-        return new Nested(JsonNodeFactory.instance.missingNode(), 0);
+    }
+
+    /** The result may be a missing node. */
+    private Nested find(Nested start, Predicate<JsonNode> wanted) {
+        return wanted.test(start.schema())
+                ? start
+                : parts(start).stream()
+                        .filter(part -> wanted.test(part.schema()))
+                        .findFirst()
+                        .orElseGet(() -> start.property(JsonNodeFactory.instance.missingNode()));
+    }
+
+    /** Looks through arrays, maps, combinations and references; the nearest parts first. */
+    private List<Nested> parts(Nested start) {
+        List<Nested> parts = new ArrayList<>(List.of(start));
+        for (int i = 0; i < Math.min(MAX_VISITS, parts.size()); i++) {
+            Nested next = parts.get(i);
+            JsonNode part = next.schema();
+            List<Nested> inner = new ArrayList<>(List.of(
+                    referenced(next),
+                    new Nested(part.path("items"), next.document(), next.maps(), next.isAlternative()),
+                    new Nested(
+                            part.path("additionalProperties"),
+                            next.document(),
+                            next.maps() + 1,
+                            next.isAlternative())));
+            for (String name : List.of("allOf", "anyOf", "oneOf")) {
+                boolean hasChoice = !name.equals("allOf")
+                        && part.path(name)
+                                        .valueStream()
+                                        .filter(one -> !SCALARS.contains(
+                                                one.path("type").asText()))
+                                        .count()
+                                > 1;
+                part.path(name)
+                        .forEach(one -> inner.add(
+                                new Nested(one, next.document(), next.maps(), next.isAlternative() || hasChoice)));
+            }
+            inner.stream().filter(one -> one.schema().isObject()).forEach(parts::add);
+        }
+        return parts.subList(0, Math.min(MAX_VISITS, parts.size()));
+    }
+
+    private Nested referenced(Nested part) {
+        String[] address = part.schema().path("$ref").asText().split("#", 2);
+        String pointer = address.length > 1 ? address[1] : "";
+        JsonNode missing = JsonNodeFactory.instance.missingNode();
+        JsonNode document = address[0].isEmpty()
+                ? part.document()
+                : documents.computeIfAbsent(
+                        address[0],
+                        name -> imports.stream()
+                                .filter(one -> one.name().equals(name))
+                                .findFirst()
+                                .map(one -> ReferenceLoader.read(one.text()))
+                                .orElse(missing));
+        boolean isResolved = pointer.startsWith("/") || (pointer.isEmpty() && !address[0].isEmpty());
+        return new Nested(isResolved ? document.at(pointer) : missing, document, part.maps(), part.isAlternative());
     }
 
     @Override

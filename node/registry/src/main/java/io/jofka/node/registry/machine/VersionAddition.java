@@ -46,7 +46,13 @@ record VersionAddition(RowDraft draft, String subject, AddVersion command) {
                 .filter(this::hasThisSchema)
                 .findFirst()
                 .orElseGet(() -> next(state.maxId(), "schema id"));
-        return store(StoredVersion.newBuilder().setNumber(number).setId(id).build());
+        int parent = state.newestFirst(subject, false)
+                .findFirst()
+                .map(StoredVersion::getNumber)
+                .orElse(0);
+        StoredVersion.Builder version =
+                StoredVersion.newBuilder().setNumber(number).setId(id);
+        return store((parent == number - 1 ? version : version.setParent(parent)).build());
     }
 
     private RegistryReply importVersion(String mode) {

@@ -6,7 +6,6 @@ import static java.util.Objects.requireNonNull;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import io.jofka.node.rest.data.schema.InvalidValue;
-import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
@@ -148,17 +147,5 @@ final class MessageType {
                 throw new InvalidValue("The required field is missing.").within(field.name);
             }
         }
-    }
-
-    /** The field with the number that one of another version has, or else with its name and a number that is unknown there. */
-    @Nullable
-    Field counterpart(Field wanted, MessageType other) {
-        Field same = field(wanted.number);
-        return same != null
-                ? same
-                : Arrays.stream(fields)
-                        .filter(own -> own.name.equals(wanted.name) && other.field(own.number) == null)
-                        .findFirst()
-                        .orElse(null);
     }
 }

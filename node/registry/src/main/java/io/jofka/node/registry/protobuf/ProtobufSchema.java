@@ -9,9 +9,11 @@ import io.jofka.node.registry.format.JsonOutline;
 import io.jofka.node.registry.format.ParsedSchema;
 import io.jofka.node.registry.format.SchemaFields;
 import io.jofka.node.registry.format.SchemaSource;
+import io.jofka.node.registry.format.VersionPath;
 import io.jofka.node.rest.data.json.JsonOut;
 import io.jofka.node.rest.data.schema.InvalidValue;
 import io.jofka.node.rest.data.schema.JsonView;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
@@ -62,8 +64,7 @@ public final class ProtobufSchema implements ParsedSchema {
     }
 
     @Override
-    public boolean keepsMeaningOf(
-            ParsedSchema older, List<ParsedSchema> between, @Nullable String message, JsonOutline value) {
+    public boolean keepsMeaningOf(ParsedSchema older, VersionPath path, @Nullable String message, JsonOutline value) {
         return new ProtobufEquivalence()
                 .isEquivalent(((ProtobufSchema) older).messages.named(message), messages.named(message), value);
     }
@@ -96,25 +97,16 @@ public final class ProtobufSchema implements ParsedSchema {
     }
 
     @Override
-    public void toJsonAs(
-            ParsedSchema reader,
-            List<ParsedSchema> history,
-            byte[] data,
-            int from,
-            int to,
-            JsonView view,
-            JsonOut out) {
+    public void toJsonAs(VersionPath path, byte[] data, int from, int to, JsonView view, JsonOut out) {
         var in = new WireReader(data, from);
-        ProtobufSchema other = (ProtobufSchema) reader;
         MessageType written = messages.read(in, to);
+        List<@Nullable MessageType> versions = new ArrayList<>();
+        path.steps().forEach(step -> versions.add(((ProtobufSchema) step.schema()).messages.find(written.name())));
+        versions.set(path.size() - 1, ((ProtobufSchema) path.reader()).messages.named("." + written.name()));
         new WireToJson(in, to, types, view, out)
                 .writeAs(
                         written,
-                        other.messages.named("." + written.name()),
-                        history.getFirst().equals(reader),
-                        new MessageHistory(history.stream()
-                                .map(version -> ((ProtobufSchema) version).messages)
-                                .toList()));
+                        new MessageLineage(path, versions, !view.version().isAuto()));
     }
 
     @Override

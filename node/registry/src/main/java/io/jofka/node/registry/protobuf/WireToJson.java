@@ -2,7 +2,6 @@ package io.jofka.node.registry.protobuf;
 
 import static com.google.protobuf.WireFormat.WIRETYPE_LENGTH_DELIMITED;
 
-import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import io.jofka.node.registry.format.ParsedSchema;
 import io.jofka.node.registry.protobuf.MessageType.Field;
@@ -40,12 +39,12 @@ final class WireToJson {
 
     private int top;
     private int depth;
-    private boolean isReaderOlder;
 
-    private MessageHistory history = MessageHistory.NONE;
+    /** The reader's names for the numbers of the current enum field. */
+    private Map<Integer, String> symbols = Map.of();
 
     /** The current message in the version whose field names are wanted, if that is another one. */
-    private @Nullable MessageType expected;
+    private @Nullable MessageLineage expected;
 
     WireToJson(WireReader in, int end, MessageTypes types, JsonView view, JsonOut out) {
         this.in = in;
@@ -58,10 +57,8 @@ final class WireToJson {
     }
 
     /** Writes the values as they are, with the fields that the message has in another version. */
-    void writeAs(MessageType type, MessageType other, boolean isOtherOlder, MessageHistory versions) {
-        history = versions;
-        isReaderOlder = isOtherOlder;
-        expected = other;
+    void writeAs(MessageType type, MessageLineage lineage) {
+        expected = lineage;
         write(type);
     }
 
@@ -218,7 +215,8 @@ final class WireToJson {
         }
     }
 
-    private void membersAs(MessageType type, MessageType other, int base) {
+    private void membersAs(MessageType type, MessageLineage lineage, int base) {
+        MessageType other = lineage.reader();
         spend(other.fields.length);
         int[] starts = new int[type.fields.length + 1];
         starts[0] = base;
@@ -226,17 +224,19 @@ final class WireToJson {
             starts[field.index + 1] = endOf(field.index, starts[field.index]);
         }
         for (Field wanted : other.fields) {
-            Field written = counterpart(type, wanted, other);
+            Field written = counterpart(type, wanted, lineage);
             int from = written == null ? base : starts[written.index];
             int to = written == null ? base : starts[written.index + 1];
             Field field = written == null || isReinterpreted(written, wanted, from, to) ? wanted : written;
             // the writer has said nothing of a field that its version lacks; only a new primitive needs a zero
             boolean isAbsent = written == null
                     && view.version().isAuto()
-                    && (isReaderOlder || names(wanted).noneMatch(view.reader()::hasPrimitive));
+                    && (lineage.isReaderOlder() || names(wanted).noneMatch(view.reader()::hasPrimitive));
             if (to > from || wanted.repeated || !(isAbsent || field.presence || field.descriptor.isExtension())) {
-                MessageType inner = wanted.map ? wanted.messageType().fields[1].message : wanted.message;
-                expected = inner != null && inner.shape == MessageType.Shape.OBJECT ? inner : null;
+                expected = field == written && field.message != null ? lineage.inner(field, wanted) : null;
+                symbols = field == written && (field.map || field.type == FieldDescriptor.Type.ENUM)
+                        ? lineage.symbols(field, wanted)
+                        : Map.of();
                 name(wanted).raw(':');
                 if (wanted.repeated && !field.repeated) {
                     list(field, from, to);
@@ -248,21 +248,12 @@ final class WireToJson {
                 out.raw(',');
             }
         }
-        expected = other;
+        expected = lineage;
     }
 
-    private @Nullable Field counterpart(MessageType type, Field wanted, MessageType other) {
-        Field same = type.counterpart(wanted, other);
-        if (!view.version().isAuto() && (same == null || !same.name.equals(wanted.name))) {
-            Field named = type.field(wanted.name);
-            if (named != null && history.keepsName(named)) {
-                return named;
-            }
-            if (same != null && other.field(same.name) != null && history.keepsName(same)) {
-                return null;
-            }
-        }
-        return same != null && (same.name.equals(wanted.name) || !history.lacksNumber(same))
+    private @Nullable Field counterpart(MessageType type, Field wanted, MessageLineage lineage) {
+        Field same = lineage.writtenAs(wanted);
+        return same != null
                 ? same
                 : names(wanted)
                         .flatMap(view.reader()::aliasesOf)
@@ -286,22 +277,13 @@ final class WireToJson {
         return switch (wanted.type.getJavaType()) {
             case ENUM ->
                 !written.repeated
-                        && !keepsSymbol(written, wanted, (int) lastNumber(from, to))
+                        && (written.type != wanted.type
+                                || written.descriptor.getEnumType().findValueByNumber((int) lastNumber(from, to))
+                                        == null)
                         && wanted.descriptor.getEnumType().findValueByNumber((int) lastNumber(from, to)) != null;
             case INT, LONG -> written.type == FieldDescriptor.Type.ENUM || written.type == FieldDescriptor.Type.BOOL;
             default -> written.type != wanted.type;
         };
-    }
-
-    /** A symbol was not renamed if its number was unused in between, or if the reader's version still has it. */
-    private boolean keepsSymbol(Field written, Field wanted, int number) {
-        EnumValueDescriptor symbol = written.type == FieldDescriptor.Type.ENUM
-                ? written.descriptor.getEnumType().findValueByNumber(number)
-                : null;
-        return symbol != null
-                && (history.lacksValue(written, number)
-                        || (!view.version().isAuto()
-                                && wanted.descriptor.getEnumType().findValueByName(symbol.getName()) != null));
     }
 
     /** The name as it is declared, unless the reader knows the field only by its JSON name. */
@@ -390,7 +372,12 @@ final class WireToJson {
 
     private void number(Field field, long bits) {
         spend(0);
-        JsonScalars.print(field, bits, view.longs() == JsonView.Longs.NUMBERS, out);
+        String symbol = field.type == FieldDescriptor.Type.ENUM ? symbols.get((int) bits) : null;
+        if (symbol != null) {
+            out.string(symbol);
+        } else {
+            JsonScalars.print(field, bits, view.longs() == JsonView.Longs.NUMBERS, out);
+        }
     }
 
     private void any(int base) {

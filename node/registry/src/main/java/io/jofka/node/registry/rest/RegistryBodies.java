@@ -46,17 +46,17 @@ final class RegistryBodies {
         text(body, "guid")
                 .filter(given -> !given.isEmpty())
                 .ifPresent(given -> schema.setGuid(guid(given).orElseThrow(() -> invalidMember("guid", "a UUID"))));
-        StoredVersion version = StoredVersion.newBuilder()
+        StoredVersion.Builder version = StoredVersion.newBuilder()
                 .setId(Math.max(0, integer(body, "id").orElse(0)))
                 .setNumber(Math.max(0, integer(body, "version").orElse(0)))
                 .setDeleted(flag(body, "deleted").orElse(false))
                 .setWithdrawn(flag(body, "deleted").orElse(false)
-                        && flag(body, "withdrawn").orElse(false))
-                .build();
+                        && flag(body, "withdrawn").orElse(false));
+        integer(body, "parentVersion").ifPresent(parent -> version.setParent(Math.max(0, parent)));
         return new SchemaRequest(
                 call.subject(),
                 schema.build(),
-                version,
+                version.build(),
                 attachment(body, "metadata"),
                 attachment(body, "ruleSet"),
                 SchemaRights::requireVersion);

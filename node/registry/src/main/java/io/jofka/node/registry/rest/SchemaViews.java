@@ -26,6 +26,9 @@ record SchemaViews(RegistryState state, SchemaParsing parsing, RegistryCall call
         if (version.getWithdrawn()) {
             view.put("withdrawn", true);
         }
+        if (version.hasParent()) {
+            view.put("parentVersion", version.getParent());
+        }
         return view;
     }
 

@@ -5,6 +5,7 @@ import io.jofka.node.registry.catalog.SchemaCatalog.Version;
 import io.jofka.node.registry.format.ParsedSchema;
 import io.jofka.node.registry.format.SchemaFields;
 import io.jofka.node.registry.format.SchemaType;
+import io.jofka.node.registry.format.VersionPath;
 import io.jofka.node.rest.data.json.JsonOut;
 import io.jofka.node.rest.data.schema.ClassFields;
 import io.jofka.node.rest.data.schema.JsonView;
@@ -26,10 +27,7 @@ final class ClassProjection {
     private final Map<String, Integer> mapDepths = new HashMap<>();
     private final Map<String, String> aliases;
     private final boolean isExact;
-    private final Optional<Conversion> conversion;
-
-    /** @param history the versions from the older of writer and reader to the newer */
-    private record Conversion(ParsedSchema reader, List<ParsedSchema> history) {}
+    private final Optional<VersionPath> conversion;
 
     /** @param recordName empty if the format does not fix the fields of the data */
     ClassProjection(
@@ -47,7 +45,9 @@ final class ClassProjection {
             int own = readable.stream().map(Version::id).toList().indexOf(schema.id);
             if (own >= 0) {
                 defaults.putAll(firstDefaults(
-                        VersionProjection.history(catalog, readable, own, readable.size() - 1),
+                        new VersionTree(catalog, readable)
+                                .path(schema.id, readable.getLast())
+                                .trustedSchemas(),
                         fields,
                         aliases,
                         mapDepths));
@@ -125,18 +125,14 @@ final class ClassProjection {
         return first;
     }
 
-    private static Conversion conversion(SchemaCatalog catalog, TopicSchema schema, ClassBinding.VersionMatch fit) {
-        Version reader = fit.version();
-        List<Version> versions = schema.versions().stream()
-                .filter(version -> version.subject().equals(reader.subject()))
-                .toList();
-        int from = versions.stream().map(Version::id).toList().indexOf(schema.id);
-        int to = versions.indexOf(reader);
-        if (from < 0 || to < 0) {
-            throw SchemaLookup.metadataBehind("schema " + reader.id());
-        }
-        List<ParsedSchema> history = VersionProjection.history(catalog, versions, from, to);
-        return new Conversion(to < from ? history.getFirst() : history.getLast(), history);
+    private static VersionPath conversion(SchemaCatalog catalog, TopicSchema schema, ClassBinding.VersionMatch fit) {
+        return new VersionTree(
+                        catalog,
+                        schema.versions().stream()
+                                .filter(version ->
+                                        version.subject().equals(fit.version().subject()))
+                                .toList())
+                .path(schema.id, fit.version());
     }
 
     static ParsedSchema parsed(SchemaCatalog catalog, Version version) {
@@ -151,8 +147,7 @@ final class ClassProjection {
     void write(WireFormat data, JsonView view, JsonOut out) {
         int start = out.length();
         if (conversion.isPresent()) {
-            written.toJsonAs(
-                    conversion.get().reader(), conversion.get().history(), data.array, data.from, data.to, view, out);
+            written.toJsonAs(conversion.get(), data.array, data.from, data.to, view, out);
         } else {
             written.toJson(data.array, data.from, data.to, view, out);
         }

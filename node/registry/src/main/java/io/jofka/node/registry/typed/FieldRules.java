@@ -1,6 +1,7 @@
 package io.jofka.node.registry.typed;
 
 import io.jofka.api.json.JsonScanner;
+import io.jofka.api.json.JsonText;
 import io.jofka.node.registry.format.ParsedSchema;
 import io.jofka.node.rest.data.json.JsonOut;
 import io.jofka.node.rest.data.schema.InvalidValue;
@@ -102,11 +103,9 @@ record FieldRules(
             for (boolean hasMore = !json.take('}'); hasMore; hasMore = json.more('}')) {
                 int start = json.position();
                 json.name();
-                String quoted = textFrom(start);
-                String written = prefix + quoted.substring(quoted.indexOf('"') + 1, quoted.lastIndexOf('"'));
+                String written = prefix + JsonText.string(json.text());
                 String field = isMap ? written : rules.aliases.getOrDefault(written, written);
-                // a name with escapes may be that of any default
-                missing.keySet().removeIf(other -> other.equals(field) || quoted.contains("\\"));
+                missing.remove(field);
                 int nameEnd = json.position();
                 if (!isMap && json.peek() == 'n' && rules.omitsNull.test(field)) {
                     json.value();

@@ -5,6 +5,7 @@ import io.jofka.node.registry.catalog.SchemaCatalog;
 import io.jofka.node.registry.catalog.SchemaCatalog.Version;
 import io.jofka.node.registry.format.ParsedSchema;
 import io.jofka.node.registry.format.SchemaType;
+import io.jofka.node.registry.format.VersionPath;
 import io.jofka.node.rest.data.json.JsonOut;
 import io.jofka.node.rest.data.schema.InvalidValue;
 import io.jofka.node.rest.data.schema.JsonView;
@@ -83,16 +84,15 @@ final class KeyEncodings {
         List<Version> versions = all.stream()
                 .filter(version -> catalog.type(version.id()).equals(Optional.of(type)))
                 .toList();
-        List<ParsedSchema> schemas = versions.stream()
-                .map(version -> ClassProjection.parsed(catalog, version))
-                .toList();
         Set<Version> done = fits.stream().map(Fit::version).collect(Collectors.toSet());
         int from = versions.indexOf(given.version());
         for (int to = 0; from >= 0 && to < versions.size(); to++) {
             try {
                 if (!done.contains(versions.get(to))) {
-                    byte[] data = convert(schemas, from, to, given.message(), given.data());
-                    if (Arrays.equals(convert(schemas, to, from, given.message(), data), given.data())) {
+                    VersionPath path = new VersionTree(catalog, versions)
+                            .path(given.version().id(), versions.get(to));
+                    byte[] data = convert(path, given.message(), given.data());
+                    if (Arrays.equals(convert(path.reversed(), given.message(), data), given.data())) {
                         addForms(versions.get(to).id(), type, data);
                     }
                 }
@@ -102,18 +102,10 @@ final class KeyEncodings {
         }
     }
 
-    private static byte[] convert(List<ParsedSchema> schemas, int from, int to, @Nullable String message, byte[] data) {
+    private static byte[] convert(VersionPath path, @Nullable String message, byte[] data) {
         JsonOut json = new JsonOut(data.length);
-        schemas.get(from)
-                .toJsonAs(
-                        schemas.get(to),
-                        schemas.subList(Math.min(from, to), Math.max(from, to) + 1),
-                        data,
-                        0,
-                        data.length,
-                        CONVERTING,
-                        json);
-        return schemas.get(to).fromJson(json.array(), 0, json.length(), message, false);
+        path.steps().getFirst().schema().toJsonAs(path, data, 0, data.length, CONVERTING, json);
+        return path.reader().fromJson(json.array(), 0, json.length(), message, false);
     }
 
     private Optional<byte[]> encode(ParsedSchema schema, @Nullable String message) {

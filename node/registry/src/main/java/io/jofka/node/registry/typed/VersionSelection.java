@@ -1,11 +1,11 @@
 package io.jofka.node.registry.typed;
 
-import com.google.common.base.Suppliers;
 import io.jofka.node.registry.catalog.SchemaCatalog;
 import io.jofka.node.registry.catalog.SchemaCatalog.Version;
 import io.jofka.node.registry.format.JsonOutline;
 import io.jofka.node.registry.format.ParsedSchema;
 import io.jofka.node.registry.format.SchemaType;
+import io.jofka.node.registry.format.VersionPath;
 import io.jofka.node.rest.data.schema.InvalidValue;
 import io.jofka.node.rest.data.schema.RecordPart;
 import io.jofka.node.rest.data.schema.VersionPin;
@@ -21,7 +21,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -56,19 +55,14 @@ final class VersionSelection {
 
     /** For each candidate with a JSON Schema, the properties that only other ones declare. */
     private final Map<Integer, Set<String>> undeclared = new ConcurrentHashMap<>();
-    /** The ids of the versions of the subject that are not withdrawn; oldest first. */
-    private final List<Integer> history;
-    /** The indexes in the history of the versions with aliases. */
-    private final Supplier<List<Integer>> renames = Suppliers.memoize(this::findRenames);
+    /** All versions of the subject, also deleted ones; oldest first. */
+    private final List<Version> history;
 
     VersionSelection(SchemaCatalog catalog, RecordPart part, List<Candidate> candidates, List<Version> versions) {
         this.catalog = catalog;
         this.part = part;
         this.candidates = candidates;
-        this.history = versions.stream()
-                .filter(version -> !version.withdrawn())
-                .map(Version::id)
-                .toList();
+        this.history = versions;
     }
 
     /** The versions that are not deleted, or the one of them that is pinned; oldest first. */
@@ -246,28 +240,30 @@ final class VersionSelection {
                             && catalog.parsed(older.id())
                                     .flatMap(before -> catalog.parsed(newer.id())
                                             .map(after -> after.keepsMeaningOf(
-                                                    before, renamesBetween(older, newer), newer.message(), value)))
+                                                    before, path(older, newer), newer.message(), value)))
                                     .orElse(true));
         } catch (InvalidValue olderLacksTheMessage) {
             return false;
         }
     }
 
-    private List<ParsedSchema> renamesBetween(Candidate older, Candidate newer) {
-        int from = history.lastIndexOf(older.id());
-        int to = history.lastIndexOf(newer.id());
-        return renames.get().stream()
-                .filter(at -> at > from && at < to)
-                .flatMap(at -> catalog.parsed(history.get(at)).stream())
+    /** Only Avro has aliases, so other languages need no versions in between. */
+    private VersionPath path(Candidate older, Candidate newer) {
+        List<Version> needed = history.stream()
+                .filter(version -> version.id() == older.id()
+                        || version.id() == newer.id()
+                        || (isAvro(newer.id()) && isAvro(version.id())))
                 .toList();
+        return new VersionTree(catalog, needed)
+                .path(
+                        older.id(),
+                        needed.reversed().stream()
+                                .filter(version -> version.id() == newer.id())
+                                .findFirst()
+                                .orElseThrow(() -> SchemaLookup.metadataBehind("schema " + newer.id())));
     }
 
-    private List<Integer> findRenames() {
-        return IntStream.range(0, history.size())
-                .filter(at -> catalog.parsed(history.get(at))
-                        .filter(ParsedSchema::hasAliases)
-                        .isPresent())
-                .boxed()
-                .toList();
+    private boolean isAvro(int id) {
+        return catalog.type(id).equals(Optional.of(SchemaType.AVRO));
     }
 }
