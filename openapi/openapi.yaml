@@ -3821,8 +3821,8 @@ components:
         includeCancelled: {type: boolean, description: "A resend also takes records that were cancelled"}
         dueSince: {type: string, description: "Only those that are due at or after this time, in RFC 3339 or such as -1h. A record without a delay is due at its timestamp"}
         dueBefore: {type: string, description: "Only those that are due before this time"}
-        finishedSince: {type: string, description: "Only those that were accepted or removed in or after the minute of this time"}
-        finishedBefore: {type: string, description: "The end of that period, rounded up to a whole minute"}
+        finishedSince: {type: string, description: "Only those that were accepted or removed since this time, which should be a whole minute"}
+        finishedBefore: {type: string, description: "The end of that period"}
       example: {all: true}
     JobStatus:
       type: object
@@ -3879,6 +3879,7 @@ components:
       required: [records]
       properties:
         locked: {type: integer, format: int64, description: "Selected records that were left alone, because workers have them"}
+        incomplete: {type: boolean, description: "Present if the topics have deleted records that finished after finishedSince"}
         records: {type: integer, format: int64}
     QueueReset:
       type: object
@@ -4977,6 +4978,7 @@ components:
         version: {type: integer, format: int32, description: "The version to keep, in the mode IMPORT. Otherwise it must be the next version"}
         deleted: {type: boolean, description: "Whether an imported version is soft-deleted"}
         withdrawn: {type: boolean, description: "Whether an imported version is withdrawn"}
+        parentVersion: {type: integer, format: int32, description: "The version that was the newest when this one was registered, or 0. Absent if that is the one before"}
       example: {schema: '{"type":"record","name":"Order","fields":[{"name":"id","type":"long"}]}'}
     SchemaContent:
       type: object
@@ -5005,6 +5007,7 @@ components:
         ruleSet: {$ref: '#/components/schemas/SchemaAttachment'}
         deleted: {type: boolean, description: "Present if the version is soft-deleted"}
         withdrawn: {type: boolean, description: "Present if it was rolled back or withdrawn. Its defaults and aliases then do not apply to other versions"}
+        parentVersion: {type: integer, format: int32, description: "The version that was the newest when this one was registered, or 0. Absent if that is the one before"}
     SubjectVersion:
       type: object
       required: [subject, version]

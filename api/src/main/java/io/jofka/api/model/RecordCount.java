@@ -6,8 +6,14 @@ import org.jspecify.annotations.Nullable;
  * The number of records that were redriven or discarded, or would be.
  *
  * @param locked selected records that were left alone, because workers have them; null if there are none
+ * @param incomplete true if the topics have deleted records that finished after the start of the selected period
  */
-public record RecordCount(long records, @Nullable Long locked) {
+public record RecordCount(
+        long records, @Nullable Long locked, @Nullable Boolean incomplete) {
+    public RecordCount(long records, @Nullable Long locked) {
+        this(records, locked, null);
+    }
+
     public RecordCount(long records) {
         this(records, null);
     }

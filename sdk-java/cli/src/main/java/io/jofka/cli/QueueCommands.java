@@ -193,7 +193,7 @@ final class QueueCommands {
     }
 
     @Command(description = "Deliver dead or done records again, or delayed ones now.")
-    void redrive(
+    int redrive(
             @Mixin JobSelection jobs,
             @Option(names = "--resend", description = "Also deliver the named records again if they are done.")
                     boolean resends,
@@ -212,12 +212,12 @@ final class QueueCommands {
         DeadRecords selected = since == null
                 ? all
                 : all.finished(Times.normalized(since), before == null ? null : Times.normalized(before));
-        report(
-                new RecordCount(
-                        jobs.isDryRun
-                                ? queues().planRedrive(jobs.queue, selected)
-                                : queues().redrive(jobs.queue, selected)),
-                jobs.isDryRun ? "Would redrive " : "Redrove ");
+        RecordCount count = queues().replay(jobs.queue, selected, jobs.isDryRun);
+        report(count, jobs.isDryRun ? "Would redrive " : "Redrove ");
+        if (count.incomplete() != null) {
+            main.warn("the topics have already deleted some records that finished since then");
+        }
+        return (count.incomplete() == null ? ExitCode.DONE : ExitCode.PARTLY).number();
     }
 
     @Command(description = "Cancel records that wait, or forget dead ones.")

@@ -93,6 +93,11 @@ public final class QueueAdmin {
         return change("/queues/{}/redrive?dryRun=true", queue, records);
     }
 
+    /** Like {@link #redrive}, and also says whether records of the selected period were deleted. */
+    public RecordCount replay(String queue, DeadRecords records, boolean dryRun) {
+        return calls.change(RecordCount.class, "POST", path("/queues/{}/redrive?dryRun={}", queue, dryRun), records);
+    }
+
     /** Forgets dead records, or cancels those that wait, and returns their number. */
     public long discard(String queue, DeadRecords records) {
         return change("/queues/{}/discard", queue, records);

@@ -286,7 +286,7 @@ class JobsIT {
         List.of("redrive again again:0:2 --resend", "discard again --state resent", "discard again --key k1")
                 .forEach(line -> cli("queue " + line));
         assertThat(queue.job(2), is("done 1"));
-        assertThat(List.of(queue.job(0), queue.job(1)), contains("delayed 0", "discarded 1"));
+        assertThat(List.of(queue.job(0), queue.job(1)), contains("delayed 0", "cancelled 1"));
     }
 
     @ParameterizedTest
@@ -447,7 +447,7 @@ class JobsIT {
         assertThat(List.of(queue.job(0), queue.job(1)), contains("dead 1", "done 1"));
         cli("queue discard back --key k0");
         cli("queue reset back --to earliest");
-        assertThat(queue.job(0), is("discarded 1"));
+        assertThat(queue.job(0), is("cancelled 1"));
     }
 
     @Test

@@ -12,6 +12,8 @@ import io.jofka.tests.harness.NodeOptions;
 import io.jofka.tests.harness.TestNode;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -137,7 +139,13 @@ class ReplayIT {
             queue.put("/push", "{'url':'" + receiver.url() + "'}").orFail();
             queue.produce(1);
             Await.until(TestQueue.DEADLINE, "it is done", () -> queue.job(0).startsWith("done"));
-            cli("queue redrive hook --state done --finished-since=-1h");
+            List.of(
+                            "pause hook",
+                            "redrive hook --state done --finished-since=-1h",
+                            "discard hook hook:0:0",
+                            "redrive hook --state cancelled --finished-since=-1h",
+                            "resume hook")
+                    .forEach(line -> cli("queue " + line));
             Await.until(TestQueue.DEADLINE, "the replay", () -> posts.getLast().containsKey("jofka-resent-at"));
             assertThat(posts.getFirst().containsKey("jofka-resent-at"), is(false));
             assertThat(posts.getLast().get("webhook-id"), is(posts.getFirst().get("webhook-id")));
@@ -153,9 +161,38 @@ class ReplayIT {
                         "queue redrive undo --state done --key k",
                         "queue discard undo --key k",
                         "queue redrive undo --state done --key k",
+                        "queue redrive undo undo:0:1 --resend --include-cancelled",
                         "queue redrive undo undo:0:1 --resend --include-cancelled")
                 .forEach(ReplayIT::cli);
         assertThat(jobs(queue, 2), contains("cancelled 0", "delayed 0"));
         assertThat(queue.post("/redrive", "{'state':'done'}").text(), containsString("finishedSince"));
+    }
+
+    @Test
+    void anUndoTakesOnlyCancelledJobsAndSaysWhatItCannotKnow() {
+        TestQueue queue = TestQueue.create(node.api(), "unsure", 1, SLOW);
+        queue.produce(3);
+        queue.acknowledge(queue.receive(1), ",'action':'reject'").orFail();
+        List<JsonNode> late = queue.receive(1);
+        queue.acknowledge(late, ",'action':'release'").orFail();
+        List.of("--state dead", "unsure:0:1 unsure:0:2").forEach(jobs -> cli("queue discard unsure " + jobs));
+        assertThat(queue.acknowledge(late, "").text(), containsString("LOCK_LOST"));
+        Instant minute = Instant.parse(node.api()
+                        .get("/queues/unsure/jobs/unsure/0/1")
+                        .json()
+                        .path("time")
+                        .asText())
+                .truncatedTo(ChronoUnit.MINUTES);
+        String since = "{'state':'cancelled','finishedSince':'%s'}";
+        assertThat(
+                queue.post("/redrive", since.formatted(minute.plusSeconds(1))).text(),
+                containsString("splits a minute"));
+        assertThat(queue.post("/redrive?dryRun=true", since.formatted("-1h")).text(), is("{\"records\":2}"));
+        node.api()
+                .post("/topics/unsure/partitions/0/truncate", "{\"beforeOffset\":2}")
+                .orFail();
+        assertThat(queue.post("/redrive", since.formatted(minute)).text(), is("{\"incomplete\":true,\"records\":1}"));
+        cli("queue reset unsure --to latest");
+        assertThat(queue.job(2), is("skipped ?"));
     }
 }

@@ -92,7 +92,10 @@ record Acknowledgements(QueueState queue, long nowMs) {
         List<InFlightRange> runs = OpenRecords.between(partition, ack.getFirst(), ack.getLast());
         boolean byHolder = request.getHolder() != 0;
         // a record that is done may have been finished by an earlier attempt of the same request
-        boolean lost = runs.isEmpty() && ack.getAction() == Ack.Action.EXTEND;
+        boolean lost = runs.isEmpty()
+                && (ack.getAction() == Ack.Action.EXTEND
+                        || (ack.getAction() == Ack.Action.ACCEPT
+                                && queue.finished.causeAt(partition, ack.getFirst()) == Ending.Cause.CANCELLED));
         for (InFlightRange run : runs) {
             if (byHolder ? run.state == State.LOCKED : run.lock.id() == ack.getLockId()) {
                 lost |= !apply(ack, run);

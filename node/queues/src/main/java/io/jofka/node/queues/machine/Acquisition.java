@@ -163,6 +163,7 @@ final class Acquisition {
                 && before.reason.isEmpty()
                 && !before.isExpedited
                 && before.resentMs == run.resentMs
+                && before.isRepeat == run.isRepeat
                 && before.keyHash == 0
                 && run.keyHash == 0;
     }

@@ -101,12 +101,15 @@ final class CompletionHistory {
 
     /** Returns how a finished record ended, or empty if that is unknown. The result has no range if only its cause is known. */
     Optional<Ending> find(PartitionState partition, long offset) {
+        Ending.Cause cause = queue.finished.causeAt(partition, offset);
         return bySlot.values().stream()
                 .filter(one -> one.getRange().getFirst() <= offset && reaches(one, partition, offset))
                 .max(Comparator.comparingLong(Ending::getNumber))
-                .or(() -> Optional.of(queue.finished.causeAt(partition, offset))
-                        .filter(cause -> cause != Ending.Cause.DONE)
-                        .map(cause -> Ending.newBuilder().setCause(cause).build()))
+                .filter(last -> last.getCause() == cause
+                        || last.getCause() == Ending.Cause.EXPIRED
+                        || offset < Math.max(partition.removalsStart, partition.logStart))
+                .or(() -> Optional.of(Ending.newBuilder().setCause(cause).build())
+                        .filter(_ -> cause != Ending.Cause.DONE))
                 .or(() -> Optional.of(Ending.newBuilder()
                                 .setRange(Range.newBuilder().setDeliveries(1))
                                 .build())

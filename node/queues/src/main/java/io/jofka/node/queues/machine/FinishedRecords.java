@@ -12,6 +12,8 @@ final class FinishedRecords {
 
     static final long MINUTE_MS = 60_000;
 
+    private static final long HOUR_MS = 60 * MINUTE_MS;
+
     /** For the causes, and again for the minutes. */
     private static final int MAX_HEAP_BYTES = 32 << 20;
 
@@ -61,6 +63,11 @@ final class FinishedRecords {
         if (cause != Ending.Cause.DONE) {
             setCause(partition, first, end, cause);
         }
+        if (cause == Ending.Cause.CANCELLED) {
+            partition.cancelledFrom.headMap(nowMs / HOUR_MS - 1).clear();
+            partition.cancelledFrom.merge(nowMs / HOUR_MS, first, Math::min);
+            queue.markDirty(partition);
+        }
         // all future records get the current minute in advance, so those that finish promptly need no change
         long minute = nowMs / MINUTE_MS;
         LabelledRange future = minutes.last(partition)
@@ -93,9 +100,27 @@ final class FinishedRecords {
         queue.markDirty(partition);
     }
 
+    /** The last minute in which a record before this offset has finished, or 0. */
+    long lastMinuteBefore(PartitionState partition, long offset) {
+        return minutes.between(partition, 0, Math.min(offset, partition.position))
+                .mapToLong(LabelledRange::label)
+                .reduce(partition.deletedMinute, Math::max);
+    }
+
     void deleteBefore(PartitionState partition, long logStart) {
+        long minute = lastMinuteBefore(partition, logStart);
+        if (minute > partition.deletedMinute) {
+            partition.deletedMinute = minute;
+            queue.markDirty(partition);
+        }
         causes.deleteBefore(partition, logStart);
         minutes.deleteBefore(partition, logStart);
+    }
+
+    /** Retention waits for cancelled records until the end of the next hour, so that a mistake can be undone. */
+    long heldFrom(PartitionState partition, long nowMs) {
+        return partition.cancelledFrom.tailMap(nowMs / HOUR_MS - 1).values().stream()
+                .reduce(partition.position, Math::min);
     }
 
     /** Forgets the offsets from the position on, after a reset or truncation. */

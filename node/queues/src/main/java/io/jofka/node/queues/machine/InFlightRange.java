@@ -48,6 +48,8 @@ final class InFlightRange {
     boolean isExpedited;
     /** See {@link Range#getResentMs}. */
     long resentMs;
+    /** Whether it was done before it was resent. */
+    boolean isRepeat;
     /** Its key in the log. */
     int slot;
 
@@ -65,6 +67,7 @@ final class InFlightRange {
         run.deliveries = range.getDeliveries();
         run.state = range.getState();
         run.resentMs = range.getResentMs();
+        run.isRepeat = range.getRepeat();
         run.isCopied = range.getCopied();
         run.isExpedited = stored.getExpedited();
         run.timeMs = range.getTimeMs();
@@ -78,10 +81,6 @@ final class InFlightRange {
     /** The offset after its last record. */
     long end() {
         return first + count;
-    }
-
-    boolean isResent() {
-        return resentMs != 0;
     }
 
     boolean isUnfinished() {
@@ -100,6 +99,7 @@ final class InFlightRange {
         rest.deliveries = deliveries;
         rest.state = state;
         rest.resentMs = resentMs;
+        rest.isRepeat = isRepeat;
         rest.isCopied = isCopied;
         rest.isExpedited = isExpedited;
         rest.timeMs = timeMs;
@@ -124,6 +124,7 @@ final class InFlightRange {
                 .setTimeMs(timeMs)
                 .setBytes(bytes)
                 .setCopied(isCopied)
+                .setRepeat(isRepeat)
                 .setResentMs(resentMs)
                 .setReason(reason);
     }

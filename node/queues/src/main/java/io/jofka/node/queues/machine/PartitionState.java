@@ -8,6 +8,7 @@ import java.util.ArrayDeque;
 import java.util.HashSet;
 import java.util.NavigableSet;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -45,6 +46,10 @@ final class PartitionState {
     long removalsStart;
     /** See {@link Position#getTimesStart}; -1 if the log had none. */
     long timesStart;
+    /** See {@link Position#getDeletedMinute}. */
+    long deletedMinute;
+    /** See {@link Position#getCancelledFromMap}. */
+    TreeMap<Long, Long> cancelledFrom = new TreeMap<>();
     /** Records before this offset are opened without a worker, because a request needs one of them. */
     long openUntil;
 
@@ -69,6 +74,8 @@ final class PartitionState {
 
     /** The readable end offset of the partition at the last scan. */
     long end;
+
+    long logStart;
 
     String problem = "";
 
@@ -152,6 +159,8 @@ final class PartitionState {
                 .setHistoryStart(historyStart)
                 .setRemovalsStart(removalsStart)
                 .setTimesStart(timesStart)
+                .setDeletedMinute(deletedMinute)
+                .putAllCancelledFrom(cancelledFrom)
                 .build();
     }
 
@@ -161,6 +170,8 @@ final class PartitionState {
         expired = stored.getExpired();
         since = stored.getSince();
         timesStart = stored.hasTimesStart() || position == 0 ? stored.getTimesStart() : -1;
+        deletedMinute = stored.getDeletedMinute();
+        cancelledFrom = new TreeMap<>(stored.getCancelledFromMap());
         removalsStart = stored.getRemovalsStart();
         historyStart = stored.hasHistoryStart() ? stored.getHistoryStart() : position;
         scanAgain();

@@ -126,8 +126,8 @@ record QueueAdminRequests(QueueState queue, long nowMs) {
                     partition.open.stream()
                             .filter(run -> run.state != State.DEAD || deadMs < 0 || nowMs - run.timeMs < deadMs)
                             .mapToLong(run -> run.first)
-                            .findFirst()
-                            .orElse(partition.position)));
+                            .limit(1)
+                            .reduce(queue.finished.heldFrom(partition, nowMs), Math::min)));
         }
         return hold.build();
     }

@@ -145,9 +145,13 @@ public final class QueueMachine<T> implements ShardMachine<T, Request, QueueReco
     @Override
     public List<T> resign() {
         queues.values().forEach(one -> one.queue.freeMemory());
-        return queues.values().stream()
+        List<T> waiting = queues.values().stream()
                 .flatMap(one -> one.receivers.tickets().stream())
                 .toList();
+        // the budget no longer counts them, and the machine may stay reachable
+        queues.clear();
+        byDeadline.clear();
+        return waiting;
     }
 
     @Override

@@ -192,7 +192,7 @@ final class QueueState {
     void finish(InFlightRange run, Ending.Cause cause, long nowMs) {
         if (cause != Ending.Cause.DONE
                 || run.deliveries != 1
-                || run.isResent()
+                || run.resentMs != 0
                 || !run.reason.isEmpty()
                 || !defined().definition().getPush().getWhere().isEmpty()) {
             history.add(run, cause, nowMs, limits.hasSpareMemory());

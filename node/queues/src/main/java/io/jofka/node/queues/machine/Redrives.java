@@ -112,7 +112,9 @@ record Redrives(QueueState queue, Redrive request, long nowMs) {
             long count = Math.min(last + 1, run.end()) - Math.max(range.getFirst(), run.first);
             if (run.state == State.LOCKED) {
                 reply.setLocked(reply.getLocked() + count);
-            } else if (request.getRecordsCount() > 0 || run.isUnfinished() == wasWaiting) {
+            } else if (request.getRecordsCount() > 0
+                    ? !(request.getResends() && run.isUnfinished())
+                    : run.isUnfinished() == wasWaiting) {
                 reply.setRecords(reply.getRecords() + count);
                 if (!request.getDryRun()) {
                     redrive(queue.open.splitOut(run, range.getFirst(), last));
@@ -148,15 +150,14 @@ record Redrives(QueueState queue, Redrive request, long nowMs) {
 
     /** A record that waits keeps its attempts, and goes before all others if the request lists it. */
     private void redrive(InFlightRange run) {
-        if (request.getWithdraws() && run.isResent()) {
+        if (request.getWithdraws() && run.isRepeat) {
             // its earlier ending holds again
             queue.open.remove(run);
         } else if (request.getDiscards()) {
-            queue.finish(run, run.isUnfinished() ? Ending.Cause.CANCELLED : Ending.Cause.DISCARDED, nowMs);
-            if (request.getSelectedCount() > 0) {
-                // a selection such as a customer's key cancels its dead records too
-                queue.finished.setCause(run.partition, run.first, run.end(), Ending.Cause.CANCELLED);
-            }
+            queue.finish(
+                    run,
+                    (run.isUnfinished() || request.getCancelsDead()) ? Ending.Cause.CANCELLED : Ending.Cause.DISCARDED,
+                    nowMs);
         } else if (run.state != State.READY || request.getRecordsCount() > 0) {
             queue.open.change(run, () -> {
                 run.isExpedited = request.getRecordsCount() > 0 && run.isUnfinished();

@@ -28,6 +28,19 @@ record Resends(QueueState queue, Resend request) {
             }
             finished(partition, range).forEach(run -> append(runs, run));
         }
+        for (long boundMs : List.of(request.getSinceMs(), request.getBeforeMs())) {
+            long minute = boundMs / FinishedRecords.MINUTE_MS;
+            if (boundMs % FinishedRecords.MINUTE_MS != 0
+                    && runs.stream()
+                            .flatMap(run -> queue.finished.minutes.between(run.partition, run.first, run.end()))
+                            .anyMatch(range -> range.label() == minute)) {
+                return Outcome.rejected(
+                        Fault.POLICY_VIOLATION,
+                        "The queue knows only the minute in which a record has finished, and the period splits a minute with such records. Use "
+                                + Instant.ofEpochMilli(minute * FinishedRecords.MINUTE_MS)
+                                + " or the next whole minute instead of " + Instant.ofEpochMilli(boundMs) + ".");
+            }
+        }
         if (!runs.isEmpty() && !queue.hasCapacityFor(request.getPlannedRuns() + runs.size())) {
             return Outcome.rejected(
                     Fault.PRECONDITION_FAILED,
@@ -37,8 +50,18 @@ record Resends(QueueState queue, Resend request) {
             runs.forEach(run -> open(queue, run));
         }
         return new Outcome.Ok<>(Reply.newBuilder()
+                .setIncomplete(request.hasLogStart() && lacksDeletedRecords())
                 .setRuns(runs.size())
                 .setRecords(runs.stream().mapToLong(run -> run.count).sum()));
+    }
+
+    private boolean lacksDeletedRecords() {
+        PartitionState partition =
+                queue.partitions.get(Ids.of(request.getLogStart().getPartition()));
+        return partition != null
+                && queue.finished.lastMinuteBefore(
+                                partition, request.getLogStart().getOffset())
+                        >= Math.max(1, request.getSinceMs() / FinishedRecords.MINUTE_MS);
     }
 
     private Optional<String> whatIsForgotten(PartitionState partition, long offset) {
@@ -89,15 +112,16 @@ record Resends(QueueState queue, Resend request) {
         InFlightRange run = new InFlightRange(partition, offset, scanned.getKeyHash());
         run.state = wasDone ? State.READY : scanned.getState();
         run.timeMs = run.state == State.DELAYED ? scanned.getTimeMs() : nowMs;
-        run.resentMs = wasDone ? nowMs : 0;
+        run.resentMs = nowMs;
+        run.isRepeat = wasDone;
         run.count = 1;
         run.bytes = scanned.getBytes() / scanned.getCount();
         return run;
     }
 
     static void open(QueueState queue, InFlightRange run) {
-        if (!run.isResent()) {
-            run.reason = "The record was removed, and then redriven.";
+        if (!run.isRepeat) {
+
             queue.finished.setCause(run.partition, run.first, run.end(), Ending.Cause.DONE);
         }
         queue.open.add(run);

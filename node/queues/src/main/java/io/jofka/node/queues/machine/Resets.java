@@ -54,8 +54,8 @@ record Resets(QueueState queue, Seek request, long nowMs) {
         }
         for (InFlightRange run : OpenRecords.between(partition, 0, offset - 1)) {
             long end = Math.min(offset, run.end());
-            reply.setRemoved(reply.getRemoved() + (stays && !run.isResent() ? 0 : end - run.first));
-            if (run.isResent()) {
+            reply.setRemoved(reply.getRemoved() + (stays && !run.isRepeat ? 0 : end - run.first));
+            if (run.isRepeat) {
                 queue.open.remove(queue.open.splitOut(run, 0, offset - 1));
             } else if (!stays) {
                 queue.finished.add(partition, run.first, end, Ending.Cause.SKIPPED, nowMs);

@@ -88,7 +88,10 @@ final class Scans {
     /** Locked records can still be accepted, and dying ones still get their copy. */
     private static void expire(QueueState queue, PartitionState partition, PartitionScan result, long nowMs) {
         long logStart = result.getLogStart();
-        queue.finished.deleteBefore(partition, logStart);
+        if (logStart != partition.logStart) {
+            partition.logStart = logStart;
+            queue.finished.deleteBefore(partition, logStart);
+        }
         for (InFlightRange run : OpenRecords.between(partition, 0, logStart - 1)) {
             if (run.state != State.LOCKED && run.state != State.DYING) {
                 new Acknowledgements(queue, nowMs).expire(queue.open.splitOut(run, 0, logStart - 1));

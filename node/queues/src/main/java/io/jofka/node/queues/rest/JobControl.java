@@ -144,7 +144,16 @@ record JobControl(Platform platform, QueueAdmin admin, QueueRef queue) {
         requireSelectable();
         Replay replay = Replay.ofAll(records(), filter, selection);
         long planned = replay.plan();
-        return new RecordCount((isDryRun || planned == 0) ? planned : replay.run());
+        boolean isIncomplete = selection.hasSinceMs()
+                && records().partitions().stream()
+                        .map(partition ->
+                                Ids.offset(partition, admin.offset(queue.name(), partition, new OffsetSpec.Earliest())))
+                        .anyMatch(start -> admin.queues()
+                                .ask(queue.request()
+                                        .setResend(selection.toBuilder().setLogStart(start)))
+                                .getIncomplete());
+        return new RecordCount(
+                (isDryRun || planned == 0) ? planned : replay.run(), null, isIncomplete ? Boolean.TRUE : null);
     }
 
     /** Redrives the dead records of a partition from an offset on. */

@@ -89,9 +89,8 @@ record JobQuery(Platform platform, QueueCoordination queues, QueueRef queue, Dea
                 ? UnaryOperator.identity()
                 : new RangeFilter(queues.reader().cursor(), condition());
         return selectsResent()
-                ? ranges -> byContent.apply(ranges.stream()
-                        .filter(range -> range.getResentMs() != 0)
-                        .toList())
+                ? ranges ->
+                        byContent.apply(ranges.stream().filter(Range::getRepeat).toList())
                 : byContent;
     }
 

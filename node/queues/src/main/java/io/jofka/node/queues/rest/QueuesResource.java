@@ -194,7 +194,8 @@ public final class QueuesResource {
                     "/includeCancelled",
                     "Only a resend of listed records takes this. To select others, use the state 'cancelled'.");
         }
-        change.setWithdraws(change.getDiscards() && query.selectsResent());
+        change.setWithdraws(change.getDiscards() && query.selectsResent())
+                .setCancelsDead(dead.key() != null && dead.state() == null);
         Optional<Resend> finished = query.finished().filter(_ -> !change.getDiscards());
         Set<State> states = finished.isPresent() ? Set.of() : query.openStates(change.getDiscards());
         UnaryOperator<List<Range>> filter = query.filter();

@@ -1,6 +1,7 @@
 package io.jofka.node.queues.machine;
 
 import static org.hamcrest.MatcherAssert.assertThat;
+import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.greaterThan;
 import static org.hamcrest.Matchers.is;
@@ -19,6 +20,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -110,5 +112,19 @@ class FinishedRecordsTest {
 
     private static Reply value(Outcome<Reply.Builder> outcome) {
         return ((Outcome.Ok<Reply.Builder>) outcome).value().build();
+    }
+
+    @Test
+    void aCancelledRecordIsHeldUntilTheEndOfTheNextHour() {
+        QueueState queue = pausedQueue();
+        queue.finished.add(partition(queue), 7, 8, Ending.Cause.CANCELLED, 3_599_000);
+        assertThat(
+                Stream.of(7_199_000, 7_200_000)
+                        .map(ms -> new QueueAdminRequests(queue, ms)
+                                .hold()
+                                .getFrom(0)
+                                .getOffset())
+                        .toList(),
+                contains(7L, (long) OFFSETS));
     }
 }

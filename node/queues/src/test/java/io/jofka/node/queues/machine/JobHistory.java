@@ -106,8 +106,8 @@ final class JobHistory extends QueueHistory {
                 random);
         Resend.Builder resend = Resend.newBuilder()
                 .setTimeMs(wallMs)
-                .setSinceMs(wallMs - random.nextInt(200_000))
-                .setBeforeMs(wallMs - random.nextInt(60_000))
+                .setSinceMs((wallMs / 60_000 - random.nextInt(3)) * 60_000)
+                .setBeforeMs((wallMs / 60_000 + random.nextInt(2)) * 60_000)
                 .addCauses(Ending.Cause.DONE)
                 .addAllCauses(bug == Bug.REPLAY_TAKES_CANCELLED ? List.of(Ending.Cause.CANCELLED) : List.of());
         found.getSpansList().forEach(span -> resend.addRanges(Ids.range(found.getPartition(), span, wallMs)));
@@ -227,6 +227,9 @@ final class JobHistory extends QueueHistory {
             settle();
         }
         assertThat("13: the last due time", produced.getLast(), greaterThan(wallMs - PERIOD_MS));
+        // cancelled records are held for up to two hours
+        pass(7_200_000);
+        settle();
         hold.getFromList()
                 .forEach(held -> assertThat(
                         "10: still held",
