@@ -169,8 +169,10 @@ jvm_options() {
     *'[always]'* | *'[madvise]'*) pages=-XX:+UseTransparentHugePages ;;
     *) pages='' ;;
   esac
-  collector "${JOFKA_OPTS:-}" "$(node_collector "$(max_heap_mib "$heap")")"
-  set -- "-Xms$initial" "$heap" ${pages:+"$pages"} -XX:InlineSmallCode=1000 -XX:+ExitOnOutOfMemoryError \
+  mib=$(max_heap_mib "$heap")
+  gc=$(collector "${JOFKA_OPTS:-}" "$(node_collector "$mib")")
+  [ "$gc" != -XX:+UseSerialGC ] || [ "$mib" -lt 200 ] || printf '%s\n' "-XX:MaxNewSize=$((mib / 8))m"
+  set -- ${gc:+"$gc"} "-Xms$initial" "$heap" ${pages:+"$pages"} -XX:InlineSmallCode=1000 -XX:+ExitOnOutOfMemoryError \
       -XX:+UnlockDiagnosticVMOptions -XX:TrimNativeHeapInterval=10000 \
       --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Djava.awt.headless=true
   printf '%s\n' "$@"

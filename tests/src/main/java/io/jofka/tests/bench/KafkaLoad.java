@@ -41,7 +41,7 @@ final class KafkaLoad {
         String topic = target.createTopic(partitions);
         int counted = records(size);
         int warm = counted / 5;
-ProcessCounters before = ProcessCounters.of(target.server().pids());
+        ProcessCounters before = ProcessCounters.of(target.server().pids());
         List<Double> cpuBefore = target.cpuByProcess();
         String out = perf(
                 target,
@@ -52,13 +52,14 @@ ProcessCounters before = ProcessCounters.of(target.server().pids());
                 Map.of("acks", "all"));
         List<Double> cpuAfter = target.cpuByProcess();
         ProcessCounters after = ProcessCounters.of(target.server().pids());
-target.deleteTopic(topic); Matcher match = last(out);
+        target.deleteTopic(topic);
+        Matcher match = last(out);
         String config = "size=" + size + ",parts=" + partitions + ",acks=all";
         figures.add(target.name(), "produce_mb", config, Double.parseDouble(match.group(2)), "MB/s");
         figures.add(target.name(), "produce_rate", config, Double.parseDouble(match.group(1)), "rec/s");
         figures.add(target.name(), "produce_saturated_latency", config, Double.parseDouble(match.group(3)), "ms avg");
         addCpu(target.name(), "produce", config, cpuBefore, cpuAfter, new Amount(counted + warm, size));
-after.report(before, figures, target.name(), config, new Amount(counted + warm, size).megabytes(), "MB");
+        after.report(before, figures, target.name(), config, new Amount(counted + warm, size).megabytes(), "MB");
     }
 
     /** The same records from so many producers. */

@@ -1,23 +1,21 @@
 package io.jofka.tests.bench;
 
-import java.io.IOException;
 import static java.nio.charset.StandardCharsets.UTF_8;
-import java.net.URI;
-import java.util.function.Consumer;
-import java.util.function.BiConsumer;
-import java.util.Optional;
-import java.util.Map;
-import java.util.List;
-import java.util.HashMap;
-import java.util.ArrayList;
-import java.time.Duration;
-import java.nio.file.Path;
-import io.jofka.tests.harness.Server;
-import io.jofka.tests.harness.NodeProcess;
-import io.jofka.tests.harness.NodeOptions;
-import io.jofka.tests.harness.KafkaNode;
-import io.jofka.tests.harness.Folders;
+
 import io.jofka.tests.harness.Commands;
+import io.jofka.tests.harness.Folders;
+import io.jofka.tests.harness.NodeOptions;
+import io.jofka.tests.harness.NodeProcess;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+
 /** Measures posts of one record on 32 connections: beside an empty handler, and in the first seconds of a node. See tests/README.md. */
 public final class PostBench {
     private static final int HEAP_MIB = 1_024;
@@ -53,13 +51,18 @@ public final class PostBench {
     }
 
     private NodeProcess start(Path jar) {
-        String[] jvm = LauncherOptions.of(options, Map.of("JOFKA_HEAP", HEAP_MIB + "m")).toArray(String[]::new);
-        return NodeProcess.start(NodeOptions.fresh("bench").withHeap(HEAP_MIB).withAllCompilers().withJvm(jvm), jar);
+        String[] jvm = LauncherOptions.of(options, Map.of("JOFKA_HEAP", HEAP_MIB + "m"))
+                .toArray(String[]::new);
+        return NodeProcess.start(
+                NodeOptions.fresh("bench").withHeap(HEAP_MIB).withAllCompilers().withJvm(jvm), jar);
     }
 
     private static List<Target> targets(String name, NodeProcess node) {
         DURABILITIES.forEach(durability -> node.api().createTopic(durability, 12, Map.of("durability", durability)));
-        return DURABILITIES.stream().map(topic -> new Target(name + "-" + topic, node.api().uri("/topics/" + topic + "/records"), node.pid())).toList();
+        return DURABILITIES.stream()
+                .map(topic ->
+                        new Target(name + "-" + topic, node.api().uri("/topics/" + topic + "/records"), node.pid()))
+                .toList();
     }
 
     private List<Target> warm(List<Target> targets) {
@@ -73,11 +76,27 @@ public final class PostBench {
 
     private void limit(List<Target> own) throws IOException {
         String libraries = NodeProcess.jar().resolveSibling("libs") + "/*";
-        Commands.run(Duration.ofMinutes(2), List.of(KafkaLoad.java() + "c", "-proc:none", "-d", scratch.toString(), "-cp", libraries, Folders.root().resolve("tests/bench/EmptyHandler.java").toString())).orFail();
-        Process empty = new ProcessBuilder(KafkaLoad.java(), "-XX:+UseSerialGC", "-cp", scratch + ":" + libraries, "EmptyHandler").redirectError(ProcessBuilder.Redirect.INHERIT).start();
+        Commands.run(
+                        Duration.ofMinutes(2),
+                        List.of(
+                                KafkaLoad.java() + "c",
+                                "-proc:none",
+                                "-d",
+                                scratch.toString(),
+                                "-cp",
+                                libraries,
+                                Folders.root()
+                                        .resolve("tests/bench/EmptyHandler.java")
+                                        .toString()))
+                .orFail();
+        Process empty = new ProcessBuilder(
+                        KafkaLoad.java(), "-XX:+UseSerialGC", "-cp", scratch + ":" + libraries, "EmptyHandler")
+                .redirectError(ProcessBuilder.Redirect.INHERIT)
+                .start();
         String jar = options.text("earlier", "");
         try (NodeProcess earlier = jar.isEmpty() ? null : start(Path.of(jar))) {
-            URI url = URI.create("http://127.0.0.1:" + empty.inputReader(UTF_8).readLine() + own.getFirst().url().getPath());
+            URI url = URI.create("http://127.0.0.1:" + empty.inputReader(UTF_8).readLine()
+                    + own.getFirst().url().getPath());
             List<Target> targets = new ArrayList<>(warm(List.of(new Target("helidon", url, empty.pid()))));
             targets.addAll(own);
             targets.addAll(earlier == null ? List.of() : warm(targets("earlier", earlier)));
@@ -92,7 +111,8 @@ public final class PostBench {
     /** Alternates between the warm node and new ones. With {@code produce}, further new nodes get their first 300 MB from a Kafka producer. */
     private void newNodes(NodeProcess warm, Target posts) {
         KafkaLoad kafka = new KafkaLoad(figures, scratch, 1);
-        BiConsumer<String, NodeProcess> produce = (name, node) -> kafka.produce(new BenchTarget(name, node, Optional.empty(), 1, Map.of(), Map.of()), 1_024, 12);
+        BiConsumer<String, NodeProcess> produce = (name, node) ->
+                kafka.produce(new BenchTarget(name, node, Optional.empty(), 1, Map.of(), Map.of()), 1_024, 12);
         figures.recording(false);
         for (int run = 0; options.has("produce") && run < 2 * options.number("warm", 2); run++) {
             produce.accept(posts.name(), warm);
@@ -115,15 +135,24 @@ public final class PostBench {
     private void post(Target target, String config, int seconds) {
         Bench.sync();
         ProcessCounters before = ProcessCounters.of(List.of(target.pid()));
-        Map<String, Double> seen = new RestLoad(figures, scratch, seconds).wrk(target.url(), CONNECTIONS,
-                Map.of("BODY", Payloads.jsonBody(scratch, 100, 1).toString(), "TYPE", "application/json"), "post.lua");
+        Map<String, Double> seen = new RestLoad(figures, scratch, seconds)
+                .wrk(
+                        target.url(),
+                        CONNECTIONS,
+                        Map.of("BODY", Payloads.jsonBody(scratch, 100, 1).toString(), "TYPE", "application/json"),
+                        "post.lua");
         ProcessCounters after = ProcessCounters.of(List.of(target.pid()));
         if (seen.getOrDefault("errors", 0.0) > 0) {
             throw new IllegalStateException(target.name() + " has rejected posts");
         }
         double rate = seen.getOrDefault("requests_per_s", 0.0);
         figures.add(target.name(), "posts", config, rate, "req/s");
-        figures.add(target.name(), "cpu_per_post", config, (after.cpuSeconds() - before.cpuSeconds()) * 1e6 / (rate * seconds), "us");
+        figures.add(
+                target.name(),
+                "cpu_per_post",
+                config,
+                (after.cpuSeconds() - before.cpuSeconds()) * 1e6 / (rate * seconds),
+                "us");
         after.report(before, figures, target.name(), config, rate * seconds, "post");
     }
 }

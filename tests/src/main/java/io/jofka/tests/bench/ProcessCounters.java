@@ -1,36 +1,35 @@
 package io.jofka.tests.bench;
 
-import java.util.stream.Stream;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import io.jofka.tests.harness.ProcessFigures;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import org.apache.kafka.clients.admin.NewTopic;
-import org.apache.kafka.clients.admin.Admin;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.ExecutionException;
-import java.util.Optional;
-import java.util.Map;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
-import java.util.HashMap;
-import java.util.Arrays;
-import java.net.URI;
-import io.jofka.tests.harness.Server;
-import io.jofka.tests.harness.ProcessFigures;
+import java.util.stream.Stream;
+
 /** What processes have done so far, from {@code /proc} on Linux. Context switches are those of the threads that still exist. */
 record ProcessCounters(double cpuSeconds, long reads, long writes, long switches) {
     static ProcessCounters of(List<Long> pids) {
-        List<Path> processes = pids.stream().map(pid -> Path.of("/proc", pid.toString())).toList();
+        List<Path> processes =
+                pids.stream().map(pid -> Path.of("/proc", pid.toString())).toList();
         return new ProcessCounters(
-                pids.stream().mapToDouble(pid -> ProcessFigures.of(pid).cpuSeconds()).sum(),
-                processes.stream().mapToLong(process -> sum(process.resolve("io"), "syscr:")).sum(),
-                processes.stream().mapToLong(process -> sum(process.resolve("io"), "syscw:")).sum(),
+                pids.stream()
+                        .mapToDouble(pid -> ProcessFigures.of(pid).cpuSeconds())
+                        .sum(),
+                processes.stream()
+                        .mapToLong(process -> sum(process.resolve("io"), "syscr:"))
+                        .sum(),
+                processes.stream()
+                        .mapToLong(process -> sum(process.resolve("io"), "syscw:"))
+                        .sum(),
                 processes.stream().mapToLong(ProcessCounters::switches).sum());
     }
 
     private static long switches(Path process) {
         try (Stream<Path> threads = Files.list(process.resolve("task"))) {
-            return threads.mapToLong(thread -> sum(thread.resolve("status"), "ctxt_switches:")).sum();
+            return threads.mapToLong(thread -> sum(thread.resolve("status"), "ctxt_switches:"))
+                    .sum();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -38,7 +37,10 @@ record ProcessCounters(double cpuSeconds, long reads, long writes, long switches
 
     private static long sum(Path file, String name) {
         try {
-            return Files.readAllLines(file).stream().filter(line -> line.contains(name)).mapToLong(line -> Long.parseLong(line.replaceAll("\\D", ""))).sum();
+            return Files.readAllLines(file).stream()
+                    .filter(line -> line.contains(name))
+                    .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")))
+                    .sum();
         } catch (IOException e) {
             if (Files.exists(file)) {
                 throw new UncheckedIOException(e);

@@ -120,6 +120,7 @@ class LauncherIT {
             load.finish();
         }
 
+        assertThat(jofka("restart", "3", "jofka.kafka.port=" + kafka).err(), containsString("is in use"));
         jofka("pause", "3").orFail();
         assertThat(state(3), is("paused"));
         jofka("resume", "3").orFail();

@@ -15,6 +15,9 @@ final class ServingLimits {
     /** Votes, heartbeats and fetches are smaller. The cluster must not depend on free memory for them. */
     private static final int UNBUDGETED_BYTES = 64 << 10;
 
+    /** The parsed message, and the body that its handler gets. */
+    private static final long COPIES = 2;
+
     private final MemoryBudget.Account memory;
     private final int maxCalls;
     private final long maxBytes;
@@ -31,7 +34,8 @@ final class ServingLimits {
 
     /** Takes a slot for a call, which {@link #leave} releases. Returns the reason if there is none. */
     Optional<String> enter(int node, Network.Call call, int sizeBytes) {
-        if (bytes.addAndGet(sizeBytes) > maxBytes || (sizeBytes > UNBUDGETED_BYTES && !memory.tryReserve(sizeBytes))) {
+        if (bytes.addAndGet(sizeBytes) > maxBytes
+                || (sizeBytes > UNBUDGETED_BYTES && !memory.tryReserve(COPIES * sizeBytes))) {
             bytes.addAndGet(-sizeBytes);
             return Optional.of("overloaded: too many bytes of requests are in progress");
         }
@@ -51,7 +55,7 @@ final class ServingLimits {
     private void release(int sizeBytes) {
         bytes.addAndGet(-sizeBytes);
         if (sizeBytes > UNBUDGETED_BYTES) {
-            memory.release(sizeBytes);
+            memory.release(COPIES * sizeBytes);
         }
     }
 

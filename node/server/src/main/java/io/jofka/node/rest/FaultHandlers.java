@@ -1,5 +1,6 @@
 package io.jofka.node.rest;
 
+import io.helidon.common.buffers.DataReader;
 import io.helidon.http.HeaderNames;
 import io.helidon.http.HttpException;
 import io.helidon.http.NotFoundException;
@@ -90,7 +91,9 @@ public final class FaultHandlers {
     }
 
     private void failed(ServerRequest request, ServerResponse response, Throwable e) {
-        if (e instanceof ServerConnectionException || e instanceof UncheckedIOException) {
+        if (e instanceof ServerConnectionException
+                || e instanceof UncheckedIOException
+                || e instanceof DataReader.InsufficientDataAvailableException) {
             // The client has disconnected, so there is no one to answer.
             throw new CloseConnectionException("The connection failed", e);
         }

@@ -109,11 +109,15 @@ record ClusterCommands(LocalCluster cluster) {
                 List.of("-cp", System.getProperty("java.class.path"), ConfigCheckCommand.class.getName(), "--quiet"));
         Script.Result checked = Script.run(node.command(words));
         if (!checked.succeeded()) {
-            throw new LauncherFailure(checked.output().replaceFirst("^jofka: ", "")); }
-for (String key : List.of("server.port", "jofka.kafka.port")) {
-String port = settings.getOrDefault(key, "");
-if (port.matches("[1-9][0-9]{0,4}") && !port.equals(node.setting(key)) && ClusterStart.isTaken(Integer.parseInt(port))) {
-throw new LauncherFailure("port " + port + " is in use; choose another " + key);
-}}
+            throw new LauncherFailure(checked.output().replaceFirst("^jofka: ", ""));
+        }
+        for (String key : List.of("server.port", "jofka.kafka.port")) {
+            String port = settings.getOrDefault(key, "");
+            if (port.matches("[1-9][0-9]{0,4}")
+                    && !port.equals(node.setting(key))
+                    && ClusterStart.isTaken(Integer.parseInt(port))) {
+                throw new LauncherFailure("port " + port + " is in use; choose another " + key);
+            }
+        }
     }
 }

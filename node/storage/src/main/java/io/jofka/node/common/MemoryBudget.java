@@ -24,6 +24,9 @@ public final class MemoryBudget {
 
     private static final int SMALL_REQUEST_OVERDRAFT_PER_MILLE = 20;
 
+    /** The objects of a node without any load, which are a large part of a small heap. */
+    private static final long BASE_BYTES = 60 << 20;
+
     /** The guaranteed and the maximum share of the heap, in thousandths. */
     public enum Part {
         REST_REQUESTS(140, TOTAL_PER_MILLE),
@@ -63,10 +66,17 @@ public final class MemoryBudget {
 
     private final long heapBytes;
     private final long poolBytes;
+    private final long ceilingBytes;
     private final Map<Part, Account> accounts = new EnumMap<>(Part.class);
     private final List<Runnable> evictions = new CopyOnWriteArrayList<>();
 
     public MemoryBudget(long heapBytes) {
+        this(heapBytes, heapBytes);
+    }
+
+    /** @param ceilingBytes no part borrows while all of them together use this much */
+    MemoryBudget(long heapBytes, long ceilingBytes) {
+        this.ceilingBytes = ceilingBytes;
         this.heapBytes = heapBytes;
         long pool = share(TOTAL_PER_MILLE);
         for (Part part : Part.values()) {
@@ -78,7 +88,8 @@ public final class MemoryBudget {
 
     /** A new budget for the maximum heap of this JVM. */
     public static MemoryBudget ofHeap() {
-        return new MemoryBudget(Runtime.getRuntime().maxMemory());
+        long heap = Runtime.getRuntime().maxMemory();
+        return new MemoryBudget(heap, Math.max(heap * 55 / 100, heap * 80 / 100 - BASE_BYTES));
     }
 
     public long heapBytes() {
@@ -141,8 +152,19 @@ public final class MemoryBudget {
             return allowance() - used();
         }
 
+        private long borrowable(Predicate<Part> isCounted) {
+            long belowCeiling = ceilingBytes - guaranteedBytes;
+            for (Account other : accounts.values()) {
+                if (other != this) {
+                    belowCeiling -=
+                            isCounted.test(other.part) ? other.used() : Math.min(other.used(), other.guaranteedBytes);
+                }
+            }
+            return Math.min(belowCeiling, poolBytes - borrowedByOthers(this, isCounted));
+        }
+
         private long allowance() {
-            long pool = poolBytes - borrowedByOthers(this, other -> part.isCache() || !other.isCache());
+            long pool = borrowable(other -> part.isCache() || !other.isCache());
             if (part.isLongLived()) {
                 pool = Math.min(
                         pool,
@@ -190,9 +212,7 @@ public final class MemoryBudget {
 
         /** A cache never evicts another one, because it calls with its own lock held. */
         private void evictCachesIfNeeded(long usedBytes) {
-            if (!part.isCache()
-                    && usedBytes > guaranteedBytes
-                    && usedBytes - guaranteedBytes + borrowedByOthers(this, _ -> true) > poolBytes) {
+            if (!part.isCache() && usedBytes > guaranteedBytes && usedBytes - guaranteedBytes > borrowable(_ -> true)) {
                 evictions.forEach(Runnable::run);
             }
         }

@@ -52,4 +52,12 @@ class MemoryBudgetTest {
         budget.account(Part.QUEUES).release(290_000);
         assertThat(fill(Part.REST_REQUESTS), is(240_000L));
     }
+
+    @Test
+    void aboveTheCeilingPartsGetOnlyTheirGuaranteedShares() {
+        MemoryBudget small = new MemoryBudget(1_000_000, 400_000);
+        small.account(Part.QUEUES).add(290_000);
+        assertThat(small.account(Part.COMPACTION).available(), is(110_000L));
+        assertThat(small.account(Part.REST_REQUESTS).available(), is(140_000L));
+    }
 }
