@@ -1,6 +1,7 @@
 package io.jofka.tests.schemas;
 
 import static org.hamcrest.MatcherAssert.assertThat;
+import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.is;
 
 import io.jofka.tests.harness.NodeOptions;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -75,10 +77,20 @@ class FieldIdentityIT {
                                 .map(FieldIdentityIT::members)
                                 .toList(),
                         is(versions.stream()
-                                .map(writer -> members(json(reader, writer)))
+                                .map(writer -> members(json(
+                                        type.equals("PROTOBUF") ? withoutLaterRemoved(reader, writer) : reader,
+                                        writer)))
                                 .toList()));
             }
         }
+    }
+
+    /** A Protobuf reader gets no zero for a field that a newer writer lacks. The id of the last field is the version. */
+    private static List<Field> withoutLaterRemoved(List<Field> reader, List<Field> writer) {
+        return reader.stream()
+                .filter(field -> writer.getLast().id < reader.getLast().id
+                        || writer.stream().anyMatch(same -> same.id == field.id))
+                .toList();
     }
 
     private static Set<String> members(String json) {
@@ -172,5 +184,21 @@ class FieldIdentityIT {
         topic.post("/records?valueVersion=1", TypedTopic.body("{'value':" + posted + "}"))
                 .orFail();
         assertThat(TypedTopic.text(topic.read("&readerVersion=latest").at("/0/value")), is(shown));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+        removed | int32 a=1; int32 b=2;  | int32 a=1; int32 c=3;             | {'a':1,'c':5}     | 'value':{'a':1}
+        reused  | int32 a=1;             | int32 old=1; string a=2;          | {'old':5,'a':'x'} | 'value':{'a':5}
+        member  | oneof p { int32 a=1; } | oneof p { int32 a=1; int32 b=2; } | {'b':5}           | this member of the oneof
+        """)
+    void anOlderProtobufReaderGetsThePostedValueOrAnError(
+            String name, String first, String second, String posted, String shown) {
+        TypedTopic topic = typed(name);
+        List.of(first, second)
+                .forEach(fields ->
+                        topic.register(name + "-value", "PROTOBUF", "syntax='proto3'; message O { " + fields + " }"));
+        topic.produce("{'value':" + posted + "}").orFail();
+        assertThat(TypedTopic.text(topic.read("&readerVersion=1")), containsString(shown));
     }
 }

@@ -29,7 +29,7 @@ final class MessageLineage {
     private final @Nullable Field[] written;
 
     /** A field or a symbol. */
-    private record Member(String name, int number) {}
+    private record Member(String name, int number, FieldDescriptor.JavaType type) {}
 
     MessageLineage(VersionPath path, List<@Nullable MessageType> types, boolean prefersNames) {
         this.path = path;
@@ -41,7 +41,7 @@ final class MessageLineage {
                     type == null
                             ? null
                             : Arrays.stream(type.fields)
-                                    .map(field -> new Member(field.name, field.number))
+                                    .map(field -> new Member(field.name, field.number, field.type.getJavaType()))
                                     .toList());
         }
         indexes = trace(members);
@@ -82,13 +82,18 @@ final class MessageLineage {
             byName.put(to.get(i).name(), i);
             byNumber.putIfAbsent(to.get(i).number(), i);
         }
-        Set<String> names = from.stream().map(Member::name).collect(Collectors.toSet());
+        Map<String, Member> own = from.stream().collect(Collectors.toMap(Member::name, member -> member));
         Set<Integer> numbers = from.stream().map(Member::number).collect(Collectors.toSet());
         return from.stream()
                 .mapToInt(member -> {
                     int named = byName.getOrDefault(member.name(), -1);
                     int numbered = byNumber.getOrDefault(member.number(), -1);
-                    if (link == VersionPath.Link.UNRELATED || (prefersNames && named >= 0)) {
+                    // a name with another number and another type belongs to a new field, if the old one is still there
+                    boolean isNameReused = named >= 0
+                            && named != numbered
+                            && to.get(named).type() != member.type()
+                            && (numbered >= 0 || numbers.contains(to.get(named).number()));
+                    if (link == VersionPath.Link.UNRELATED || (prefersNames && named >= 0 && !isNameReused)) {
                         return named;
                     } else if (!prefersNames) {
                         return numbered < 0
@@ -96,7 +101,7 @@ final class MessageLineage {
                                         && !numbers.contains(to.get(named).number())
                                 ? named
                                 : numbered;
-                    } else if (numbered < 0 || names.contains(to.get(numbered).name())) {
+                    } else if (numbered < 0 || hasMoved(own.get(to.get(numbered).name()), to.get(numbered))) {
                         return -1;
                     } else if (link == VersionPath.Link.GAP) {
                         throw new InvalidValue("A permanently deleted version may have removed or renamed '"
@@ -105,6 +110,18 @@ final class MessageLineage {
                     return numbered;
                 })
                 .toArray();
+    }
+
+    private static boolean hasMoved(@Nullable Member before, Member after) {
+        return before != null && before.number() != after.number() && before.type() == after.type();
+    }
+
+    /** Whether the reader's version has other members of this field's oneof, and would show none of them as chosen. */
+    boolean isUnknownChoice(Field own) {
+        return prefersNames
+                && own.oneof >= 0
+                && indexes[path.size() - 1][own.index] < 0
+                && Arrays.stream(written).anyMatch(other -> other != null && other.oneof == own.oneof);
     }
 
     /** The field in a version, or for a map the field of its values. */
@@ -141,7 +158,8 @@ final class MessageLineage {
                     field == null || field.type != FieldDescriptor.Type.ENUM || field.nullValue
                             ? null
                             : field.descriptor.getEnumType().getValues().stream()
-                                    .map(value -> new Member(value.getName(), value.getNumber()))
+                                    .map(value -> new Member(
+                                            value.getName(), value.getNumber(), FieldDescriptor.JavaType.ENUM))
                                     .toList());
         }
         List<Member> first = values.getFirst();

@@ -222,6 +222,10 @@ final class WireToJson {
         starts[0] = base;
         for (Field field : type.fields) {
             starts[field.index + 1] = endOf(field.index, starts[field.index]);
+            if (starts[field.index + 1] > starts[field.index] && lineage.isUnknownChoice(field)) {
+                throw new InvalidValue("The reader's version does not have this member of the oneof.")
+                        .within(field.name);
+            }
         }
         for (Field wanted : other.fields) {
             Field written = counterpart(type, wanted, lineage);
@@ -230,8 +234,8 @@ final class WireToJson {
             Field field = written == null || isReinterpreted(written, wanted, from, to) ? wanted : written;
             // the writer has said nothing of a field that its version lacks; only a new primitive needs a zero
             boolean isAbsent = written == null
-                    && view.version().isAuto()
-                    && (lineage.isReaderOlder() || names(wanted).noneMatch(view.reader()::hasPrimitive));
+                    && (lineage.isReaderOlder()
+                            || (view.version().isAuto() && names(wanted).noneMatch(view.reader()::hasPrimitive)));
             if (to > from || wanted.repeated || !(isAbsent || field.presence || field.descriptor.isExtension())) {
                 expected = field == written && field.message != null ? lineage.inner(field, wanted) : null;
                 symbols = field == written && (field.map || field.type == FieldDescriptor.Type.ENUM)
