@@ -20,7 +20,7 @@ import java.util.function.Consumer;
  * Benchmarks this node and, optionally, Apache Kafka on the same machine, with alternating runs. See tests/README.md.
  *
  * <p>usage: Bench [kafka] [flushing] [nonode] [noforced] [secure] [earlier=JAR] [runs=5] [warm=3] [scale=1] [seconds=8] [sizes=1024,100] [parts=1,12]
- * [out=FILE] WHAT..., where WHAT is produce, producers, consume, tail, latency, transactions, memory, rest, live, sdk, streams, groups or
+ * [out=FILE] WHAT..., where WHAT is produce, producers, consume, tail, follow, latency, transactions, memory, rest, live, sdk, streams, groups or
  * startup. With {@code secure}, clients log in over TLS.
  */
 public final class Bench {
@@ -57,6 +57,7 @@ public final class Bench {
                         "producers",
                         "consume",
                         "tail",
+                        "follow",
                         "latency",
                         "transactions",
                         "memory",
@@ -152,6 +153,7 @@ public final class Bench {
                 }
             }
         }
+        follow(options.has("follow") ? runs : 0);
         if (options.has("memory")) {
             memory();
         }
@@ -173,6 +175,18 @@ public final class Bench {
         }
         if (options.has("startup")) {
             startup();
+        }
+    }
+
+    private void follow(int runs) {
+        for (int run = 0; run < runs; run++) {
+            for (int groups : options.numbers("counts", "1,10,100")) {
+                each(target -> {
+                    FollowingGroups load = new FollowingGroups(figures, target, options.number("seconds", 8));
+                    load.run(groups, false);
+                    target.rest().ifPresent(_ -> load.run(groups, true));
+                });
+            }
         }
     }
 

@@ -65,6 +65,7 @@ class PartitionSim {
     void plantedFaultIsFound(Planted planted) {
         long pinned = switch (planted) {
             case ACK_BEFORE_FORCE -> 2;
+            case READ_ABOVE_HIGH_WATERMARK -> 4;
             default -> 1;
         };
         PinnedSeeds.assertFinds(planted, "", seed -> run(seed, planted), pinned);

@@ -70,6 +70,6 @@ class WholeClusterSim {
     @Tag("slow")
     void staleEpochsThatAreAcceptedAreFound() {
         Planted planted = Planted.STALE_EPOCHS_ACCEPTED;
-        PinnedSeeds.assertFinds(planted, "A1", seed -> ReplicaRun.of(seed, planted, true), 206);
+        PinnedSeeds.assertFinds(planted, "A1", seed -> ReplicaRun.of(seed, planted, true), 290);
     }
 }

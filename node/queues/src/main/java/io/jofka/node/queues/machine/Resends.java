@@ -2,12 +2,12 @@ package io.jofka.node.queues.machine;
 
 import io.jofka.api.fault.Fault;
 import io.jofka.node.common.Outcome;
+import io.jofka.node.common.TimeText;
 import io.jofka.node.queues.proto.Ending;
 import io.jofka.node.queues.proto.Range;
 import io.jofka.node.queues.proto.Reply;
 import io.jofka.node.queues.proto.Resend;
 import io.jofka.node.queues.proto.State;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -37,8 +37,8 @@ record Resends(QueueState queue, Resend request) {
                 return Outcome.rejected(
                         Fault.POLICY_VIOLATION,
                         "The queue knows only the minute in which a record has finished, and the period splits a minute with such records. Use "
-                                + Instant.ofEpochMilli(minute * FinishedRecords.MINUTE_MS)
-                                + " or the next whole minute instead of " + Instant.ofEpochMilli(boundMs) + ".");
+                                + TimeText.of(minute * FinishedRecords.MINUTE_MS)
+                                + " or the next whole minute instead of " + TimeText.of(boundMs) + ".");
             }
         }
         if (!runs.isEmpty() && !queue.hasCapacityFor(request.getPlannedRuns() + runs.size())) {
@@ -67,7 +67,7 @@ record Resends(QueueState queue, Resend request) {
     private Optional<String> whatIsForgotten(PartitionState partition, long offset) {
         if (request.hasSinceMs() && request.getSinceMs() < partition.timesStart * FinishedRecords.MINUTE_MS) {
             return Optional.of("The queue knows when its records have finished only since "
-                    + Instant.ofEpochMilli(partition.timesStart * FinishedRecords.MINUTE_MS)
+                    + TimeText.of(partition.timesStart * FinishedRecords.MINUTE_MS)
                     + ". Select earlier ones with dueSince (--due-since).");
         }
         boolean needsCause = !request.getCausesList().containsAll(List.of(Ending.Cause.DONE, Ending.Cause.CANCELLED));
