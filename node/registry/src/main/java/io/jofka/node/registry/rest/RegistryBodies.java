@@ -50,8 +50,8 @@ final class RegistryBodies {
                 .setId(Math.max(0, integer(body, "id").orElse(0)))
                 .setNumber(Math.max(0, integer(body, "version").orElse(0)))
                 .setDeleted(flag(body, "deleted").orElse(false))
-                .setWithdrawn(flag(body, "deleted").orElse(false)
-                        && flag(body, "withdrawn").orElse(false));
+                .setWithdrawn(flag(body, "withdrawn").orElse(false)
+                        && flag(body, "deleted").orElse(false));
         integer(body, "parentVersion").ifPresent(parent -> version.setParent(Math.max(0, parent)));
         return new SchemaRequest(
                 call.subject(),
