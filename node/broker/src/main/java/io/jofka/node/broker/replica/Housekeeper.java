@@ -242,7 +242,8 @@ final class Housekeeper implements AutoCloseable {
             return 0;
         }
         log.integrity().purgeOnlyBelow(othersCompactedTo);
-        return log.compact(nowMs, Math.min(endOffset, context.heldFrom(partition)), this::isEnding);
+        long bound = Math.min(endOffset, context.heldFrom(partition));
+        return log.compact(nowMs, bound, () -> isEnding() || context.heldFrom(partition) < bound);
     }
 
     private void throttleCompaction(long freed, long began) {

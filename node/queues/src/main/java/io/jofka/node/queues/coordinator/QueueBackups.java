@@ -79,7 +79,7 @@ public record QueueBackups(QueueAdmin admin) implements QueueStates {
         if (!progress.isEmpty()) {
             Seek.Builder seek = Seek.newBuilder().setIncludesCancelled(true).setRestores(true);
             progress.forEach(one -> seek.addOffsets(admin.seekTo(one.partition(), one.position())));
-            var _ = admin.queues().ask(queue.request().setSeek(seek));
+            var _ = admin.queues().seek(queue, seek.build());
         }
         progress.forEach(one -> one.open().forEach(page -> restoreOpen(queue, one.partition(), page)));
     }

@@ -27,6 +27,7 @@ import io.jofka.node.queues.proto.PushStatus;
 import io.jofka.node.queues.proto.Reply;
 import io.jofka.node.queues.proto.Request;
 import io.jofka.node.queues.proto.Scan;
+import io.jofka.node.queues.proto.Seek;
 import io.jofka.node.rest.Problem;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.server.Platform;
@@ -209,6 +210,17 @@ public final class QueueCoordination implements AutoCloseable {
         } catch (ExecutionException bug) {
             throw new IllegalStateException("a request to a coordinator must have an outcome", bug.getCause());
         }
+    }
+
+    /** Moves the positions of a queue, after retention has stopped at the new ones. Throws a problem. */
+    public Reply seek(QueueRef queue, Seek seek) {
+        holds.holdForReopening(
+                queue,
+                seek.getOffsetsList().stream()
+                        .map(to -> Ids.offset(
+                                Ids.of(to.getPartition()), to.getStart().getOffset()))
+                        .toList());
+        return ask(queue.request().setSeek(seek));
     }
 
     private void giveBack(Request.Builder request, Outcome<Reply> late) {

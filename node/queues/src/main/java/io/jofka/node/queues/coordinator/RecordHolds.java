@@ -4,6 +4,7 @@ import io.jofka.node.common.Network;
 import io.jofka.node.common.PeriodicThread;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.metadata.ClusterImage;
+import io.jofka.node.metadata.MetadataRecord;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.queues.machine.Ids;
 import io.jofka.node.queues.proto.Hold;
@@ -12,12 +13,14 @@ import io.jofka.node.queues.proto.Offset;
 import io.jofka.node.queues.proto.Source;
 import io.jofka.node.server.Platform;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
@@ -28,9 +31,13 @@ import java.util.stream.Collectors;
  */
 public final class RecordHolds implements AutoCloseable {
     private static final Network.Call CALL = new Network.Call("QUEUE_HOLDS", Network.Lane.BULK);
+    private static final Network.Call REOPEN = new Network.Call("QUEUE_REOPEN", Network.Lane.BULK);
     private static final int POLL_MS = 2_500;
 
-    private record Known(long revision, Map<TopicPartition, Long> offsets) {}
+    /** How long a node relies on a hold that it has fetched. */
+    private static final long LEASE_NANOS = TimeUnit.MILLISECONDS.toNanos(3L * POLL_MS);
+
+    private record Known(long fetchedNanos, long revision, Map<TopicPartition, Long> offsets) {}
 
     /** The queues that hold each topic, as of one index of the metadata. */
     private record Readers(long index, Map<String, List<QueueRef>> byTopic) {}
@@ -39,6 +46,7 @@ public final class RecordHolds implements AutoCloseable {
     private final QueueCatalog catalog;
     private final ToIntFunction<String> coordinators;
     private final Map<String, Hold> reported = new ConcurrentHashMap<>();
+    private final PendingHolds pending;
     private final PeriodicThread polls = new PeriodicThread("jofka-queue-holds", this::poll);
     private volatile Map<Long, Known> known = Map.of();
     private volatile Readers readers = new Readers(-1, Map.of());
@@ -47,9 +55,14 @@ public final class RecordHolds implements AutoCloseable {
         this.platform = platform;
         this.catalog = catalog;
         this.coordinators = coordinators;
+        this.pending = new PendingHolds(platform.clock().nanos());
     }
 
     void serve() {
+        platform.net().serve(REOPEN, (_, request) -> {
+            addPending(QueueKind.parse(Hold.parser(), request));
+            return CompletableFuture.completedFuture(new byte[0]);
+        });
         platform.net()
                 .serve(
                         CALL,
@@ -61,8 +74,40 @@ public final class RecordHolds implements AutoCloseable {
     }
 
     /** Stores the hold of a queue and returns its previous hold. */
-    Optional<Hold> report(String queue, Hold hold) {
-        return Optional.ofNullable(reported.put(queue, hold));
+    synchronized Optional<Hold> report(String queue, Hold hold) {
+        return Optional.ofNullable(reported.put(queue, pending.applyTo(hold)));
+    }
+
+    /**
+     * Blocks until no broker deletes records from these offsets on, for long enough to reopen them. A broker that does not confirm this
+     * learns it from the coordinator, or keeps everything, once its lease has ended.
+     */
+    public void holdForReopening(QueueRef queue, Collection<Offset> firsts) {
+        ClusterImage image = platform.images().current();
+        if (firsts.isEmpty() || !catalog.holdsRecords(queue)) {
+            return;
+        }
+        Hold hold = Hold.newBuilder()
+                .setQueue(queue.definition().getId())
+                .addAllFrom(firsts)
+                .build();
+        addPending(hold);
+        CompletableFuture.allOf(image.nodes().stream()
+                        .filter(node -> node.broker()
+                                && !node.fenced()
+                                && node.id() != platform.nodeId()
+                                && node.metadataLevel() >= MetadataRecord.Feature.SCHEDULES_LEVEL)
+                        .map(node -> platform.net()
+                                .call(node.id(), REOPEN, hold.toByteArray(), POLL_MS)
+                                .exceptionallyCompose(_ -> new CompletableFuture<byte[]>()
+                                        .completeOnTimeout(new byte[0], LEASE_NANOS, TimeUnit.NANOSECONDS)))
+                        .toArray(CompletableFuture[]::new))
+                .join();
+    }
+
+    private synchronized void addPending(Hold hold) {
+        hold.getFromList().forEach(pending::add);
+        reported.replaceAll((_, one) -> one.getQueue() == hold.getQueue() ? pending.applyTo(one) : one);
     }
 
     void retain(Predicate<String> isHere) {
@@ -74,6 +119,8 @@ public final class RecordHolds implements AutoCloseable {
     }
 
     private long poll() {
+        long nowNanos = platform.clock().nanos();
+        pending.expire(nowNanos);
         Map<Long, Known> next = new HashMap<>();
         catalog.all().stream()
                 .collect(Collectors.groupingBy(
@@ -84,6 +131,7 @@ public final class RecordHolds implements AutoCloseable {
                         .forEach(hold -> next.put(
                                 hold.getQueue(),
                                 new Known(
+                                        nowNanos,
                                         hold.getRevision(),
                                         hold.getFromList().stream()
                                                 .collect(Collectors.toMap(
@@ -117,9 +165,13 @@ public final class RecordHolds implements AutoCloseable {
                     .mapToLong(Source::getSince)
                     .max()
                     .orElse(0);
+            if (hold == null
+                    || hold.revision() < since
+                    || platform.clock().nanos() - hold.fetchedNanos() > LEASE_NANOS) {
+                return 0;
+            }
             from = Math.min(
-                    from,
-                    hold != null && hold.revision() >= since ? hold.offsets().getOrDefault(partition, 0L) : 0);
+                    from, Math.min(pending.heldFrom(partition), hold.offsets().getOrDefault(partition, 0L)));
         }
         return from;
     }

@@ -166,9 +166,7 @@ record ShareOffsets(MetadataImages images, QueueAdmin admin) {
                             offsets.forEach((partition, offset) -> seek.addOffsets(admin.seekTo(partition, offset)));
                             return topics.isEmpty()
                                     || admin.queues()
-                                                    .ask(admin.subscribe(request.groupId(), topics)
-                                                            .request()
-                                                            .setSeek(seek))
+                                                    .seek(admin.subscribe(request.groupId(), topics), seek.build())
                                                     .getRecords()
                                             > 0;
                         })

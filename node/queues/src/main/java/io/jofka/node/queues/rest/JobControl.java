@@ -12,6 +12,7 @@ import io.jofka.node.queues.coordinator.QueueRef;
 import io.jofka.node.queues.machine.Ids;
 import io.jofka.node.queues.proto.Ending;
 import io.jofka.node.queues.proto.Offset;
+import io.jofka.node.queues.proto.Peek;
 import io.jofka.node.queues.proto.Range;
 import io.jofka.node.queues.proto.Redrive;
 import io.jofka.node.queues.proto.Reply;
@@ -21,6 +22,7 @@ import io.jofka.node.records.read.OffsetSpec;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.body.BodyFields;
 import io.jofka.node.server.Platform;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -87,17 +89,51 @@ record JobControl(Platform platform, QueueAdmin admin, QueueRef queue) {
                         "/records/" + i + "/offset", "The partition has no committed record at this offset yet.");
             }
         }
+        List<Offset> reopened = change.getDiscards() || change.getDryRun()
+                ? List.of()
+                : change.getAll() ? firstDead() : change.getRecordsList();
+        hold(reopened);
         if (change.getResends()) {
             change.getRecordsList().forEach(record -> change.addScanned(stored(record)));
         }
-        long records = 0;
-        Reply reply;
-        do {
-            reply = admin.queues().ask(queue.request().setRedrive(change));
+        Reply reply = admin.queues().ask(queue.request().setRedrive(change));
+        long records = reply.getRecords();
+        while (reply.hasNext()) {
+            hold(reopened);
+            reply = admin.queues().ask(queue.request().setRedrive(change.setFrom(reply.getNext())));
             records += reply.getRecords();
-            change.setFrom(reply.getNext());
-        } while (reply.hasNext());
+        }
         return new RecordCount(records);
+    }
+
+    /** The first dead record of each partition that has one. */
+    private List<Offset> firstDead() {
+        List<Offset> firsts = new ArrayList<>();
+        Peek.Builder peek = Peek.newBuilder().setState(State.DEAD).setMaxRecords(1);
+        while (true) {
+            Reply reply = admin.queues().ask(queue.request().setPeek(peek));
+            if (reply.getRangesCount() == 0) {
+                return firsts;
+            }
+            firsts.add(firstOf(reply.getRanges(0)));
+            peek.setPartition(reply.getRanges(0).getPartition()).setOffset(Long.MAX_VALUE);
+        }
+    }
+
+    private static Offset firstOf(Range range) {
+        return Ids.offset(Ids.of(range.getPartition()), range.getFirst());
+    }
+
+    private void hold(List<Offset> reopened) {
+        admin.queues().holds().holdForReopening(queue, reopened);
+    }
+
+    /** @param selected ascending, and in one partition */
+    private Reply apply(Redrive change, List<Range> selected) {
+        if (!change.getDiscards() && !selected.isEmpty()) {
+            hold(List.of(firstOf(selected.getFirst())));
+        }
+        return admin.queues().ask(queue.request().setRedrive(change.toBuilder().addAllSelected(selected)));
     }
 
     /** For the records in these states that were stored before the call. */
@@ -114,11 +150,7 @@ record JobControl(Platform platform, QueueAdmin admin, QueueRef queue) {
                             .filter(range -> range.getFirst() < end)
                             .toList());
                     selected.stream().gather(Gatherers.windowFixed(PAGE)).forEach(some -> {
-                        Reply reply = change.getDryRun()
-                                ? dryRunReply(some)
-                                : admin.queues()
-                                        .ask(queue.request()
-                                                .setRedrive(change.toBuilder().addAllSelected(some)));
+                        Reply reply = change.getDryRun() ? dryRunReply(some) : apply(change, some);
                         total.setRecords(total.getRecords() + reply.getRecords())
                                 .setLocked(total.getLocked() + reply.getLocked());
                     });
@@ -143,7 +175,8 @@ record JobControl(Platform platform, QueueAdmin admin, QueueRef queue) {
     RecordCount resend(Resend selection, UnaryOperator<List<Range>> filter, boolean isDryRun) {
         requireSelectable();
         Replay replay = Replay.ofAll(records(), filter, selection);
-        long planned = replay.plan();
+        Replay.Result plan = replay.plan();
+        long count = (isDryRun || plan.records() == 0) ? plan.records() : replay.run(plan.firsts());
         boolean isIncomplete = selection.hasSinceMs()
                 && records().partitions().stream()
                         .map(partition ->
@@ -152,8 +185,7 @@ record JobControl(Platform platform, QueueAdmin admin, QueueRef queue) {
                                 .ask(queue.request()
                                         .setResend(selection.toBuilder().setLogStart(start)))
                                 .getIncomplete());
-        return new RecordCount(
-                (isDryRun || planned == 0) ? planned : replay.run(), null, isIncomplete ? Boolean.TRUE : null);
+        return new RecordCount(count, null, isIncomplete ? Boolean.TRUE : null);
     }
 
     /** Redrives the dead records of a partition from an offset on. */
@@ -161,8 +193,7 @@ record JobControl(Platform platform, QueueAdmin admin, QueueRef queue) {
         QueueRecords.Page page = new QueueRecords.Page(List.of(), first, false);
         while (!page.isLast()) {
             page = records().page(partition, Set.of(State.DYING, State.DEAD), page.next(), PAGE);
-            var _ = admin.queues()
-                    .ask(queue.request().setRedrive(Redrive.newBuilder().addAllSelected(page.ranges())));
+            var _ = apply(Redrive.getDefaultInstance(), page.ranges());
         }
     }
 

@@ -2,6 +2,7 @@ package io.jofka.node.queues.rest;
 
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.metadata.OffsetGaps;
+import io.jofka.node.queues.coordinator.QueueCoordination;
 import io.jofka.node.queues.coordinator.QueueRecords;
 import io.jofka.node.queues.machine.Ids;
 import io.jofka.node.queues.proto.Ending;
@@ -35,12 +36,19 @@ record QueueRepositioning(JobControl jobs, Seek seek) {
         Map<Partition, Long> targets = seek.getOffsetsList().stream()
                 .collect(Collectors.toMap(
                         Seek.To::getPartition, to -> to.getStart().getOffset(), (_, last) -> last));
-        if (seek.getKeepsJobs()) {
-            long _ = replay(ask(true), targets).plan();
-        }
-        Reply reply = ask(false);
+        QueueCoordination queues = jobs.admin().queues();
+        List<Offset> replayed = seek.getKeepsJobs()
+                ? replay(
+                                queues.ask(jobs.queue()
+                                        .request()
+                                        .setSeek(seek.toBuilder().setDryRun(true))),
+                                targets)
+                        .plan()
+                        .firsts()
+                : List.of();
+        Reply reply = queues.seek(jobs.queue(), seek);
         // in this order, since a redriven record that finishes at once must not be resent
-        long _ = replay(reply, targets).run();
+        long _ = replay(reply, targets).run(replayed);
         for (Offset kept : reply.getKeptList()) {
             jobs.redriveDead(Ids.of(kept.getPartition()), Objects.requireNonNull(targets.get(kept.getPartition())));
         }
@@ -59,12 +67,6 @@ record QueueRepositioning(JobControl jobs, Seek seek) {
             isEstimate |= counted.isEmpty();
         }
         return new Skipped(records, isEstimate);
-    }
-
-    private Reply ask(boolean isDryRun) {
-        return jobs.admin()
-                .queues()
-                .ask(jobs.queue().request().setSeek(seek.toBuilder().setDryRun(isDryRun)));
     }
 
     private Replay replay(Reply reply, Map<Partition, Long> targets) {
