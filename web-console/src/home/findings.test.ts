@@ -33,6 +33,12 @@ test('a topic has one line for its recent rejections', () => {
   expect(lines(rejectionFindings([event('old', 20, 'A.'), event('a', 9, 'B.'), event('a', 2, 'C.')], NOW))).toEqual([
     'warning: Topic a rejected records 2 min ago. C.',
   ]);
+  const kept = {
+    ...event('a', 1, ''),
+    type: 'records.old-version',
+    sentence: 'Topic a stores posts with the older schema 1.',
+  };
+  expect(lines(rejectionFindings([kept], NOW))).toEqual([`warning: ${kept.sentence}`]);
 });
 
 test('disks are named before they are full', () => {

@@ -64,15 +64,17 @@ export function queueFindings(queues: Schema['QueueInfo'][]): Finding[] {
 }
 
 export function rejectionFindings(events: readonly Schema['Event'][], now: number): Finding[] {
-  const recent = events.filter(({ type, at }) => type === 'records.rejected' && now - Date.parse(at) < REJECTIONS_MS);
-  return [...new Map(recent.map((event) => [String(event.details?.topic), event]))].map(
-    ([topic, { at, sentence }]) => ({
-      level: 'warning',
-      subject: `Topic ${topic}`,
-      text: `rejected records ${age(now - Date.parse(at))} ago. ${sentence.replace(/^.*? rejected records\. /, '')}`,
-      link: { to: '/topics/$topic/schemas', params: { topic } },
-    }),
+  const recent = events.filter(
+    ({ type, at }) =>
+      ['records.rejected', 'records.old-version'].includes(type) && now - Date.parse(at) < REJECTIONS_MS,
   );
+  const latest = new Map(recent.map((event) => [`${event.type} ${event.details?.topic}`, event]));
+  return [...latest.values()].map(({ at, sentence, details }) => ({
+    level: 'warning',
+    subject: `Topic ${details?.topic}`,
+    text: sentence.replace(/^Topic \S+ /, '').replace(/^rejected records/, `$& ${age(now - Date.parse(at))} ago`),
+    link: { to: '/topics/$topic/schemas', params: { topic: String(details?.topic) } },
+  }));
 }
 
 export function nodeFindings({ nodes, offline, underReplicated }: Schema['MetricSample']): Finding[] {

@@ -3,6 +3,7 @@ package io.jofka.tests.schemas;
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.is;
+import static org.hamcrest.Matchers.not;
 
 import io.jofka.tests.harness.NodeOptions;
 import io.jofka.tests.harness.TestNode;
@@ -15,6 +16,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -200,5 +202,22 @@ class FieldIdentityIT {
                         topic.register(name + "-value", "PROTOBUF", "syntax='proto3'; message O { " + fields + " }"));
         topic.produce("{'value':" + posted + "}").orFail();
         assertThat(TypedTopic.text(topic.read("&readerVersion=1")), containsString(shown));
+    }
+
+    @Test
+    void aValueThatKeepsItsOldMeaningIsReported() {
+        try (TestNode own = TestNode.start(NodeOptions.fresh("old-version"))) {
+            TypedTopic topic = TypedTopic.create(own.api(), "widened", 1, "'schema.value':'full'");
+            for (String fields : List.of("float a = 1;", "reserved 1; double a = 2;")) {
+                topic.register("widened-value", "PROTOBUF", "syntax = 'proto3'; message M { " + fields + " }");
+            }
+            topic.post("/records?valueVersion=latest", TypedTopic.body("{'value':{'a':1234567.89}}"))
+                    .orFail();
+            assertThat(topic.get("/events").toString(), not(containsString("records.old-version")));
+            topic.post("/records", TypedTopic.body("{'value':{'a':1.5}}")).orFail();
+            assertThat(
+                    topic.get("/events").toString(),
+                    containsString("Topic widened stores posts with the older schema"));
+        }
     }
 }

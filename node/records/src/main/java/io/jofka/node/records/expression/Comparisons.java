@@ -24,6 +24,7 @@ final class Comparisons {
     /** How many characters one letter takes at most when its accents are written apart. */
     static final int MAX_DECOMPOSITION = 4;
 
+    private static final int YEAR_LENGTH = 4;
     private static final long MAX_EXACT_INTEGER = 1L << 53;
 
     enum Result {
@@ -51,10 +52,15 @@ final class Comparisons {
             return contains(right, left, work);
         }
         boolean isEquality = operator.equals("==") || operator.equals("!=");
+
         Result result = isEquality
                 ? equality(left, right, work)
                 : order(UnionValue.unwrap(left), UnionValue.unwrap(right), true, work);
-        return result == Result.INCOMPARABLE
+        // as midnight, a date would exclude most of its own day
+        boolean isAmbiguous = result == Result.GREATER
+                ? (isEquality || operator.equals("<=")) && isDuring(left, right)
+                : result == Result.LESS && (isEquality || operator.equals(">=")) && isDuring(right, left);
+        return (result == Result.INCOMPARABLE || isAmbiguous)
                 ? null
                 : switch (operator) {
                     case "==" -> result == Result.EQUAL;
@@ -64,6 +70,18 @@ final class Comparisons {
                     case "<=" -> result == Result.LESS || result == Result.EQUAL;
                     default -> result == Result.GREATER || result == Result.EQUAL;
                 };
+    }
+
+    /** Whether the second operand is a date or its beginning, such as a month, and the first one is a time within it. */
+    static boolean isDuring(Object time, Object period) {
+        if (!(UnionValue.unwrap(period) instanceof String prefix)
+                || prefix.length() < YEAR_LENGTH
+                || !ISO_TIME_PREFIX.matcher(prefix).matches()) {
+            return false;
+        }
+        Object value = UnionValue.unwrap(time);
+        return (value instanceof String text ? TextValues.time(text) : value) instanceof Instant instant
+                && instant.toString().startsWith(prefix.replace(' ', 'T'));
     }
 
     private static @Nullable Boolean contains(Object collection, Object element, Evaluation work) {

@@ -107,8 +107,9 @@ final class FunctionCall implements Term {
         evaluation.spend(STEPS_PER_CONVERSION);
         if (isComparison
                 && !name.equals("in")
-                && UnionValue.unwrap(values[0]) instanceof String
-                && UnionValue.unwrap(values[1]) instanceof String) {
+                && ((UnionValue.unwrap(values[0]) instanceof String && UnionValue.unwrap(values[1]) instanceof String)
+                        || Comparisons.isDuring(values[0], values[1])
+                        || Comparisons.isDuring(values[1], values[0]))) {
             return new ExpressionFailure("Cannot compare these times" + location
                     + ". Write them as in 2026-01-31T12:30:00Z, and a whole day as a range with >= and <.");
         }

@@ -154,6 +154,9 @@ class WhereExpressionTest {
             value.name != 1         | string and int
             value.count in ['x']    | int and list
             value.at == '2026-01-31'| a whole day as a range
+            value.at <= '2026-01-31'| a whole day as a range
+            '2026-01' >= value.at   | a whole day as a range
+            timestamp(value.at) <= '2026-01-31' | a whole day as a range
             value.at > '31.01.2026' | Cannot compare these times
             value.count             | Expected true or false
             value.items[2] == 1     | out of range

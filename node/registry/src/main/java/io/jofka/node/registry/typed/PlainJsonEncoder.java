@@ -209,6 +209,9 @@ final class PlainJsonEncoder implements RecordEncoder {
         Encoded encoded;
         if (schemaId == DEFAULT_SCHEMA && idHeader == null) {
             VersionSelection.Result chosen = select(json, Objects.requireNonNullElse(message, ""), coerce);
+            if (chosen.keepsOldMeaning()) {
+                rejections.reportOldVersion(rule.topic(), chosen.id());
+            }
             encoded = new Encoded(WireFormat.withId(chosen.id(), chosen.data(), chosen.data().length), null);
         } else if (idHeader == null) {
             byte[] data = data(json, schemaId, message, coerce);

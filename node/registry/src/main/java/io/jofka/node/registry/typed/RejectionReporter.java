@@ -7,13 +7,14 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 
-/** Tells operators about records that do not fit their schema, as some clients show no reason. Thread-safe. */
+/** Tells operators about records that do not fit their schema, as some clients show no reason, or its newest version. Thread-safe. */
 final class RejectionReporter {
-    private static final int MAX_TOPICS_A_MINUTE = 20;
+    private static final int MAX_TOPICS = 20;
     private static final long MINUTE_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private final NodeContext node;
     private final LongAdder records;
+    private final Map<String, Long> oldVersionNanos = new HashMap<>();
     private final Map<String, Long> reportedNanos = new HashMap<>();
 
     RejectionReporter(NodeContext node) {
@@ -24,7 +25,7 @@ final class RejectionReporter {
 
     void report(String topic, int count, String reason) {
         records.add(count);
-        if (isDue(topic)) {
+        if (isDue(reportedNanos, topic, MINUTE_NANOS)) {
             node.events()
                     .publish(
                             "records.rejected",
@@ -33,9 +34,20 @@ final class RejectionReporter {
         }
     }
 
-    private synchronized boolean isDue(String topic) {
+    void reportOldVersion(String topic, int schemaId) {
+        if (isDue(oldVersionNanos, topic, 10 * MINUTE_NANOS)) {
+            node.events()
+                    .publish(
+                            "records.old-version",
+                            "Topic " + topic + " stores posts with the older schema " + schemaId
+                                    + ", because a newer version would give them other types, field numbers or defaults. To apply it, set schema.value.version=latest.",
+                            Map.of("topic", topic));
+        }
+    }
+
+    private synchronized boolean isDue(Map<String, Long> lastNanos, String topic, long intervalNanos) {
         long now = node.clock().nanos();
-        reportedNanos.values().removeIf(then -> now - then >= MINUTE_NANOS);
-        return reportedNanos.size() < MAX_TOPICS_A_MINUTE && reportedNanos.putIfAbsent(topic, now) == null;
+        lastNanos.values().removeIf(then -> now - then >= intervalNanos);
+        return lastNanos.size() < MAX_TOPICS && lastNanos.putIfAbsent(topic, now) == null;
     }
 }

@@ -34,7 +34,8 @@ final class VersionSelection {
     /** @param message a full name, or the one that the request has given; null if there is no choice */
     record Candidate(int id, @Nullable String message) {}
 
-    record Result(int id, byte[] data) {}
+    /** @param keepsOldMeaning whether a newer version would have accepted the value with another meaning */
+    record Result(int id, byte[] data, boolean keepsOldMeaning) {}
 
     /** Encodes one key or value, or throws {@link InvalidValue}. */
     @FunctionalInterface
@@ -117,6 +118,7 @@ final class VersionSelection {
         int newest = (part == RecordPart.KEY ? candidates.getLast() : candidates.getFirst()).id();
         BitSet skipped = coerce ? lackingColumns(json) : NONE;
         InvalidValue reported = null;
+        boolean keepsOldMeaning = false;
         for (int rank = 0; rank < candidates.size(); rank++) {
             Candidate candidate = candidates.get(rank);
             if (skipped.get(rank)) {
@@ -127,8 +129,9 @@ final class VersionSelection {
                 if (part == RecordPart.KEY
                         || rank == candidates.size() - 1
                         || !changesMeaning(rank, json, data, encoder, coerce, skipped)) {
-                    return new Result(candidate.id(), data);
+                    return new Result(candidate.id(), data, keepsOldMeaning && candidate.id() != newest);
                 }
+                keepsOldMeaning = true;
             } catch (InvalidValue invalid) {
                 reported = reported == null || candidate.id() == newest ? invalid : reported;
             }
