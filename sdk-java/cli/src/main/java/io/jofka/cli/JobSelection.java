@@ -30,8 +30,7 @@ final class JobSelection {
     @Option(
             names = "--state",
             paramLabel = "STATE",
-            description =
-                    "All that are ready, delayed, dying, dead or resent; for redrive also done, cancelled, discarded or skipped.")
+            description = "All that are ready, delayed, dying, dead or resent; for redrive also done.")
     private @Nullable String state;
 
     @Option(

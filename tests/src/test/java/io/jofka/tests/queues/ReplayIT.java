@@ -11,6 +11,7 @@ import io.jofka.tests.harness.Await;
 import io.jofka.tests.harness.NodeOptions;
 import io.jofka.tests.harness.TestNode;
 import java.io.IOException;
+import java.net.http.HttpRequest;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -115,7 +116,13 @@ class ReplayIT {
                 queue.post("/reset", "{'to':'latest'}").json().path("removed").asInt(), is(2_990));
         assertThat(cli("queue redrive purged --state done --finished-since=-1h"), is("Redrove 10 records.\n"));
         assertThat(List.of(queue.job(0), queue.job(2_000)), contains("skipped ?", "skipped ?"));
-        assertThat(cli("queue redrive purged --state skipped --finished-since=-1h"), is("Redrove 2,990 records.\n"));
+        for (String state : List.of("skipped", "cancelled", "discarded")) {
+            assertThat(
+                    queue.post("/redrive", "{'state':'" + state + "','finishedSince':'-1h'}")
+                            .text(),
+                    containsString("cannot be undone"));
+        }
+        cli("queue redrive purged purged:0:0 purged:0:2000 --resend");
         assertThat(cli("queue discard purged --state resent"), is("Discarded 10 records.\n"));
         assertThat(List.of(queue.job(0), queue.job(2_000)), contains("delayed 0", "ready 0"));
     }
@@ -143,7 +150,7 @@ class ReplayIT {
                             "pause hook",
                             "redrive hook --state done --finished-since=-1h",
                             "discard hook hook:0:0",
-                            "redrive hook --state cancelled --finished-since=-1h",
+                            "redrive hook hook:0:0 --resend --include-cancelled",
                             "resume hook")
                     .forEach(line -> cli("queue " + line));
             Await.until(TestQueue.DEADLINE, "the replay", () -> posts.getLast().containsKey("jofka-resent-at"));
@@ -169,30 +176,44 @@ class ReplayIT {
     }
 
     @Test
-    void anUndoTakesOnlyCancelledJobsAndSaysWhatItCannotKnow() {
+    void aReplaySaysWhatItCannotKnow() {
         TestQueue queue = TestQueue.create(node.api(), "unsure", 1, SLOW);
-        queue.produce(3);
+        queue.produce(4, _ -> "{'key':'k'}");
         queue.acknowledge(queue.receive(1), ",'action':'reject'").orFail();
         List<JsonNode> late = queue.receive(1);
         queue.acknowledge(late, ",'action':'release'").orFail();
-        List.of("--state dead", "unsure:0:1 unsure:0:2").forEach(jobs -> cli("queue discard unsure " + jobs));
+        List.of("--state dead", "unsure:0:1").forEach(jobs -> cli("queue discard unsure " + jobs));
         assertThat(queue.acknowledge(late, "").text(), containsString("LOCK_LOST"));
+        queue.acknowledge(queue.receive(1), ",'action':'release','delayMs':0").orFail();
+        finish(queue, 2);
         Instant minute = Instant.parse(node.api()
-                        .get("/queues/unsure/jobs/unsure/0/1")
+                        .get("/queues/unsure/jobs/unsure/0/2")
                         .json()
                         .path("time")
                         .asText())
                 .truncatedTo(ChronoUnit.MINUTES);
-        String since = "{'state':'cancelled','finishedSince':'%s'}";
+        String since = "{'state':'done','finishedSince':'%s'}";
         assertThat(
                 queue.post("/redrive", since.formatted(minute.plusSeconds(1))).text(),
                 containsString("splits a minute"));
         assertThat(queue.post("/redrive?dryRun=true", since.formatted("-1h")).text(), is("{\"records\":2}"));
         node.api()
-                .post("/topics/unsure/partitions/0/truncate", "{\"beforeOffset\":2}")
+                .post("/topics/unsure/partitions/0/truncate", "{\"beforeOffset\":3}")
                 .orFail();
-        assertThat(queue.post("/redrive", since.formatted(minute)).text(), is("{\"incomplete\":true,\"records\":1}"));
-        cli("queue reset unsure --to latest");
-        assertThat(queue.job(2), is("skipped ?"));
+        for (String selection : List.of("'finishedSince':'-1h'", "'dueSince':'-1h'", "'key':'k'")) {
+            assertThat(
+                    queue.post("/redrive?dryRun=true", "{'state':'done'," + selection + "}")
+                            .text(),
+                    is("{\"incomplete\":true,\"records\":1}"));
+        }
+        assertThat(
+                node.api()
+                        .send(
+                                "POST",
+                                "/queues/unsure/redrive",
+                                HttpRequest.BodyPublishers.ofString("{\"state\":\"done\",\"key\":\"k\"}"),
+                                Map.of("Content-Type", "application/json", "Idempotency-Key", "1"))
+                        .text(),
+                containsString("takes no Idempotency-Key"));
     }
 }

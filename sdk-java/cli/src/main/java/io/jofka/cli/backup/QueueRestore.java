@@ -41,6 +41,8 @@ record QueueRestore(Admin admin, Manifest.SavedQueue queue, Optional<QueueInfo> 
     private static final Map<String, String> LATER_DEFAULTS = Map.of(
             "queue.hold.records",
             "auto",
+            "queue.hold.finished.ms",
+            "0",
             "queue.hold.dead.ms",
             "2592000000",
             "queue.concurrency.limit",

@@ -91,6 +91,7 @@ public final class GroupConfigs {
             QueueConfigs.PAUSED,
             QueueConfigs.HOLD,
             QueueConfigs.HOLD_DEAD,
+            QueueConfigs.HOLD_FINISHED,
             QueueConfigs.CONCURRENCY,
             QueueConfigs.RATE,
             QueueConfigs.RATE_PERIOD,

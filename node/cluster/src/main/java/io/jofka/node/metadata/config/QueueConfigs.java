@@ -80,6 +80,12 @@ public final class QueueConfigs {
                     new Matching(Pattern.compile("-1|\\d{1,15}"), "milliseconds, or -1"))
             .honoured(
                     "How long they also keep a dead record whose value is in no dead-letter topic, from its death: 30 days by default, or -1 for until it is redriven or discarded.");
+    public static final ConfigKey HOLD_FINISHED = row(
+                    "queue.hold.finished.ms",
+                    ValueType.STRING,
+                    "0",
+                    new Matching(Pattern.compile("\\d{1,15}"), "milliseconds"))
+            .honoured("How long they also keep a record after it has finished, so that it can be replayed.");
     public static final ConfigKey CONCURRENCY = intAtLeast("queue.concurrency.limit", "0", 0)
             .honoured("Records that all workers together may have locked; 0 for no limit.");
     public static final ConfigKey RATE = intAtLeast("queue.rate.limit", "0", 0)
@@ -106,6 +112,7 @@ public final class QueueConfigs {
             PAUSED,
             HOLD,
             HOLD_DEAD,
+            HOLD_FINISHED,
             CONCURRENCY,
             RATE,
             RATE_PERIOD);

@@ -122,6 +122,7 @@ public final class QueueCatalog {
                 value.apply(QueueConfigs.DEAD_LETTER_TOPIC),
                 Integer.parseInt(value.apply(QueueConfigs.SESSION_TIMEOUT)),
                 Long.parseLong(value.apply(QueueConfigs.HOLD_DEAD)),
+                Long.parseLong(value.apply(QueueConfigs.HOLD_FINISHED)),
                 new QueueSettings.Limits(
                         Integer.parseInt(value.apply(QueueConfigs.CONCURRENCY)),
                         Integer.parseInt(value.apply(QueueConfigs.RATE)),

@@ -12,8 +12,6 @@ final class FinishedRecords {
 
     static final long MINUTE_MS = 60_000;
 
-    private static final long HOUR_MS = 60 * MINUTE_MS;
-
     /** For the causes, and again for the minutes. */
     private static final int MAX_HEAP_BYTES = 32 << 20;
 
@@ -62,11 +60,6 @@ final class FinishedRecords {
     void add(PartitionState partition, long first, long end, Ending.Cause cause, long nowMs) {
         if (cause != Ending.Cause.DONE) {
             setCause(partition, first, end, cause);
-        }
-        if (cause == Ending.Cause.CANCELLED) {
-            partition.cancelledFrom.headMap(nowMs / HOUR_MS - 1).clear();
-            partition.cancelledFrom.merge(nowMs / HOUR_MS, first, Math::min);
-            queue.markDirty(partition);
         }
         // all future records get the current minute in advance, so those that finish promptly need no change
         long minute = nowMs / MINUTE_MS;
@@ -117,10 +110,15 @@ final class FinishedRecords {
         minutes.deleteBefore(partition, logStart);
     }
 
-    /** Retention waits for cancelled records until the end of the next hour, so that a mistake can be undone. */
-    long heldFrom(PartitionState partition, long nowMs) {
-        return partition.cancelledFrom.tailMap(nowMs / HOUR_MS - 1).values().stream()
-                .reduce(partition.position, Math::min);
+    /** The first record that has finished less than {@code holdMs} ago, or else the position. */
+    long heldFrom(PartitionState partition, long holdMs, long nowMs) {
+        return holdMs == 0
+                ? partition.position
+                : minutes.between(partition, 0, partition.position)
+                        .filter(range -> range.label() >= (nowMs - holdMs) / MINUTE_MS)
+                        .mapToLong(LabelledRange::first)
+                        .limit(1)
+                        .reduce(partition.position, Math::min);
     }
 
     /** Forgets the offsets from the position on, after a reset or truncation. */

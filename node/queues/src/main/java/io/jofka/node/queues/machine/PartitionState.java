@@ -8,7 +8,6 @@ import java.util.ArrayDeque;
 import java.util.HashSet;
 import java.util.NavigableSet;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -48,8 +47,6 @@ final class PartitionState {
     long timesStart;
     /** See {@link Position#getDeletedMinute}. */
     long deletedMinute;
-    /** See {@link Position#getCancelledFromMap}. */
-    TreeMap<Long, Long> cancelledFrom = new TreeMap<>();
     /** Records before this offset are opened without a worker, because a request needs one of them. */
     long openUntil;
 
@@ -160,7 +157,6 @@ final class PartitionState {
                 .setRemovalsStart(removalsStart)
                 .setTimesStart(timesStart)
                 .setDeletedMinute(deletedMinute)
-                .putAllCancelledFrom(cancelledFrom)
                 .build();
     }
 
@@ -171,7 +167,6 @@ final class PartitionState {
         since = stored.getSince();
         timesStart = stored.hasTimesStart() || position == 0 ? stored.getTimesStart() : -1;
         deletedMinute = stored.getDeletedMinute();
-        cancelledFrom = new TreeMap<>(stored.getCancelledFromMap());
         removalsStart = stored.getRemovalsStart();
         historyStart = stored.hasHistoryStart() ? stored.getHistoryStart() : position;
         scanAgain();

@@ -23,6 +23,7 @@ public record QueueSettings(
         String deadLetterTopic,
         int sessionMs,
         long holdDeadMs,
+        long holdFinishedMs,
         Limits limits) {
     /** Across all workers; 0 stands for no limit. */
     public record Limits(int concurrency, int rate, int periodMs) {

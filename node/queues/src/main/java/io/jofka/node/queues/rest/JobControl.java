@@ -172,19 +172,20 @@ record JobControl(Platform platform, QueueAdmin admin, QueueRef queue) {
     }
 
     /** For the records that have finished. */
-    RecordCount resend(Resend selection, UnaryOperator<List<Range>> filter, boolean isDryRun) {
+    RecordCount resend(Resend selection, long earliestFinishMs, UnaryOperator<List<Range>> filter, boolean isDryRun) {
         requireSelectable();
         Replay replay = Replay.ofAll(records(), filter, selection);
         Replay.Result plan = replay.plan();
         long count = (isDryRun || plan.records() == 0) ? plan.records() : replay.run(plan.firsts());
-        boolean isIncomplete = selection.hasSinceMs()
-                && records().partitions().stream()
-                        .map(partition ->
-                                Ids.offset(partition, admin.offset(queue.name(), partition, new OffsetSpec.Earliest())))
-                        .anyMatch(start -> admin.queues()
-                                .ask(queue.request()
-                                        .setResend(selection.toBuilder().setLogStart(start)))
-                                .getIncomplete());
+        boolean isIncomplete = records().partitions().stream()
+                .map(partition ->
+                        Ids.offset(partition, admin.offset(queue.name(), partition, new OffsetSpec.Earliest())))
+                .anyMatch(start -> admin.queues()
+                        .ask(queue.request()
+                                .setResend(Resend.newBuilder()
+                                        .setSinceMs(earliestFinishMs)
+                                        .setLogStart(start)))
+                        .getIncomplete());
         return new RecordCount(count, null, isIncomplete ? Boolean.TRUE : null);
     }
 

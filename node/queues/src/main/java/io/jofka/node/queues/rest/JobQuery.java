@@ -25,7 +25,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Selects records by their state, key and due time. Throws problems for invalid fields. */
 record JobQuery(Platform platform, QueueCoordination queues, QueueRef queue, DeadRecords fields) {
-    private static final List<String> FINISHED = List.of("done", "cancelled", "discarded", "skipped");
+    private static final List<String> REMOVED = List.of("cancelled", "discarded", "skipped");
+    private static final String DONE = "done";
     private static final String RESENT = "resent";
 
     boolean isPresent() {
@@ -40,10 +41,14 @@ record JobQuery(Platform platform, QueueCoordination queues, QueueRef queue, Dea
     Optional<Resend> finished() {
         String state = fields.state();
         boolean hasPeriod = fields.finishedSince() != null || fields.finishedBefore() != null;
-        if (state == null || !FINISHED.contains(state)) {
+        if (state != null && REMOVED.contains(state)) {
+            throw BodyFields.invalid(
+                    "/state",
+                    "Removing records cannot be undone. To run single ones anew, list them in a redrive with resend (--resend) and includeCancelled (--include-cancelled).");
+        }
+        if (!DONE.equals(state)) {
             if (hasPeriod) {
-                throw BodyFields.invalid(
-                        "/state", "A period in which records have finished needs one of the states " + FINISHED + ".");
+                throw BodyFields.invalid("/state", "A period in which records have finished needs the state 'done'.");
             }
             return Optional.empty();
         }
@@ -52,7 +57,7 @@ record JobQuery(Platform platform, QueueCoordination queues, QueueRef queue, Dea
                     "/finishedSince",
                     "Select finished records with finishedSince (--finished-since), dueSince (--due-since) or a key.");
         }
-        Resend.Builder selection = Resend.newBuilder().addCauses(Ending.Cause.valueOf(state.toUpperCase(Locale.ROOT)));
+        Resend.Builder selection = Resend.newBuilder().addCauses(Ending.Cause.DONE);
         if (hasPeriod) {
             selection
                     .setSinceMs(timeMs("finishedSince", fields.finishedSince(), 0))
@@ -62,6 +67,11 @@ record JobQuery(Platform platform, QueueCoordination queues, QueueRef queue, Dea
             }
         }
         return Optional.of(selection.build());
+    }
+
+    /** Records that have finished before this time are not selected; 0 if any can be. */
+    long earliestFinishMs() {
+        return Math.max(timeMs("finishedSince", fields.finishedSince(), 0), timeMs("dueSince", fields.dueSince(), 0));
     }
 
     private boolean hasTimes() {
@@ -77,7 +87,7 @@ record JobQuery(Platform platform, QueueCoordination queues, QueueRef queue, Dea
                 fields.state(),
                 Stream.concat(
                                 Stream.of("ready", "delayed", "dying", "dead", RESENT),
-                                discards ? Stream.empty() : FINISHED.stream())
+                                discards ? Stream.empty() : Stream.of(DONE))
                         .toList());
         return selectsResent()
                 ? EnumSet.range(State.READY, State.DEAD)

@@ -58,6 +58,8 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.ArrayList;
@@ -152,7 +154,14 @@ public final class QueuesResource {
     public RecordCount redrive(
             @PathParam("queue") String name,
             DeadRecords dead,
-            @QueryParam("dryRun") @DefaultValue("false") boolean dryRun) {
+            @QueryParam("dryRun") @DefaultValue("false") boolean dryRun,
+            @Context HttpHeaders headers) {
+        if (headers.getHeaderString("Idempotency-Key") != null
+                && ("done".equals(dead.state()) || Boolean.TRUE.equals(dead.resend()))) {
+            throw new ProblemException(
+                    Fault.INVALID_PARAMETER,
+                    "A replay takes no Idempotency-Key. It can be repeated safely if finishedBefore is in the past.");
+        }
         return change("redriveRecords", name, dead, Redrive.newBuilder(), dryRun);
     }
 
@@ -190,9 +199,7 @@ public final class QueuesResource {
         }
         change.setIncludesCancelled(Boolean.TRUE.equals(dead.includeCancelled()));
         if (change.getIncludesCancelled() && !change.getResends()) {
-            throw BodyFields.invalid(
-                    "/includeCancelled",
-                    "Only a resend of listed records takes this. To select others, use the state 'cancelled'.");
+            throw BodyFields.invalid("/includeCancelled", "Only a resend of listed records takes this.");
         }
         change.setWithdraws(change.getDiscards() && query.selectsResent())
                 .setCancelsDead(dead.key() != null && dead.state() == null);
@@ -201,7 +208,7 @@ public final class QueuesResource {
         UnaryOperator<List<Range>> filter = query.filter();
         JobControl jobs = new JobControl(platform, admin, queue);
         Supplier<RecordCount> ask = finished.isPresent()
-                ? () -> jobs.resend(finished.get(), filter, dryRun)
+                ? () -> jobs.resend(finished.get(), query.earliestFinishMs(), filter, dryRun)
                 : () -> isSelection ? jobs.change(change.build(), states, filter) : jobs.change(change);
         String details = isSelection
                 ? "state=" + Objects.requireNonNullElse(dead.state(), change.getDiscards() ? "any" : "dead") + " byKey="

@@ -20,7 +20,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
-import java.util.stream.Stream;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -77,6 +77,20 @@ class FinishedRecordsTest {
     }
 
     @Test
+    void aRecordIsHeldFromItsEndAndNotFromItsProduction() {
+        QueueState queue = pausedQueue();
+        long hourMs = 3_600_000;
+        queue.finished.add(partition(queue), 0, 5, Ending.Cause.DONE, hourMs);
+        queue.finished.add(partition(queue), 6, 10, Ending.Cause.DONE, hourMs);
+        queue.finished.add(partition(queue), 5, 6, Ending.Cause.DONE, 5 * hourMs);
+        assertThat(
+                LongStream.of(0, 1, 2, 6)
+                        .mapToObj(hours -> queue.finished.heldFrom(partition(queue), hours * hourMs, 7 * hourMs))
+                        .toList(),
+                contains((long) OFFSETS, (long) OFFSETS, 5L, 0L));
+    }
+
+    @Test
     void withoutMemoryTheOldestAreForgottenAndAReplayOfThemIsRejected() {
         QueueState queue = pausedQueue(new QueueHistory(1) {
             @Override
@@ -112,19 +126,5 @@ class FinishedRecordsTest {
 
     private static Reply value(Outcome<Reply.Builder> outcome) {
         return ((Outcome.Ok<Reply.Builder>) outcome).value().build();
-    }
-
-    @Test
-    void aCancelledRecordIsHeldUntilTheEndOfTheNextHour() {
-        QueueState queue = pausedQueue();
-        queue.finished.add(partition(queue), 7, 8, Ending.Cause.CANCELLED, 3_599_000);
-        assertThat(
-                Stream.of(7_199_000, 7_200_000)
-                        .map(ms -> new QueueAdminRequests(queue, ms)
-                                .hold()
-                                .getFrom(0)
-                                .getOffset())
-                        .toList(),
-                contains(7L, (long) OFFSETS));
     }
 }

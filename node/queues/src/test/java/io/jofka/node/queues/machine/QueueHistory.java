@@ -73,6 +73,7 @@ class QueueHistory implements QueueLimits {
                 random.nextInt(3) == 0 ? "dead" : "",
                 45_000,
                 -1,
+                0,
                 new QueueSettings.Limits(0, 0, 1_000));
     }
 

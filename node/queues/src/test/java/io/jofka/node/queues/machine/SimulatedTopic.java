@@ -77,6 +77,7 @@ final class SimulatedTopic {
                         settings.deadLetterTopic(),
                         settings.sessionMs(),
                         settings.holdDeadMs(),
+                        settings.holdFinishedMs(),
                         limits));
         return new QueueTopics() {
             @Override
