@@ -3155,6 +3155,7 @@ components:
         failed: {type: integer, format: int32}
         duplicate: {type: boolean, description: The records were already appended by an earlier request. The results contain their original offsets}
         cursor: {type: string, description: "For the next request of the transaction, if there is one"}
+        olderSchemaId: {type: integer, format: int32, description: "In a dry run, a schema that encodes some of the values because a newer version would change their meaning"}
       example: {results: [{partition: 2, offset: 41, timestampMs: 1767225600000}], failed: 0}
     ProduceLine:
       type: object
@@ -3815,7 +3816,7 @@ components:
       properties:
         all: {type: boolean, description: "All dead records"}
         records: {type: array, maxItems: 1000, items: {$ref: '#/components/schemas/RecordAddress'}, description: "These records instead. If one is locked or done, nothing changes"}
-        state: {type: string, description: "All in this state instead: ready, delayed, dying, dead, or resent for those that were done and are open again. A redrive also takes done, cancelled, discarded or skipped, with a key or the start of a period"}
+        state: {type: string, description: "All in this state instead: ready, delayed, dying, dead, or resent for those that were done and are open again. A redrive also takes done, with a key or the start of a period"}
         key: {type: string, maxLength: 4096, description: "All with this key instead. Without a state, the dead ones, and for a discard also those that wait"}
         resend: {type: boolean, description: "A redrive also delivers listed records again that are done"}
         includeCancelled: {type: boolean, description: "A resend also takes records that were cancelled"}

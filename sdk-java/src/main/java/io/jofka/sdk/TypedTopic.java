@@ -129,7 +129,15 @@ public final class TypedTopic {
 
     /** Throws like {@link #send(List, JsonEncoding)} if a record does not fit. Stores nothing. */
     public void check(List<ProducerRecord<byte[], byte[]>> records, JsonEncoding encoding) {
-        nodes.call(request(records, encoding, "dryRun=true").asRepeatable());
+        olderSchemaId(records, encoding);
+    }
+
+    /** Like {@link #check}. Returns a schema that would encode some of the values because a newer version changes their meaning. */
+    public Optional<Integer> olderSchemaId(List<ProducerRecord<byte[], byte[]>> records, JsonEncoding encoding) {
+        HttpResponse response =
+                nodes.call(request(records, encoding, "dryRun=true").asRepeatable());
+        return Optional.ofNullable(Json.rawMembers(response.text()).get("olderSchemaId"))
+                .map(Integer::valueOf);
     }
 
     private HttpRequest request(List<ProducerRecord<byte[], byte[]>> records, JsonEncoding encoding, String query) {

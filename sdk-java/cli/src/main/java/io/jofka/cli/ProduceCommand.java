@@ -164,6 +164,9 @@ final class ProduceCommand implements Callable<Integer> {
         try (TypedSender checking = new TypedSender(typed, true)) {
             validate(true, typedSink(typed, checking, partitions));
             checking.finish();
+            checking.olderSchemaId()
+                    .ifPresent(id -> main.note("some records get the types and defaults of the older schema " + id
+                            + ", as they did before the schema changed; --schema-id selects another one"));
         }
         long stored;
         IOException inputError;

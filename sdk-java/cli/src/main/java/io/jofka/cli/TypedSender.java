@@ -9,6 +9,7 @@ import io.jofka.sdk.error.JofkaException;
 import io.jofka.sdk.error.ProblemException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -36,6 +37,7 @@ final class TypedSender implements AutoCloseable {
     private JsonEncoding encoding = JsonEncoding.DEFAULT;
     private long bytes;
     private long stored;
+    private Optional<Integer> olderSchemaId = Optional.empty();
     private @Nullable RuntimeException failure;
 
     /** @param isCheck whether to store nothing */
@@ -87,7 +89,8 @@ final class TypedSender implements AutoCloseable {
         }
         try {
             if (isCheck) {
-                topic.check(records.subList(0, count), encoding);
+                olderSchemaId =
+                        topic.olderSchemaId(records.subList(0, count), encoding).or(() -> olderSchemaId);
             } else {
                 count(topic.send(records.subList(0, count), encoding));
             }
@@ -138,6 +141,11 @@ final class TypedSender implements AutoCloseable {
                         sent);
             }
         }
+    }
+
+    /** See {@link TypedTopic#olderSchemaId}; only for a check. */
+    synchronized Optional<Integer> olderSchemaId() {
+        return olderSchemaId;
     }
 
     /** Sends the rest, and returns the number of stored records. Throws the first failure. */

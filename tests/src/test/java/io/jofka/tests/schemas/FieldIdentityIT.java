@@ -1,6 +1,7 @@
 package io.jofka.tests.schemas;
 
 import static org.hamcrest.MatcherAssert.assertThat;
+import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.not;
@@ -219,5 +220,24 @@ class FieldIdentityIT {
                     topic.get("/events").toString(),
                     containsString("Topic widened stores posts with the older schema"));
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"AVRO", "JSON"})
+    void aProducerKeepsADefaultThatIsRemovedAndReturns(String type) {
+        TypedTopic topic = typed("currency-" + type);
+        for (String currency : List.of("EUR", "", "USD")) {
+            String fallback = currency.isEmpty() ? "" : ",'default':'" + currency + "'";
+            topic.register(
+                    topic.name() + "-value",
+                    type,
+                    type.equals("JSON")
+                            ? "{'type':'object','properties':{'c':{'type':'string'" + fallback + "}}}"
+                            : "{'type':'record','name':'R','fields':[{'name':'id','type':'string'}"
+                                    + (currency.isEmpty() ? "" : ",{'name':'c','type':'string'" + fallback + "}")
+                                    + "]}");
+            topic.produce("{'value':{'id':'a'}}").orFail();
+        }
+        assertThat(topic.read("&readerVersion=latest").findValuesAsText("c"), contains("EUR", "EUR", "EUR"));
     }
 }

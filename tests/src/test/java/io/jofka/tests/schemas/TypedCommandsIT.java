@@ -366,4 +366,19 @@ class TypedCommandsIT {
         assertThat(plain.get(1).value(), is(stored.get(1).value()));
         assertThat(plain.get(2).value(), is(orders(1, 2).strip().getBytes(StandardCharsets.UTF_8)));
     }
+
+    @Test
+    void anImportSaysThatItKeepsAnOlderVersion() throws IOException {
+        node.api().createTopic("weights", 1, Map.of("schema.value", "full"));
+        List<Integer> ids = Stream.of("'long','default':1", "['null','long'],'default':null")
+                .map(type -> client.admin()
+                        .schemas()
+                        .register("weights-value", SchemaSpec.avro(ORDER.replace(json("'long'"), json(type))))
+                        .id())
+                .toList();
+        write("weights.csv", "id,total\na,NULL\n");
+        String command = "produce weights -f csv --null NULL DIR/weights.csv";
+        assertThat(cli.run(command).err(), containsString("older schema " + ids.getFirst()));
+        assertThat(cli.run(command + " --schema-id " + ids.getLast()).err(), not(containsString("older")));
+    }
 }

@@ -109,11 +109,14 @@ public final class ProduceRoutes {
     }
 
     private void dryRun(ProduceCall call) {
+        JsonOut out = new JsonOut(64).ascii("{\"results\":[],\"failed\":0");
         try (RequestEncoding encoding = call.encoding();
                 RequestBody body = RequestBody.records(call.request(), context)) {
             json.read(body, call.collector((_, _) -> 0, false, clock.wallMs(), encoding.of(call.target())));
+            encoding.olderSchema()
+                    .ifPresent(id -> out.ascii(",\"olderSchemaId\":").number(id));
         }
-        context.responses().json(call.response(), new JsonOut(32).ascii("{\"results\":[],\"failed\":0}"));
+        context.responses().json(call.response(), out.ascii("}"));
     }
 
     private ProduceCall withTraceIfEnabled(ProduceCall call) {

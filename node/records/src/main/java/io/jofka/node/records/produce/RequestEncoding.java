@@ -22,6 +22,7 @@ import java.nio.ByteBuffer;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -90,6 +91,11 @@ public final class RequestEncoding implements AutoCloseable {
     /** See {@link SchemaChoices#text}. */
     public String choices() {
         return choices.text();
+    }
+
+    /** See {@link SchemaChoices#olderSchema}. */
+    OptionalInt olderSchema() {
+        return choices.olderSchema();
     }
 
     /** From now on, encodes as the first request with this idempotency key did. */

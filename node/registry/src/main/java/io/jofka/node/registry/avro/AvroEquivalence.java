@@ -80,6 +80,11 @@ final class AvroEquivalence {
                 return false;
             }
             if (same < 0) {
+                if (before.hasDefaultValue()
+                        && !Accessor.defaultValue(before).isNull()
+                        && value.mayLack(before.name())) {
+                    return false;
+                }
                 continue;
             }
             Schema.Field field = newer.schema.getFields().get(same);

@@ -17,6 +17,9 @@ public final class CsvCell {
 
     private static final Pattern AMOUNT = Pattern.compile("-?\\d{1,30}(\\.\\d{1,2})?");
 
+    /** Postal codes and article numbers, such as 01067 and 12E3. */
+    private static final Pattern CODE = Pattern.compile("0\\d+|\\d+[eE]\\d+");
+
     private CsvCell() {}
 
     /** Spreadsheets write booleans in capitals. */
@@ -27,6 +30,10 @@ public final class CsvCell {
     /** Rejects text that JSON reads as an integer, but probably not as the one that was meant. */
     public static void checkInteger(String cell) {
         String text = cell.strip();
+        if (CODE.matcher(text).matches()) {
+            throw new InvalidValue("As an integer, " + text
+                    + " would be stored with other digits. Write it plainly, or use a field for text.");
+        }
         if (GROUPED.matcher(text).matches()) {
             throw new InvalidValue("The point in " + text + " may separate thousands. Write the integer without it.");
         }

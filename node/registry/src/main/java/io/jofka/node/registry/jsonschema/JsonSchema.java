@@ -151,11 +151,10 @@ public final class JsonSchema implements ParsedSchema {
     /** The JSON is stored as it is, but its version tells readers the defaults. */
     @Override
     public boolean keepsMeaningOf(ParsedSchema older, VersionPath path, @Nullable String message, JsonOutline value) {
-        Map<String, String> before = older.propertyDefaults();
-        return propertyDefaults().entrySet().stream()
-                .noneMatch(now ->
-                        !before.getOrDefault(now.getKey(), now.getValue()).equals(now.getValue())
-                                && mayLack(value, now.getKey()));
+        return older.propertyDefaults().entrySet().stream()
+                .noneMatch(before ->
+                        !before.getValue().equals(propertyDefaults().getOrDefault(before.getKey(), "null"))
+                                && ((JsonSchema) older).mayLack(value, before.getKey()));
     }
 
     private boolean mayLack(JsonOutline value, String path) {
@@ -284,7 +283,8 @@ public final class JsonSchema implements ParsedSchema {
                                 .findFirst()
                                 .map(one -> ReferenceLoader.read(one.text()))
                                 .orElse(missing));
-        boolean isResolved = pointer.startsWith("/") || (pointer.isEmpty() && !address[0].isEmpty());
+        boolean isResolved =
+                pointer.startsWith("/") || (pointer.isEmpty() && part.schema().has("$ref"));
         return new Nested(isResolved ? document.at(pointer) : missing, document, part.maps(), part.isAlternative());
     }
 

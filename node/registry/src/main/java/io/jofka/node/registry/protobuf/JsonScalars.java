@@ -118,7 +118,7 @@ final class JsonScalars {
         }
     }
 
-    private static long enumNumber(Field field, JsonToken token, String text) {
+    static long enumNumber(Field field, JsonToken token, String text) {
         expect(token == JsonToken.VALUE_STRING || token.isNumeric(), "the name or number of an enum value", token);
         EnumDescriptor type = field.descriptor.getEnumType();
         EnumValueDescriptor value = type.findValueByName(text);

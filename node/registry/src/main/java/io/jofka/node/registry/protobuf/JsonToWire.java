@@ -221,6 +221,13 @@ final class JsonToWire {
             CsvCell.checkInteger(text);
         } else if (scalar.type == FieldDescriptor.Type.FLOAT || scalar.type == FieldDescriptor.Type.DOUBLE) {
             CsvCell.checkFloat(text, scalar.type == FieldDescriptor.Type.FLOAT);
+        } else if (field.type == FieldDescriptor.Type.ENUM
+                && !field.repeated
+                && field.descriptor.getEnumType().findValueByNumber((int)
+                                JsonScalars.enumNumber(field, JsonToken.VALUE_STRING, text))
+                        == null) {
+            throw new InvalidValue(
+                    "The enum " + field.descriptor.getEnumType().getFullName() + " has no value " + text + ".");
         }
         if (takesString(field)) {
             field(field, 1);

@@ -210,6 +210,7 @@ final class PlainJsonEncoder implements RecordEncoder {
         if (schemaId == DEFAULT_SCHEMA && idHeader == null) {
             VersionSelection.Result chosen = select(json, Objects.requireNonNullElse(message, ""), coerce);
             if (chosen.keepsOldMeaning()) {
+                choices.setOlderSchema(chosen.id());
                 rejections.reportOldVersion(rule.topic(), chosen.id());
             }
             encoded = new Encoded(WireFormat.withId(chosen.id(), chosen.data(), chosen.data().length), null);

@@ -5,6 +5,7 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +18,7 @@ public final class SchemaChoices {
     private final Map<String, Integer> choices = new TreeMap<>();
     private final Map<RecordPart, VersionPin> pins;
     private boolean isRetry;
+    private OptionalInt olderSchema = OptionalInt.empty();
     private @Nullable Boolean isCurrent;
 
     /** @param pins the versions that the request names */
@@ -48,6 +50,15 @@ public final class SchemaChoices {
                 .map(line -> line.split("=", 2))
                 .forEach(pair -> earlier.choices.put(pair[0], Integer.valueOf(pair[1])));
         return earlier;
+    }
+
+    /** A schema that has encoded a value because a newer version would have changed its meaning. */
+    public OptionalInt olderSchema() {
+        return olderSchema;
+    }
+
+    public void setOlderSchema(int id) {
+        olderSchema = OptionalInt.of(id);
     }
 
     public boolean isRetry() {
