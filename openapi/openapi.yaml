@@ -965,6 +965,8 @@ paths:
       description: |
         A new queue starts at the earliest records, reads only committed ones, honours delays, backs off after failures and
         keeps dead records. The caller must be allowed to read its topics, and to write to its dead-letter topic.
+      parameters:
+        - {name: force, in: query, description: Also remove topics that have unfinished or dead jobs, schema: {type: boolean, default: false}}
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/QueueSpec'}}}}
       responses:
         '200': {description: "Changed", content: {application/json: {schema: {$ref: '#/components/schemas/QueueInfo'}}}}
@@ -3816,7 +3818,7 @@ components:
       properties:
         all: {type: boolean, description: "All dead records"}
         records: {type: array, maxItems: 1000, items: {$ref: '#/components/schemas/RecordAddress'}, description: "These records instead. If one is locked or done, nothing changes"}
-        state: {type: string, description: "All in this state instead: ready, delayed, dying, dead, or resent for those that were done and are open again. A redrive also takes done, with a key or the start of a period"}
+        state: {type: string, description: "All in this state instead: ready, delayed, dying or dead; scheduled or retrying for the delayed ones without or with a delivery; or resent for those that were done and are open again. A redrive also takes done, with a key or the start of a period"}
         key: {type: string, maxLength: 4096, description: "All with this key instead. Without a state, the dead ones, and for a discard also those that wait"}
         resend: {type: boolean, description: "A redrive also delivers listed records again that are done"}
         includeCancelled: {type: boolean, description: "A resend also takes records that were cancelled"}

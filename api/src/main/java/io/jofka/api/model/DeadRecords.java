@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Selects records of a queue: all dead ones, those listed, or those with a state, key or due time.
  *
- * @param state {@code ready}, {@code delayed}, {@code dying}, {@code dead}, {@code done}, or {@code "resent"} for those
+ * @param state {@code ready}, {@code delayed} ({@code scheduled} or {@code retrying}), {@code dying}, {@code dead}, {@code done}, or {@code "resent"} for those
  *     that were done and wait again
  * @param key without a state, it selects the dead records, and for a discard also those that wait
  * @param resend whether a redrive also delivers listed records again that are done

@@ -30,7 +30,8 @@ final class JobSelection {
     @Option(
             names = "--state",
             paramLabel = "STATE",
-            description = "All that are ready, delayed, dying, dead or resent; for redrive also done.")
+            description =
+                    "All that are ready, delayed (scheduled or retrying), dying, dead or resent; for redrive also done.")
     private @Nullable String state;
 
     @Option(

@@ -53,6 +53,11 @@ public final class QueueAdmin {
         return calls.sendIdempotent(QueueInfo.class, "PUT", path(QUEUE, queue), spec);
     }
 
+    /** Like {@link #set(String, QueueSpec)}, but also removes topics that have unfinished or dead jobs. */
+    public QueueInfo forceSet(String queue, QueueSpec spec) {
+        return calls.sendIdempotent(QueueInfo.class, "PUT", path(QUEUE + "?force=true", queue), spec);
+    }
+
     /** Deletes a queue with its configuration and push. Its topics stay. */
     public void delete(String queue) {
         calls.change("DELETE", path(QUEUE, queue), null);

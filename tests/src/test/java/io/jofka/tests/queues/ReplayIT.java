@@ -6,7 +6,9 @@ import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.is;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.jofka.api.model.QueueSpec;
 import io.jofka.cli.EmbeddedCli;
+import io.jofka.sdk.JofkaClient;
 import io.jofka.tests.harness.Await;
 import io.jofka.tests.harness.NodeOptions;
 import io.jofka.tests.harness.TestNode;
@@ -215,5 +217,83 @@ class ReplayIT {
                                 Map.of("Content-Type", "application/json", "Idempotency-Key", "1"))
                         .text(),
                 containsString("takes no Idempotency-Key"));
+    }
+
+    @Test
+    void aWrongListOfTopicsNeitherDropsNorRepeatsJobs() {
+        TestQueue queue = TestQueue.create(node.api(), "listed", 1, SLOW);
+        cli("topic create other");
+        queue.produce(3);
+        finish(queue, 1);
+        cli("queue discard listed listed:0:1");
+        assertThat(queue.put("", "{'topics':['other']}").text(), containsString("unfinished or dead jobs"));
+        finish(queue, 1);
+        queue.put("", "{'topics':['other']}").orFail();
+        queue.produce(2, i -> "{'value':'new" + i + "'}");
+        queue.put("", "{'topics':['listed']}").orFail();
+        assertThat(TestQueue.valuesOf(queue.receive(1)), contains("new0"));
+        try (JofkaClient client = JofkaClient.connect(node.rest().toString())) {
+            client.admin().queues().forceSet("listed", new QueueSpec(List.of("other"), null));
+        }
+        queue.awaitCount("expired", 2);
+    }
+
+    @Test
+    void jobsThatHaveFailedAreNeitherWithdrawnNorScheduled() {
+        TestQueue queue = TestQueue.create(node.api(), "failed", 1, SLOW);
+        queue.produce(4, i -> i < 3 ? "{}" : "{'delayMs':3600000}");
+        finish(queue, 3);
+        cli("queue redrive failed --state done --finished-since=-1h");
+        List.of("reject", "release")
+                .forEach(action -> queue.acknowledge(queue.receive(1), ",'action':'" + action + "'")
+                        .orFail());
+        List.of("resent", "scheduled").forEach(state -> cli("queue discard failed --state " + state));
+        assertThat(jobs(queue, 4), contains("dead 1", "delayed 1", "done 1", "cancelled 0"));
+        assertThat(cli("queue redrive failed --state retrying"), is("Redrove 1 record.\n"));
+    }
+
+    @Test
+    void aHurriedJobGoesFirstWithTheEarlierOnesOfItsKey() {
+        TestQueue queue = TestQueue.create(node.api(), "hurried", 1, "'queue.order':'key'," + SLOW);
+        queue.produce(9, i -> "{'key':'k" + Math.min(i, 7) + "','value':'" + i + "'}");
+        cli("queue redrive hurried hurried:0:8");
+        cli("queue redrive hurried --state ready --key k5");
+        for (String expected : List.of("5", "7", "8", "0")) {
+            List<JsonNode> next = queue.receive(1);
+            assertThat(TestQueue.valuesOf(next), contains(expected));
+            queue.acknowledge(next, "").orFail();
+        }
+    }
+
+    @Test
+    void anAcceptOfSeveralJobsShowsTheOneThatWasCancelled() {
+        TestQueue queue = TestQueue.create(node.api(), "several", 1, SLOW);
+        queue.produce(2);
+        List<JsonNode> late = queue.receive(2);
+        queue.acknowledge(late, ",'action':'release'").orFail();
+        cli("queue discard several several:0:0");
+        assertThat(queue.acknowledge(late, "").text(), containsString("LOCK_LOST"));
+        assertThat(jobs(queue, 2), contains("cancelled 1", "done 1"));
+    }
+
+    @Test
+    void aFilteredPushHurriesJobsAndReplaysOnlyWhatItHasPosted() throws IOException {
+        TestQueue queue = TestQueue.create(node.api(), "filtered", 1, "'queue.paused':true");
+        List<String> posts = new CopyOnWriteArrayList<>();
+        try (Receiver receiver = new Receiver(post -> posts.add(post.body()) ? 200 : 500)) {
+            String push = "{'url':'" + receiver.url() + "','concurrency':1,'where':'%s'}";
+            queue.put("/push", push.formatted("offset > 1")).orFail();
+            queue.produce(5, i -> "{'value':'job" + i + "'}");
+            List.of("redrive filtered filtered:0:4", "resume filtered").forEach(line -> cli("queue " + line));
+            Await.until(
+                    TestQueue.DEADLINE,
+                    "all have ended",
+                    () -> jobs(queue, 5).stream().allMatch(job -> job.matches("(done|finished).*")));
+            assertThat(posts.getFirst(), containsString("job4"));
+            String replay = "{'state':'done','finishedSince':'-1h'}";
+            assertThat(queue.post("/redrive?dryRun=true", replay).text(), is("{\"records\":3}"));
+            queue.put("/push", push.formatted("true")).orFail();
+            assertThat(queue.post("/redrive", replay).text(), containsString("had another filter"));
+        }
     }
 }

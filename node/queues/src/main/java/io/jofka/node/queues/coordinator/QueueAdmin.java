@@ -16,11 +16,13 @@ import io.jofka.node.groups.message.GroupState;
 import io.jofka.node.metadata.MetadataCommand.ConfigOp;
 import io.jofka.node.metadata.MetadataRecord;
 import io.jofka.node.metadata.PartitionImage;
+import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.metadata.config.ConfigKey;
 import io.jofka.node.metadata.config.QueueConfigs;
 import io.jofka.node.queues.machine.Ids;
 import io.jofka.node.queues.proto.Definition;
 import io.jofka.node.queues.proto.Description;
+import io.jofka.node.queues.proto.PartitionProgress;
 import io.jofka.node.queues.proto.Seek;
 import io.jofka.node.queues.proto.Source;
 import io.jofka.node.queues.proto.Start;
@@ -37,10 +39,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -117,13 +121,38 @@ public record QueueAdmin(Platform platform, QueueCoordination queues, ConsumerGr
                         Fault.POLICY_VIOLATION, "A queue can have at most " + MAX_TOPICS + " topics.");
             }
             next.clearSources().setFixedTopics(fixes || next.getFixedTopics());
-            topics.forEach(topic ->
-                    next.addSources(before.computeIfAbsent(topic, _ -> source(name, topic, next.getRevision()))));
+            topics.forEach(topic -> next.addSources(before.computeIfAbsent(topic, _ -> source(name, topic, next))));
+            keepRemoved(next, source -> !topics.contains(source.getTopic()));
         });
     }
 
-    private Source source(String queue, String topic, long revision) {
-        Source.Builder source = Source.newBuilder().setTopic(topic).setSince(revision);
+    /** Call before a topic is removed. If it is added again, it repeats no record that the queue has taken. */
+    public void rememberProgress(String name, TopicImage topic, List<PartitionProgress> partitions) {
+        Source.Builder source = Source.newBuilder()
+                .setTopic(topic.name())
+                .setTopicHigh(topic.id().getMostSignificantBits())
+                .setTopicLow(topic.id().getLeastSignificantBits());
+        partitions.forEach(progress -> source.addStartsBuilder().setOffset(progress.getPosition()));
+        var _ = change(name, false, next -> keepRemoved(next.addRemoved(0, source), _ -> true));
+    }
+
+    private static void keepRemoved(Definition.Builder queue, Predicate<Source> keeps) {
+        List<Source> kept =
+                queue.getRemovedList().stream().filter(keeps).limit(MAX_TOPICS).toList();
+        queue.clearRemoved().addAllRemoved(kept);
+    }
+
+    private static long rememberedOffset(Definition.Builder queue, TopicPartition partition) {
+        return queue.getRemovedList().stream()
+                .filter(source -> partition.topicId().equals(new UUID(source.getTopicHigh(), source.getTopicLow()))
+                        && partition.partition() < source.getStartsCount())
+                .mapToLong(source -> source.getStarts(partition.partition()).getOffset())
+                .findFirst()
+                .orElse(0);
+    }
+
+    private Source source(String queue, String topic, Definition.Builder definition) {
+        Source.Builder source = Source.newBuilder().setTopic(topic).setSince(definition.getRevision());
         String reset = queues.catalog().value(queue, QueueConfigs.OFFSET_RESET).toLowerCase(Locale.ROOT);
         OffsetSpec start = switch (reset) {
             case "earliest" -> new OffsetSpec.Earliest();
@@ -135,7 +164,11 @@ public record QueueAdmin(Platform platform, QueueCoordination queues, ConsumerGr
                     .setTopicLow(found.id().getLeastSignificantBits());
             for (PartitionImage one : found.partitions()) {
                 TopicPartition partition = new TopicPartition(found.id(), one.partition());
-                source.addStarts(start(partition, offset(queue, partition, start)));
+                long first = offset(queue, partition, start);
+                long remembered = rememberedOffset(definition, partition);
+                source.addStarts(start(
+                        partition,
+                        remembered > first ? offset(queue, partition, new OffsetSpec.At(remembered)) : first));
             }
         });
         return source.build();
@@ -188,7 +221,12 @@ public record QueueAdmin(Platform platform, QueueCoordination queues, ConsumerGr
                                             : Optional.empty())
                                     .orElseThrow(
                                             () -> new ProblemException(Fault.UNKNOWN_QUEUE, "The queue was deleted."));
+                            String filter = next.getPush().getWhere();
                             change.accept(next.setRevision(revision));
+                            if (!filter.isEmpty()
+                                    && !filter.equals(next.getPush().getWhere())) {
+                                next.setFilterChangedMs(platform.clock().wallMs());
+                            }
                             return Optional.of(next.build());
                         })
                         .orElseThrow());

@@ -92,10 +92,12 @@ record Acknowledgements(QueueState queue, long nowMs) {
         List<InFlightRange> runs = OpenRecords.between(partition, ack.getFirst(), ack.getLast());
         boolean byHolder = request.getHolder() != 0;
         // a record that is done may have been finished by an earlier attempt of the same request
-        boolean lost = runs.isEmpty()
-                && (ack.getAction() == Ack.Action.EXTEND
-                        || (ack.getAction() == Ack.Action.ACCEPT
-                                && queue.finished.causeAt(partition, ack.getFirst()) == Ending.Cause.CANCELLED));
+        boolean hasFinished = runs.size() != 1
+                || runs.getFirst().first > ack.getFirst()
+                || runs.getFirst().end() <= ack.getLast();
+        boolean lost = ack.getAction() == Ack.Action.ACCEPT
+                ? hasFinished && queue.finished.isAnyCancelled(partition, ack.getFirst(), ack.getLast() + 1)
+                : runs.isEmpty() && ack.getAction() == Ack.Action.EXTEND;
         for (InFlightRange run : runs) {
             if (byHolder ? run.state == State.LOCKED : run.lock.id() == ack.getLockId()) {
                 lost |= !apply(ack, run);

@@ -171,7 +171,8 @@ final class Acquisition {
     private void lock(InFlightRange run) {
         run.state = State.LOCKED;
         run.lock = lock;
-        run.isExpedited = false;
+        // a push that only applies its filter gives the record back
+        run.isExpedited &= request.getIgnoresLimits();
         run.deliveries++;
         run.timeMs = nowMs
                 + (request.getLockMs() > 0

@@ -51,9 +51,11 @@ final class FinishedRecords {
 
     /** Whether a record from this offset on was cancelled, or may have been. */
     boolean hasCancelled(PartitionState partition, long first) {
-        return first < partition.removalsStart
-                || causes.between(partition, first, Long.MAX_VALUE)
-                        .anyMatch(range -> range.label() == Ending.Cause.CANCELLED_VALUE);
+        return first < partition.removalsStart || isAnyCancelled(partition, first, Long.MAX_VALUE);
+    }
+
+    boolean isAnyCancelled(PartitionState partition, long first, long end) {
+        return causes.between(partition, first, end).anyMatch(range -> range.label() == Ending.Cause.CANCELLED_VALUE);
     }
 
     /** Notes records below the position that have just finished. */

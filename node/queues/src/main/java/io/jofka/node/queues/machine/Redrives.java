@@ -148,8 +148,9 @@ record Redrives(QueueState queue, Redrive request, long nowMs) {
         return reply;
     }
 
-    /** A record that waits keeps its attempts, and goes before all others if the request lists it. */
+    /** A record that waits keeps its attempts. If it is expedited, so are the earlier records of its key. */
     private void redrive(InFlightRange run) {
+        boolean expedites = (request.getRecordsCount() > 0 || request.getExpedites()) && run.isUnfinished();
         if (request.getWithdraws() && run.isRepeat) {
             // its earlier ending holds again
             queue.open.remove(run);
@@ -158,9 +159,20 @@ record Redrives(QueueState queue, Redrive request, long nowMs) {
                     run,
                     (run.isUnfinished() || request.getCancelsDead()) ? Ending.Cause.CANCELLED : Ending.Cause.DISCARDED,
                     nowMs);
-        } else if (run.state != State.READY || request.getRecordsCount() > 0) {
+        } else if (run.state != State.READY || expedites) {
+            if (expedites && run.keyHash != 0) {
+                run
+                        .partition
+                        .byKey
+                        .subSet(new InFlightRange(run.partition, Long.MIN_VALUE, run.keyHash), false, run, false)
+                        .descendingSet()
+                        .stream()
+                        .takeWhile(earlier -> !earlier.isExpedited)
+                        .toList()
+                        .forEach(earlier -> queue.open.change(earlier, () -> earlier.isExpedited = true));
+            }
             queue.open.change(run, () -> {
-                run.isExpedited = request.getRecordsCount() > 0 && run.isUnfinished();
+                run.isExpedited = expedites;
                 run.timeMs = run.state == State.READY ? run.timeMs : nowMs;
                 if (!run.isUnfinished()) {
                     run.deliveries = 0;

@@ -28,11 +28,7 @@ public record PushFilter(WhereExpression expression) {
     /** Returns false after setting the acknowledgement of a record that is not posted. If the filter fails, the record becomes a dead record, so that it is not lost. */
     boolean passes(Deliveries.Delivery delivery, RecordDecoder decoder, Ack.Builder ack) {
         try {
-            if (expression.matches(
-                    delivery.partition().partition(),
-                    delivery.record(),
-                    decoded(RecordPart.KEY, delivery, decoder),
-                    decoded(RecordPart.VALUE, delivery, decoder))) {
+            if (matches(delivery.topic(), delivery.partition().partition(), delivery.record(), decoder)) {
                 return true;
             }
             ack.setAction(Ack.Action.ACCEPT).setFiltered(true);
@@ -43,12 +39,29 @@ public record PushFilter(WhereExpression expression) {
         return false;
     }
 
-    private @Nullable ByteBuffer decoded(RecordPart part, Deliveries.Delivery delivery, RecordDecoder decoder) {
+    /** Also true if the filter fails, since such a record is not skipped. */
+    public boolean passes(String topic, int partition, LogRecord record, RecordDecoder decoder) {
+        try {
+            return matches(topic, partition, record, decoder);
+        } catch (ExpressionFailure | InvalidValue failure) {
+            return true;
+        }
+    }
+
+    private boolean matches(String topic, int partition, LogRecord record, RecordDecoder decoder) {
+        return expression.matches(
+                partition,
+                record,
+                decoded(RecordPart.KEY, topic, record, decoder),
+                decoded(RecordPart.VALUE, topic, record, decoder));
+    }
+
+    private @Nullable ByteBuffer decoded(RecordPart part, String topic, LogRecord record, RecordDecoder decoder) {
         JsonOut json = new JsonOut(0);
-        LogRecord record = delivery.record();
+
         return (!expression.uses(part)
                         || (part == RecordPart.KEY ? record.key() : record.value()) == null
-                        || decoder.decode(delivery.topic(), part, record, false, expression.view(part), json)
+                        || decoder.decode(topic, part, record, false, expression.view(part), json)
                                 == RecordDecoder.NO_SCHEMA)
                 ? null
                 : ByteBuffer.wrap(json.array(), 0, json.length());

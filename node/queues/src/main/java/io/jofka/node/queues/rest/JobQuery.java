@@ -3,22 +3,31 @@ package io.jofka.node.queues.rest;
 import io.jofka.api.batch.DueTime;
 import io.jofka.api.batch.LogRecord;
 import io.jofka.api.model.DeadRecords;
+import io.jofka.node.access.AclOperation;
+import io.jofka.node.access.ResourceType;
+import io.jofka.node.common.TimeText;
 import io.jofka.node.common.TopicPartition;
+import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.queues.coordinator.QueueCoordination;
 import io.jofka.node.queues.coordinator.QueueRef;
 import io.jofka.node.queues.proto.Ending;
 import io.jofka.node.queues.proto.Range;
 import io.jofka.node.queues.proto.Resend;
 import io.jofka.node.queues.proto.State;
+import io.jofka.node.queues.push.PushFilter;
 import io.jofka.node.records.read.OffsetSpec;
+import io.jofka.node.rest.CallerAccess;
 import io.jofka.node.rest.body.BodyFields;
+import io.jofka.node.rest.data.schema.RecordDecoder;
 import io.jofka.node.server.Platform;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -26,7 +35,10 @@ import org.jspecify.annotations.Nullable;
 /** Selects records by their state, key and due time. Throws problems for invalid fields. */
 record JobQuery(Platform platform, QueueCoordination queues, QueueRef queue, DeadRecords fields) {
     private static final List<String> REMOVED = List.of("cancelled", "discarded", "skipped");
+    private static final long MINUTE_MS = 60_000;
     private static final String DONE = "done";
+    private static final String SCHEDULED = "scheduled";
+    private static final String RETRYING = "retrying";
     private static final String RESENT = "resent";
 
     boolean isPresent() {
@@ -57,6 +69,13 @@ record JobQuery(Platform platform, QueueCoordination queues, QueueRef queue, Dea
                     "/finishedSince",
                     "Select finished records with finishedSince (--finished-since), dueSince (--due-since) or a key.");
         }
+        long filterSinceMs = Math.ceilDiv(queue.definition().getFilterChangedMs(), MINUTE_MS) * MINUTE_MS;
+        if (earliestFinishMs() < filterSinceMs) {
+            throw BodyFields.invalid(
+                    "/finishedSince",
+                    "The push had another filter before " + TimeText.of(filterSinceMs)
+                            + ", so the queue does not know which records it posted then. Start at that time, list the records, or reset the queue to post all that match now.");
+        }
         Resend.Builder selection = Resend.newBuilder().addCauses(Ending.Cause.DONE);
         if (hasPeriod) {
             selection
@@ -86,22 +105,53 @@ record JobQuery(Platform platform, QueueCoordination queues, QueueRef queue, Dea
                 "state",
                 fields.state(),
                 Stream.concat(
-                                Stream.of("ready", "delayed", "dying", "dead", RESENT),
+                                Stream.of("ready", "delayed", SCHEDULED, RETRYING, "dying", "dead", RESENT),
                                 discards ? Stream.empty() : Stream.of(DONE))
                         .toList());
-        return selectsResent()
-                ? EnumSet.range(State.READY, State.DEAD)
-                : Set.of(State.valueOf(state.toUpperCase(Locale.ROOT)));
+        return switch (state) {
+            case RESENT -> EnumSet.range(State.READY, State.DEAD);
+            case SCHEDULED, RETRYING -> Set.of(State.DELAYED);
+            default -> Set.of(State.valueOf(state.toUpperCase(Locale.ROOT)));
+        };
     }
 
-    UnaryOperator<List<Range>> filter() {
-        UnaryOperator<List<Range>> byContent = fields.key() == null && !hasTimes()
+    UnaryOperator<List<Range>> filter(boolean discards) {
+        Predicate<Range> byState = switch (Objects.requireNonNullElse(fields.state(), "")) {
+            // a repeat that has failed must not look done again
+            case RESENT ->
+                range -> range.getRepeat()
+                        && (!discards || range.getDeliveries() == 0 || range.getState() == State.LOCKED);
+            case SCHEDULED ->
+                range -> range.getDeliveries() == 0 && range.getReason().isEmpty();
+            case RETRYING ->
+                range -> range.getDeliveries() > 0 || !range.getReason().isEmpty();
+            default -> _ -> true;
+        };
+        String where =
+                DONE.equals(fields.state()) ? queue.definition().getPush().getWhere() : "";
+        UnaryOperator<List<Range>> byContent = (fields.key() == null && !hasTimes() && where.isEmpty())
                 ? UnaryOperator.identity()
-                : new RangeFilter(queues.reader().cursor(), condition());
-        return selectsResent()
-                ? ranges ->
-                        byContent.apply(ranges.stream().filter(Range::getRepeat).toList())
-                : byContent;
+                : new RangeFilter(
+                        queues.reader().cursor(),
+                        where.isEmpty() ? condition() : condition().and(passing(PushFilter.of(where))));
+        return ranges -> byContent.apply(ranges.stream().filter(byState).toList());
+    }
+
+    /** The queue stores a record that its push has excluded like one that is done. */
+    private BiPredicate<TopicPartition, LogRecord> passing(PushFilter filter) {
+        CallerAccess caller = CallerAccess.current();
+        RecordDecoder decoder = platform.data()
+                .schemas()
+                .decoder(topic -> caller.isVisible(AclOperation.DESCRIBE, ResourceType.TOPIC, topic));
+        return (partition, record) -> filter.passes(
+                platform.images()
+                        .current()
+                        .topic(partition.topicId())
+                        .map(TopicImage::name)
+                        .orElse(""),
+                partition.partition(),
+                record,
+                decoder);
     }
 
     private BiPredicate<TopicPartition, LogRecord> condition() {

@@ -6,11 +6,17 @@ import io.jofka.api.fault.Fault;
 import io.jofka.api.model.QueueSpec;
 import io.jofka.node.access.AclOperation;
 import io.jofka.node.access.ResourceType;
+import io.jofka.node.common.TopicPartition;
 import io.jofka.node.metadata.MetadataCommand.ConfigOp;
+import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.metadata.config.ConfigKey;
 import io.jofka.node.metadata.config.QueueConfigs;
 import io.jofka.node.queues.coordinator.QueueAdmin;
+import io.jofka.node.queues.coordinator.QueueRecords;
 import io.jofka.node.queues.coordinator.QueueRef;
+import io.jofka.node.queues.machine.Ids;
+import io.jofka.node.queues.proto.PartitionProgress;
+import io.jofka.node.queues.proto.State;
 import io.jofka.node.rest.CallerAccess;
 import io.jofka.node.rest.Parameters;
 import io.jofka.node.rest.ProblemException;
@@ -18,6 +24,7 @@ import io.jofka.node.rest.TopicLookup;
 import io.jofka.node.rest.body.BodyFields;
 import io.jofka.node.rest.resource.ConfigText;
 import io.jofka.node.server.Platform;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,7 +44,7 @@ record QueueChanges(Platform platform, QueueAdmin admin) {
             QueueConfigs.KEEP_DEAD, "true",
             QueueConfigs.COPY_RECORD, "true");
 
-    QueueRef put(String name, Optional<QueueRef> before, QueueSpec spec) {
+    QueueRef put(String name, Optional<QueueRef> before, QueueSpec spec, boolean isForced) {
         List<String> known = before.map(QueueRef::topics).orElse(List.of());
         List<String> topics = topics(spec, before, known);
         QueueAccess.requireRead(known);
@@ -71,6 +78,7 @@ record QueueChanges(Platform platform, QueueAdmin admin) {
                                     + ". Delete it first.");
                 });
         admin.configure(name, ops, true);
+        before.filter(_ -> !topics.containsAll(known)).ifPresent(queue -> prepareRemoval(queue, topics, isForced));
         if (Stream.of(QueueConfigs.RATE, QueueConfigs.CONCURRENCY)
                 .anyMatch(key -> !next(ops, key).orElse("0").equals("0"))) {
             admin.requireUpgradedNodes();
@@ -88,6 +96,43 @@ record QueueChanges(Platform platform, QueueAdmin admin) {
                                     now -> spec.topics() == null ? now : topics);
                         })
                 .join());
+    }
+
+    private void prepareRemoval(QueueRef queue, List<String> kept, boolean isForced) {
+        List<PartitionProgress> all =
+                valueOrThrow(admin.queues().describe(queue).join()).getPartitionsList();
+        List<TopicImage> removed = queue.topics().stream()
+                .filter(topic -> !kept.contains(topic))
+                .flatMap(topic -> platform.images().current().topic(topic).stream())
+                .toList();
+        for (TopicImage topic : removed) {
+            if (!isForced
+                    && admin.queues().catalog().holdsRecords(queue)
+                    && topic.partitions().stream()
+                            .anyMatch(one -> hasJobs(queue, new TopicPartition(topic.id(), one.partition())))) {
+                throw ProblemException.at(
+                        Fault.NON_EMPTY_GROUP,
+                        "/topics",
+                        "The list lacks topic " + topic.name()
+                                + ", which has unfinished or dead jobs. To remove it anyway, add ?force=true.");
+            }
+        }
+        removed.forEach(topic -> admin.rememberProgress(
+                queue.name(),
+                topic,
+                all.stream()
+                        .filter(progress ->
+                                Ids.of(progress.getPartition()).topicId().equals(topic.id()))
+                        .toList()));
+    }
+
+    private boolean hasJobs(QueueRef queue, TopicPartition partition) {
+        QueueRecords.Page page = new QueueRecords.Page(List.of(), 0, false);
+        while (page.ranges().isEmpty() && !page.isLast()) {
+            page = new QueueRecords(platform, admin.queues(), queue)
+                    .page(partition, EnumSet.range(State.READY, State.DEAD), page.next(), 1);
+        }
+        return !page.ranges().isEmpty();
     }
 
     private List<String> topics(QueueSpec spec, Optional<QueueRef> before, List<String> known) {

@@ -132,9 +132,12 @@ public final class QueuesResource {
     @PUT
     @Path("/{queue}")
     @Consumes(MediaType.APPLICATION_JSON)
-    public Response put(@PathParam("queue") String name, QueueSpec spec) {
+    public Response put(
+            @PathParam("queue") String name,
+            QueueSpec spec,
+            @QueryParam("force") @DefaultValue("false") boolean force) {
         Optional<QueueRef> before = queues.catalog().find(name);
-        QueueInfo queue = views.describe(new QueueChanges(platform, admin).put(name, before, spec));
+        QueueInfo queue = views.describe(new QueueChanges(platform, admin).put(name, before, spec, force));
         return Response.status(before.isEmpty() ? Response.Status.CREATED : Response.Status.OK)
                 .entity(queue)
                 .build();
@@ -202,10 +205,11 @@ public final class QueuesResource {
             throw BodyFields.invalid("/includeCancelled", "Only a resend of listed records takes this.");
         }
         change.setWithdraws(change.getDiscards() && query.selectsResent())
+                .setExpedites(dead.key() != null)
                 .setCancelsDead(dead.key() != null && dead.state() == null);
         Optional<Resend> finished = query.finished().filter(_ -> !change.getDiscards());
         Set<State> states = finished.isPresent() ? Set.of() : query.openStates(change.getDiscards());
-        UnaryOperator<List<Range>> filter = query.filter();
+        UnaryOperator<List<Range>> filter = query.filter(change.getDiscards());
         JobControl jobs = new JobControl(platform, admin, queue);
         Supplier<RecordCount> ask = finished.isPresent()
                 ? () -> jobs.resend(finished.get(), query.earliestFinishMs(), filter, dryRun)
