@@ -65,10 +65,12 @@ export function csvRow(topic: string, stored: Stored): string {
   return `${[...cells, tombstone ? 'true' : '', record.keyBase64, record.valueBase64].map((value) => cell(String(value ?? ''))).join(',')}\r\n`;
 }
 
+export function unescaped(text: string): string {
+  return text.startsWith("'") && FORMULA.test(text) ? text.slice(1) : text;
+}
+
 export function fromCsvRow(row: string[]): Input {
-  const [, partition, , timestamp, key, value = '', headers, tombstone, keyBase64, valueBase64] = row.map((text) =>
-    text.startsWith("'") && FORMULA.test(text) ? text.slice(1) : text,
-  );
+  const [, partition, , timestamp, key, value = '', headers, tombstone, keyBase64, valueBase64] = row.map(unescaped);
   return {
     ...(partition && { partition: Number(partition) }),
     ...(timestamp && { timestamp }),

@@ -45,6 +45,10 @@ test('dumps of kcat and REST give their records', () => {
   ]);
 });
 
+test('a saved column loses the apostrophe that marks it as text', () => {
+  expect(recordsOf(`phone,n\n"'+49 30",1\n`, 'csv').records[0]?.value).toBe('{"phone":"+49 30","n":"1"}');
+});
+
 test.each(['=1+1', "'=1", '@x', ' -a', '-5', 'a"b\nc'])('saved text %j is no formula and comes back', (value) => {
   const row = csvRow('t', { partition: 0, offset: 1, timestampMs: 0, value });
   expect(row).not.toMatch(/,"\s*[-=+@]/);

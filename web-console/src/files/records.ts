@@ -1,6 +1,6 @@
 import type { Schema } from '../api/client';
 import { jsonOrString, JsonText } from '../messages/outgoing';
-import { COLUMNS, fromCsvRow, fromJson, withBytes } from './dump';
+import { COLUMNS, fromCsvRow, fromJson, unescaped, withBytes } from './dump';
 import { plain, rawMembers, valuesOf } from './rawJson';
 import { tableOf } from './table';
 
@@ -39,7 +39,8 @@ function ofTable(text: string, keyField: string, given?: number): Loaded {
   if (names.join() === COLUMNS.join()) {
     return { records: rows.map(fromCsvRow), fields: [], headerRow, isDump: true };
   }
-  const records = rows.map((row) => {
+  const records = rows.map((cells) => {
+    const row = cells.map(unescaped);
     const key = row[names.indexOf(keyField)];
     return {
       ...(key && { key }),

@@ -122,12 +122,14 @@ final class CsvDump implements RecordFormat {
         return '"' + (FORMULA.matcher(text).lookingAt() ? "'" : "") + text.replace("\"", "\"\"") + '"';
     }
 
+    /** Removes the apostrophe that keeps a spreadsheet from running a cell as a formula. */
+    static String unescaped(String cell) {
+        return cell.startsWith("'") && FORMULA.matcher(cell).lookingAt() ? cell.substring(1) : cell;
+    }
+
     /** Reads a row that has {@link #COLUMNS}. */
     static RecordInput.InputRecord read(String topic, Map<String, String> row) {
-        UnaryOperator<String> cell = name -> {
-            String text = row.getOrDefault(name, "");
-            return text.startsWith("'") && FORMULA.matcher(text).lookingAt() ? text.substring(1) : text;
-        };
+        UnaryOperator<String> cell = name -> unescaped(row.getOrDefault(name, ""));
         Function<String, byte[]> bytes = name -> cell.apply(name + "Base64").isEmpty()
                 ? cell.apply(name).getBytes(StandardCharsets.UTF_8)
                 : Base64.getDecoder().decode(cell.apply(name + "Base64"));

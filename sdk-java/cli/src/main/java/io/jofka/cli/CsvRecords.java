@@ -195,6 +195,11 @@ final class CsvRecords implements RecordInput {
                 && !options.mapping().isUsed()) {
             return CsvDump.read(topic, row);
         }
+        if (cells.stream().anyMatch(cell -> !CsvDump.unescaped(cell).equals(cell))) {
+            notes.accept(
+                    "an apostrophe before =, +, - or @ marks text for spreadsheets, and is removed; write two to keep one");
+            row.replaceAll((name, cell) -> CsvDump.unescaped(cell));
+        }
         var fields = options.mapping().fields(row);
         if (options.rejectsAmbiguousNumbers() && mayHaveGroupedNumbers) {
             fields.forEach(CsvRecords::rejectIfGrouped);

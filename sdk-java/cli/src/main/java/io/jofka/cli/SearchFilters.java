@@ -40,7 +40,7 @@ final class SearchFilters {
         text.ifPresent(config::valueContains);
         anyText.ifPresent(config::contains);
         from.map(SearchFilters::time).ifPresent(config::from);
-        to.map(SearchFilters::time).ifPresent(config::to);
+        end().ifPresent(config::to);
     }
 
     /** The same as parameters of a REST operation. */
@@ -52,13 +52,17 @@ final class SearchFilters {
         text.ifPresent(value -> parameters.put("valueContains", value));
         anyText.ifPresent(value -> parameters.put("contains", value));
         from.ifPresent(value -> parameters.put("from", time(value).toString()));
-        to.ifPresent(value -> parameters.put("to", time(value).toString()));
+        end().ifPresent(end -> parameters.put("to", end.toString()));
         return parameters;
+    }
+
+    private Optional<Instant> end() {
+        return to.map(Times::endOfDay).map(SearchFilters::time);
     }
 
     private void checkTimes() {
         Instant first = from.map(SearchFilters::time).orElse(Instant.MIN);
-        Usage.rejectIf(first.isAfter(to.map(SearchFilters::time).orElse(Instant.MAX)), "--from is later than --to");
+        Usage.rejectIf(first.isAfter(end().orElse(Instant.MAX)), "--from is later than --to");
     }
 
     private static Instant time(String typed) {

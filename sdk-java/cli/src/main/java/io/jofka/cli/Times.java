@@ -20,6 +20,8 @@ final class Times {
 
     private static final Pattern AGO = Pattern.compile("-?(\\d[\\d.]* ?[a-z]+)( ago)?");
 
+    private static final Pattern DATE = Pattern.compile("\\d{4}-\\d\\d-\\d\\d");
+
     private Times() {}
 
     /** Dates and times without an offset are in the zone of the clock. Empty if the text is no time. */
@@ -29,7 +31,7 @@ final class Times {
             if (ago.matches()) {
                 return Optional.of(Instant.ofEpochMilli(Math.max(0, clock.millis() - Units.durationMs(ago.group(1)))));
             }
-            if (text.matches("\\d{4}-\\d\\d-\\d\\d")) {
+            if (DATE.matcher(text).matches()) {
                 return Optional.of(
                         LocalDate.parse(text).atStartOfDay(clock.getZone()).toInstant());
             }
@@ -44,6 +46,11 @@ final class Times {
         } catch (DateTimeParseException | IllegalArgumentException noTime) {
             return Optional.empty();
         }
+    }
+
+    /** For an inclusive upper bound: a date becomes its last millisecond, and other text stays. */
+    static String endOfDay(String text) {
+        return DATE.matcher(text).matches() ? text + "T23:59:59.999" : text;
     }
 
     /** A time as the node expects it; other text stays. */

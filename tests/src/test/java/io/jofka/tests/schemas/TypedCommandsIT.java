@@ -31,6 +31,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -380,5 +383,33 @@ class TypedCommandsIT {
         String command = "produce weights -f csv --null NULL DIR/weights.csv";
         assertThat(cli.run(command).err(), containsString("older schema " + ids.getFirst()));
         assertThat(cli.run(command + " --schema-id " + ids.getLast()).err(), not(containsString("older")));
+    }
+
+    @Test
+    void aSavedSpreadsheetLoadsAgainAndADateIncludesItsDay() throws IOException {
+        int _ = typed("phones", 1);
+        cli.run("config set --topic phones retention.ms=-1").ok();
+        Instant noon = Instant.parse("2026-01-31T12:00:00Z");
+        node.api()
+                .post(
+                        "/topics/phones/records",
+                        json("{'records':[{'value':{'id':'+49 30','total':1},'timestampMs':" + noon.toEpochMilli()
+                                + "}]}"))
+                .orFail();
+        LocalDate day = LocalDate.ofInstant(noon, ZoneId.systemDefault());
+        assertThat(cli.run("search phones --from " + day + " --to " + day).ok(), containsString("+49 30"));
+        assertThat(
+                node.api()
+                        .get("/topics/phones/records?from=2026-01-31&to=2026-01-31&timeoutMs=30000")
+                        .text(),
+                containsString("+49 30"));
+        write(
+                "phones.csv",
+                cli.run("consume phones --end --from earliest --columns id,total")
+                        .ok());
+        cli.run("produce phones -f csv DIR/phones.csv").ok();
+        assertThat(
+                node.api().get("/topics/phones/records?from=earliest").json().findValuesAsText("id"),
+                contains("+49 30", "+49 30"));
     }
 }

@@ -142,6 +142,43 @@ class VersionHistoryIT {
     }
 
     @Test
+    void oneFieldDecidesNeitherTheDefaultNorThePrecisionOfAnother() {
+        TypedTopic topic = typed("coupled");
+        String amount = ",{'name':'sum','type':'double'}";
+        topic.register("-value", order(",{'name':'sum','type':'float'}" + field("'fax'", 1) + field("'vat'", 19)));
+        topic.register("-value", order(amount + field("'vat'", 19)));
+        topic.produce("{'value':{'n':1,'sum':150000.01}}").orFail();
+        topic.register("-value", order(amount + field("'vat'", 7) + field("'coupon'", 0)));
+        topic.produce("{'value':{'n':2,'sum':12345678.91}}", "{'value':{'n':3,'sum':1.5}}")
+                .orFail();
+        assertThat(
+                topic.produce("{'value':{'n':4,'sum':1.5,'coupon':1}}").text(),
+                containsString("another default for 'vat'"));
+        topic.produce("{'value':{'n':4,'sum':1.5,'coupon':1,'vat':19}}").orFail();
+        assertThat(
+                topic.read("").findValues("sum").stream()
+                        .map(sum -> sum.asDouble())
+                        .toList(),
+                contains(150000.01, 12345678.91, 1.5, 1.5));
+        assertThat(topic.read("").findValuesAsText("vat"), contains("19", "19", "19", "19"));
+        topic.deleteSubject("-value/versions/2");
+        assertThat(
+                topic.produce("{'value':{'n':5,'sum':150000.01}}").text(), containsString("another default for 'vat'"));
+    }
+
+    @Test
+    void routineChangesKeepNeitherPostsNorFilesOnAnOldVersion() {
+        TypedTopic topic = typed("routine");
+        topic.register("-value", order(",{'name':'cents','type':'int'}" + field("'fax'", 0)));
+        int id = topic.register("-value", order(",{'name':'cents','type':'long'}"));
+        topic.post(
+                        "/records?coerce=true",
+                        body("{'value':{'n':'1','cents':'5'}},{'value':{'n':'2','cents':'5000000000'}}"))
+                .orFail();
+        assertThat(topic.column("valueSchemaId"), contains("" + id, "" + id));
+    }
+
+    @Test
     void aRecordOfAnUndoneRenameKeepsItsValue() {
         TypedTopic topic = typed("undone");
         topic.register("-value", order(field("'a'", 1)));

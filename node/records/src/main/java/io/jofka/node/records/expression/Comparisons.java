@@ -19,7 +19,8 @@ final class Comparisons {
     private static final Pattern ISO_TIME_PREFIX = Pattern.compile("(\\d{4}(-\\d\\d(-\\d\\d([T ]\\d\\d)?)?)?)?");
 
     /** Looks like a date, but is not one in ISO 8601. */
-    private static final Pattern NON_ISO_DATE = Pattern.compile("\\d{1,4}[./-]\\d{1,2}[./-]\\d");
+    private static final Pattern NON_ISO_DATE =
+            Pattern.compile("\\d{1,4}[./-]\\d{1,2}([./-]\\d|$)|\\d{8}$|\\d\\d?\\.? \\p{L}{3}");
 
     /** How many characters one letter takes at most when its accents are written apart. */
     static final int MAX_DECOMPOSITION = 4;

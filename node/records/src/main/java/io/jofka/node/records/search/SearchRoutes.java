@@ -23,6 +23,7 @@ import io.jofka.node.rest.data.json.JsonOut;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
@@ -218,7 +219,8 @@ public record SearchRoutes(SearchContext node) implements Searches {
 
     private long toMs(Parameters params) {
         String to = params.text("to").orElse("latest");
-        return to.equals("latest") ? Long.MAX_VALUE : OffsetSpec.time("to", to, nowMs());
+        long restOfDayMs = to.matches("\\d{4}-\\d\\d-\\d\\d") ? TimeUnit.DAYS.toMillis(1) - 1 : 0;
+        return to.equals("latest") ? Long.MAX_VALUE : OffsetSpec.time("to", to, nowMs()) + restOfDayMs;
     }
 
     private long nowMs() {

@@ -157,6 +157,8 @@ class WhereExpressionTest {
             value.at <= '2026-01-31'| a whole day as a range
             '2026-01' >= value.at   | a whole day as a range
             timestamp(value.at) <= '2026-01-31' | a whole day as a range
+            value.at == '2026-01'   | Cannot compare these times
+            value.at == '31 Jan 2026' | Cannot compare these times
             value.at > '31.01.2026' | Cannot compare these times
             value.count             | Expected true or false
             value.items[2] == 1     | out of range

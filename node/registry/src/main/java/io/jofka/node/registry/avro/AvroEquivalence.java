@@ -3,6 +3,7 @@ package io.jofka.node.registry.avro;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import io.jofka.node.registry.format.JsonOutline;
+import io.jofka.node.registry.format.ParsedSchema;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
@@ -81,7 +82,8 @@ final class AvroEquivalence {
             }
             if (same < 0) {
                 if (before.hasDefaultValue()
-                        && !Accessor.defaultValue(before).isNull()
+                        && !ParsedSchema.EMPTY_DEFAULTS.contains(
+                                Accessor.defaultValue(before).toString())
                         && value.mayLack(before.name())) {
                     return false;
                 }

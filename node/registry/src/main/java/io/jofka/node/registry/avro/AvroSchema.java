@@ -82,6 +82,11 @@ public final class AvroSchema implements ParsedSchema {
         return new AvroEquivalence().isEquivalent(lineage(path), value);
     }
 
+    @Override
+    public Optional<String> changedDefault(ParsedSchema older, VersionPath path, JsonOutline value, boolean isRow) {
+        return ChangedDefaults.usedBy(value, lineage(path), isRow).findFirst();
+    }
+
     private static AvroLineage lineage(VersionPath path) {
         return new AvroLineage(
                 path, version -> ((AvroSchema) path.steps().get(version).schema()).root);

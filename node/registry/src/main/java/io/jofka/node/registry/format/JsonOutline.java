@@ -4,6 +4,7 @@ import io.jofka.api.json.JsonFault;
 import io.jofka.api.json.JsonScanner;
 import io.jofka.api.json.JsonText;
 import java.nio.ByteBuffer;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -87,6 +88,21 @@ public final class JsonOutline {
     public boolean mayLack(String name) {
         JsonOutline member = members.get(name);
         return isUnknown() || (member == null ? objects > 0 : (member.occurrences < objects || member.hasBlank));
+    }
+
+    /**
+     * Whether an object certainly takes the default of this member.
+     *
+     * @param isRow whether empty cells stand for defaults
+     */
+    public boolean lacks(String name, boolean isRow) {
+        JsonOutline member = members.get(name);
+        return member == null ? objects > 0 : (member.occurrences < objects || (isRow && member.hasBlank));
+    }
+
+    /** The members that some object certainly has. */
+    public Map<String, JsonOutline> knownMembers() {
+        return Collections.unmodifiableMap(members);
     }
 
     /** Whether some object may have null as this member. */

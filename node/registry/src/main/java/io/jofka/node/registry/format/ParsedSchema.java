@@ -21,6 +21,9 @@ public interface ParsedSchema {
     /** What the JSON of a record may take beyond a small multiple of its bytes. Every reader can hold this much. */
     long MAX_EXPANSION = Math.min(16 << 20, Runtime.getRuntime().maxMemory() / 128);
 
+    /** Defaults that say nothing about a record, so that it loses nothing when their field is removed. */
+    Set<String> EMPTY_DEFAULTS = Set.of("null", "\"\"", "0", "0.0", "false", "[]", "{}");
+
     /** The text that the registry stores and returns. Parsing it gives an equal schema. */
     String text();
 
@@ -53,6 +56,11 @@ public interface ParsedSchema {
      * @param value that JSON, or {@link JsonOutline#ANY}
      */
     boolean keepsMeaningOf(ParsedSchema older, VersionPath path, @Nullable String message, JsonOutline value);
+
+    /** A field that the JSON leaves out, and whose default is another one in the older schema. See {@link #keepsMeaningOf}. */
+    default Optional<String> changedDefault(ParsedSchema older, VersionPath path, JsonOutline value, boolean isRow) {
+        return Optional.empty();
+    }
 
     /** The declared properties by their paths, in a format that also accepts undeclared ones. */
     default List<String> propertyPaths() {

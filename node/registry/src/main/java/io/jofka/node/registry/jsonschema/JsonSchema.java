@@ -23,6 +23,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
@@ -32,6 +33,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -151,13 +153,25 @@ public final class JsonSchema implements ParsedSchema {
     /** The JSON is stored as it is, but its version tells readers the defaults. */
     @Override
     public boolean keepsMeaningOf(ParsedSchema older, VersionPath path, @Nullable String message, JsonOutline value) {
-        return older.propertyDefaults().entrySet().stream()
-                .noneMatch(before ->
-                        !before.getValue().equals(propertyDefaults().getOrDefault(before.getKey(), "null"))
-                                && ((JsonSchema) older).mayLack(value, before.getKey()));
+        return older.propertyDefaults().entrySet().stream().noneMatch(before -> {
+            String now = propertyDefaults().get(before.getKey());
+            return !(now == null ? EMPTY_DEFAULTS.contains(before.getValue()) : now.equals(before.getValue()))
+                    && ((JsonSchema) older).testOwner(value, before.getKey(), JsonOutline::mayLack);
+        });
     }
 
-    private boolean mayLack(JsonOutline value, String path) {
+    @Override
+    public Optional<String> changedDefault(ParsedSchema older, VersionPath path, JsonOutline value, boolean isRow) {
+        return propertyDefaults().entrySet().stream()
+                .filter(now ->
+                        !now.getValue().equals(older.propertyDefaults().getOrDefault(now.getKey(), now.getValue())))
+                .map(Map.Entry::getKey)
+                .filter(property -> testOwner(value, property, (object, name) -> object.lacks(name, isRow)))
+                .min(Comparator.naturalOrder());
+    }
+
+    /** Tests the objects that would have a property, together with its name. */
+    private boolean testOwner(JsonOutline value, String path, BiPredicate<JsonOutline, String> test) {
         Map<String, Integer> mapDepths = new HashMap<>();
         var _ = property(path, mapDepths);
         List<String> names = List.of(path.split("\\.", -1));
@@ -166,7 +180,7 @@ public final class JsonSchema implements ParsedSchema {
         for (String name : names.subList(0, names.size() - 1)) {
             owner = owner.flatMap(above -> above.member(name));
         }
-        return owner.filter(object -> object.mayLack(names.getLast())).isPresent();
+        return owner.filter(object -> test.test(object, names.getLast())).isPresent();
     }
 
     @Override

@@ -2,11 +2,14 @@ package io.jofka.node.registry.typed;
 
 import io.jofka.node.registry.catalog.SchemaCatalog;
 import io.jofka.node.registry.catalog.SchemaCatalog.Version;
+import io.jofka.node.registry.format.FloatAmounts;
 import io.jofka.node.registry.format.JsonOutline;
 import io.jofka.node.registry.format.ParsedSchema;
 import io.jofka.node.registry.format.SchemaType;
 import io.jofka.node.registry.format.VersionPath;
+import io.jofka.node.rest.data.json.JsonOut;
 import io.jofka.node.rest.data.schema.InvalidValue;
+import io.jofka.node.rest.data.schema.JsonView;
 import io.jofka.node.rest.data.schema.RecordPart;
 import io.jofka.node.rest.data.schema.VersionPin;
 import java.nio.ByteBuffer;
@@ -21,9 +24,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -119,6 +120,8 @@ final class VersionSelection {
         BitSet skipped = coerce ? lackingColumns(json) : NONE;
         InvalidValue reported = null;
         boolean keepsOldMeaning = false;
+        // the rank and data of the first candidate that has accepted the value
+        Map.Entry<Integer, byte[]> preferred = null;
         for (int rank = 0; rank < candidates.size(); rank++) {
             Candidate candidate = candidates.get(rank);
             if (skipped.get(rank)) {
@@ -126,6 +129,12 @@ final class VersionSelection {
             }
             try {
                 byte[] data = encoder.encode(rank, candidate);
+                if (preferred != null
+                        && !keepsOldMeaning
+                        && roundsMore(json, rank, data, preferred.getKey(), preferred.getValue())) {
+                    continue;
+                }
+                preferred = preferred == null ? Map.entry(rank, data) : preferred;
                 if (part == RecordPart.KEY
                         || rank == candidates.size() - 1
                         || !changesMeaning(rank, json, data, encoder, coerce, skipped)) {
@@ -150,16 +159,16 @@ final class VersionSelection {
             try {
                 if ((isConflict || (comparesData && isJson(older))) && !skipped.get(older)) {
                     byte[] before = encoder.encode(older, candidates.get(older));
-                    if (isConflict || !Arrays.equals(before, data)) {
+                    if (isConflict ? !roundsMore(json, older, before, rank, data) : !Arrays.equals(before, data)) {
                         return true;
                     }
                 }
             } catch (InvalidValue rejected) {
-                // no producer can have sent this JSON with that version, but other rows of its file may get it
-                if (coerce && isConflict) {
-                    requireOtherColumns(candidates.get(older), value, rejected);
-                }
+                // no producer can have sent this JSON with that version
             }
+        }
+        if (!others.isEmpty()) {
+            requireSameDefaults(rank, value, coerce);
         }
         return false;
     }
@@ -189,23 +198,37 @@ final class VersionSelection {
         return lacking;
     }
 
-    /** Rejects a row that an older version with another meaning would accept, but for the content of a cell. */
-    private void requireOtherColumns(Candidate older, JsonOutline row, InvalidValue rejection) {
-        Set<String> columns = catalog.parsed(older.id())
-                .map(schema -> Stream.concat(
-                                schema.propertyPaths().stream(),
-                                schema.recordNames().stream()
-                                        .flatMap(name -> schema.fields(name, Set.of()).stream())
-                                        .flatMap(fields -> fields.types().keySet().stream()))
-                        .collect(Collectors.toSet()))
-                .orElse(Set.of());
-        String cell = rejection.pointer().replaceFirst("^/([^/]*).*", "$1");
-        if (row.hasAnyOf(Set.of(cell)) && row.withOnly(columns::contains).equals(row)) {
-            throw new InvalidValue(
-                            "Only a newer version accepts this cell, and it has other defaults or types than the version that other rows get."
-                                    + " Name one version for the whole file, with valueVersion or --schema-id.")
-                    .within(cell);
-        }
+    /** Which versions accept a value depends on all its fields, and must not decide the default of another one. */
+    private void requireSameDefaults(int rank, JsonOutline value, boolean coerce) {
+        Candidate newer = candidates.get(rank);
+        conflicts.computeIfAbsent(rank, this::findConflicts).stream()
+                .mapToObj(candidates::get)
+                .flatMap(older -> catalog
+                        .parsed(older.id())
+                        .flatMap(before -> catalog.parsed(newer.id())
+                                .flatMap(after -> after.changedDefault(before, path(older, newer), value, coerce)))
+                        .stream())
+                .findFirst()
+                .ifPresent(field -> {
+                    throw new InvalidValue(
+                            "Only a newer version accepts this value, and it has another default for '" + field
+                                    + "' than similar values get. Name one version, with valueVersion=latest or valueSchemaId="
+                                    + newer.id() + ", or give the field.");
+                });
+    }
+
+    /** A {@code float} cannot hold every amount, as an {@code int} cannot hold every integer. */
+    private boolean roundsMore(ByteBuffer json, int older, byte[] olderData, int newer, byte[] newerData) {
+        FloatAmounts amounts = FloatAmounts.in(json);
+        return !amounts.rounded().isEmpty()
+                && amounts.countIn(decoded(older, olderData)) < amounts.countIn(decoded(newer, newerData));
+    }
+
+    private ByteBuffer decoded(int rank, byte[] data) {
+        JsonOut out = new JsonOut(data.length);
+        catalog.parsed(candidates.get(rank).id())
+                .ifPresent(schema -> schema.toJson(data, 0, data.length, JsonView.PLAIN, out));
+        return ByteBuffer.wrap(out.array(), 0, out.length());
     }
 
     private Set<String> findUndeclared(int rank) {
