@@ -78,7 +78,7 @@ class ReplayIT {
         assertThat(cli("queue redrive mixed --state done --finished-since=-1h"), is("Redrove 1 record.\n"));
         assertThat(
                 jobs(queue, 7),
-                contains("ready 0", "delayed 1", "dead 1", "discarded 1", "locked 1", "cancelled 0", "ready 0"));
+                contains("ready 0", "delayed 1", "dead 1", "cancelled 1", "locked 1", "cancelled 0", "ready 0"));
         assertThat(cli("queue discard mixed --state resent"), is("Discarded 1 record.\n"));
         assertThat(queue.job(0), is("done 1"));
 
@@ -86,7 +86,11 @@ class ReplayIT {
         cli("queue reset mixed --to earliest");
         assertThat(
                 jobs(queue, 7),
-                contains("ready 0", "delayed 1", "ready 0", "ready 0", "ready 0", "cancelled 0", "ready 0"));
+                contains("ready 0", "delayed 1", "ready 0", "cancelled 1", "ready 0", "cancelled 0", "ready 0"));
+        assertThat(
+                queue.post("/reset", "{'force':true,'offsets':[{'topic':'mixed','partition':0,'offset':0}]}")
+                        .text(),
+                containsString("would deliver cancelled"));
     }
 
     @Test
@@ -221,7 +225,7 @@ class ReplayIT {
 
     @Test
     void aWrongListOfTopicsNeitherDropsNorRepeatsJobs() {
-        TestQueue queue = TestQueue.create(node.api(), "listed", 1, SLOW);
+        TestQueue queue = TestQueue.create(node.api(), "listed", 1, SLOW + ",'share.auto.offset.reset':'latest'");
         cli("topic create other");
         queue.produce(3);
         finish(queue, 1);
@@ -231,6 +235,8 @@ class ReplayIT {
         queue.put("", "{'topics':['other']}").orFail();
         queue.produce(2, i -> "{'value':'new" + i + "'}");
         queue.put("", "{'topics':['listed']}").orFail();
+        assertThat(queue.post("/reset", "{'to':'earliest'}").text(), containsString("were cancelled"));
+        assertThat(queue.job(0), is("finished ?"));
         assertThat(TestQueue.valuesOf(queue.receive(1)), contains("new0"));
         try (JofkaClient client = JofkaClient.connect(node.rest().toString())) {
             client.admin().queues().forceSet("listed", new QueueSpec(List.of("other"), null));

@@ -280,7 +280,7 @@ record QueueRestore(Admin admin, Manifest.SavedQueue queue, Optional<QueueInfo> 
     /** Also removes the records that the paused queue has already read, since they may have been cancelled. */
     private void reset(List<RecordAddress> offsets) {
         try {
-            admin.queues().reset(queue.name(), new QueueReset(null, offsets, null, true));
+            admin.queues().reset(queue.name(), new QueueReset(null, offsets, true, true));
         } catch (ProblemException e) {
             if (!e.is(Fault.INVALID_BODY)) {
                 throw e;

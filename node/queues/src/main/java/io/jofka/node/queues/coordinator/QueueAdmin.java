@@ -15,7 +15,6 @@ import io.jofka.node.groups.message.GroupRequest;
 import io.jofka.node.groups.message.GroupState;
 import io.jofka.node.metadata.MetadataCommand.ConfigOp;
 import io.jofka.node.metadata.MetadataRecord;
-import io.jofka.node.metadata.PartitionImage;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.metadata.config.ConfigKey;
 import io.jofka.node.metadata.config.QueueConfigs;
@@ -142,15 +141,6 @@ public record QueueAdmin(Platform platform, QueueCoordination queues, ConsumerGr
         queue.clearRemoved().addAllRemoved(kept);
     }
 
-    private static long rememberedOffset(Definition.Builder queue, TopicPartition partition) {
-        return queue.getRemovedList().stream()
-                .filter(source -> partition.topicId().equals(new UUID(source.getTopicHigh(), source.getTopicLow()))
-                        && partition.partition() < source.getStartsCount())
-                .mapToLong(source -> source.getStarts(partition.partition()).getOffset())
-                .findFirst()
-                .orElse(0);
-    }
-
     private Source source(String queue, String topic, Definition.Builder definition) {
         Source.Builder source = Source.newBuilder().setTopic(topic).setSince(definition.getRevision());
         String reset = queues.catalog().value(queue, QueueConfigs.OFFSET_RESET).toLowerCase(Locale.ROOT);
@@ -162,13 +152,22 @@ public record QueueAdmin(Platform platform, QueueCoordination queues, ConsumerGr
         platform.images().current().topic(topic).ifPresent(found -> {
             source.setTopicHigh(found.id().getMostSignificantBits())
                     .setTopicLow(found.id().getLeastSignificantBits());
-            for (PartitionImage one : found.partitions()) {
-                TopicPartition partition = new TopicPartition(found.id(), one.partition());
-                long first = offset(queue, partition, start);
-                long remembered = rememberedOffset(definition, partition);
-                source.addStarts(start(
-                        partition,
-                        remembered > first ? offset(queue, partition, new OffsetSpec.At(remembered)) : first));
+            Optional<List<Start>> earlier = definition.getRemovedList().stream()
+                    .filter(removed -> found.id().equals(new UUID(removed.getTopicHigh(), removed.getTopicLow())))
+                    .findFirst()
+                    .map(Source::getStartsList);
+            source.setResumes(earlier.isPresent());
+            for (int number = 0;
+                    number < earlier.map(List::size).orElse(found.partitions().size());
+                    number++) {
+                TopicPartition partition = new TopicPartition(found.id(), number);
+                // records that were deleted in the meantime count as expired
+                long first = earlier.isPresent()
+                        ? Math.min(
+                                earlier.get().get(number).getOffset(),
+                                offset(queue, partition, new OffsetSpec.FromEnd(0)))
+                        : offset(queue, partition, start);
+                source.addStarts(start(partition, first));
             }
         });
         return source.build();

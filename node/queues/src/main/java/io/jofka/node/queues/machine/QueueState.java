@@ -168,7 +168,11 @@ final class QueueState {
         partition.expired = 0;
         if (existed) {
             seek(partition, source.getStarts(partition.id.partition()));
-            finished.setCause(partition, 0, partition.position, Ending.Cause.SKIPPED);
+            if (source.getResumes()) {
+                finished.forgetCausesBefore(partition, partition.position);
+            } else {
+                finished.setCause(partition, 0, partition.position, Ending.Cause.SKIPPED);
+            }
         } else {
             seek(partition, 0);
         }

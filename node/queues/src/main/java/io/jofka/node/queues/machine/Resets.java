@@ -23,7 +23,7 @@ record Resets(QueueState queue, Seek request, long nowMs) {
         if (!request.getKeepsJobs() && request.getOffsetsList().stream().anyMatch(this::reachesCancelled)) {
             return Outcome.rejected(
                     Fault.POLICY_VIOLATION,
-                    "The reset would deliver cancelled records. Use 'jofka queue reset', which leaves them out.");
+                    "The reset would deliver cancelled records. Use 'jofka queue reset', which leaves them out, or add includeCancelled.");
         }
         List<Seek.To> targets = request.getOffsetsList().stream()
                 .filter(to -> !request.getOnlyBack() || distance(to) <= 0)

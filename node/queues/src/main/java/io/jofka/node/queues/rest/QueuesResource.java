@@ -206,7 +206,7 @@ public final class QueuesResource {
         }
         change.setWithdraws(change.getDiscards() && query.selectsResent())
                 .setExpedites(dead.key() != null)
-                .setCancelsDead(dead.key() != null && dead.state() == null);
+                .setCancelsDead(dead.key() != null || dead.records() != null);
         Optional<Resend> finished = query.finished().filter(_ -> !change.getDiscards());
         Set<State> states = finished.isPresent() ? Set.of() : query.openStates(change.getDiscards());
         UnaryOperator<List<Range>> filter = query.filter(change.getDiscards());
@@ -276,7 +276,7 @@ public final class QueuesResource {
             throw BodyFields.invalid("/force", "'force' needs a list of offsets.");
         }
         Seek.Builder seek = Seek.newBuilder()
-                .setIncludesCancelled(isForced || Boolean.TRUE.equals(reset.includeCancelled()))
+                .setIncludesCancelled(Boolean.TRUE.equals(reset.includeCancelled()))
                 .setRestores(isForced)
                 .setKeepsJobs(!isForced && !"latest".equals(to));
         for (Offset given : offsets(queue, "offsets", BodyFields.list("offsets", reset.offsets(), MAX_OFFSETS))) {
