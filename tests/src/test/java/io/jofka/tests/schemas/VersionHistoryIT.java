@@ -142,35 +142,43 @@ class VersionHistoryIT {
     }
 
     @Test
-    void oneFieldDecidesNeitherTheDefaultNorThePrecisionOfAnother() {
+    void oneFieldDoesNotDecideTheDefaultOfAnother() {
         TypedTopic topic = typed("coupled");
-        String amount = ",{'name':'sum','type':'double'}";
-        topic.register("-value", order(",{'name':'sum','type':'float'}" + field("'fax'", 1) + field("'vat'", 19)));
-        topic.register("-value", order(amount + field("'vat'", 19)));
-        topic.produce("{'value':{'n':1,'sum':150000.01}}").orFail();
-        topic.register("-value", order(amount + field("'vat'", 7) + field("'coupon'", 0)));
+        String tax =
+                ",{'name':'tax','type':{'type':'record','name':'Tax','fields':[{'name':'vat','type':'int'}]},'default':{'vat':%s}}";
+        topic.register("-value", order(",{'name':'sum','type':'float'}" + tax.formatted(19)));
+        topic.register("-value", order(",{'name':'sum','type':'double'}" + tax.formatted(7) + field("'coupon'", 0)));
         topic.produce("{'value':{'n':2,'sum':12345678.91}}", "{'value':{'n':3,'sum':1.5}}")
                 .orFail();
         assertThat(
                 topic.produce("{'value':{'n':4,'sum':1.5,'coupon':1}}").text(),
-                containsString("another default for 'vat'"));
-        topic.produce("{'value':{'n':4,'sum':1.5,'coupon':1,'vat':19}}").orFail();
+                containsString("another default for 'tax'"));
+        topic.produce("{'value':{'n':4,'sum':1.5,'coupon':1,'tax':{'vat':19}}}").orFail();
+        assertThat(topic.read("").findValuesAsText("vat"), contains("19", "19", "19"));
+    }
+
+    @Test
+    void anAliasOfAnEnumValueDoesNotSplitItsRecords() {
+        TypedTopic topic = typed("aliased");
+        for (String values : List.of("U = 0; PAID = 1;", "option allow_alias = true; U = 0; SETTLED = 1; PAID = 1;")) {
+            topic.register(
+                    "aliased-value", "PROTOBUF", "syntax = 'proto3'; message M { E e = 1; enum E { " + values + " } }");
+            topic.produce("{'value':{'e':'PAID'}}").orFail();
+        }
+        assertThat(topic.read("").findValuesAsText("e"), contains("PAID", "PAID"));
+        topic.produce("{'value':{'e':'SETTLED'}}").orFail();
         assertThat(
-                topic.read("").findValues("sum").stream()
-                        .map(sum -> sum.asDouble())
-                        .toList(),
-                contains(150000.01, 12345678.91, 1.5, 1.5));
-        assertThat(topic.read("").findValuesAsText("vat"), contains("19", "19", "19", "19"));
-        topic.deleteSubject("-value/versions/2");
-        assertThat(
-                topic.produce("{'value':{'n':5,'sum':150000.01}}").text(), containsString("another default for 'vat'"));
+                topic.read("&readerVersion=latest").findValuesAsText("e"), contains("SETTLED", "SETTLED", "SETTLED"));
     }
 
     @Test
     void routineChangesKeepNeitherPostsNorFilesOnAnOldVersion() {
         TypedTopic topic = typed("routine");
-        topic.register("-value", order(",{'name':'cents','type':'int'}" + field("'fax'", 0)));
-        int id = topic.register("-value", order(",{'name':'cents','type':'long'}"));
+        topic.register(
+                "-value",
+                order(",{'name':'cents','type':'int'},{'name':'sum','type':'float','default':0}" + field("'fax'", 0)));
+        int id = topic.register(
+                "-value", order(",{'name':'cents','type':'long'},{'name':'sum','type':'double','default':0.0}"));
         topic.post(
                         "/records?coerce=true",
                         body("{'value':{'n':'1','cents':'5'}},{'value':{'n':'2','cents':'5000000000'}}"))

@@ -2,8 +2,8 @@ package io.jofka.node.registry.avro;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.NullNode;
+import io.jofka.node.registry.format.DefaultValues;
 import io.jofka.node.registry.format.JsonOutline;
-import io.jofka.node.registry.format.ParsedSchema;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
@@ -82,8 +82,7 @@ final class AvroEquivalence {
             }
             if (same < 0) {
                 if (before.hasDefaultValue()
-                        && !ParsedSchema.EMPTY_DEFAULTS.contains(
-                                Accessor.defaultValue(before).toString())
+                        && !DefaultValues.isEmpty(Accessor.defaultValue(before).toString())
                         && value.mayLack(before.name())) {
                     return false;
                 }
@@ -101,7 +100,7 @@ final class AvroEquivalence {
             JsonNode oldDefault = effectiveDefault(older, before);
             JsonNode newDefault = effectiveDefault(newer, field);
             if (value.mayLack(before.name()) && oldDefault != null && newDefault != null) {
-                if (!oldDefault.equals(newDefault)) {
+                if (!DefaultValues.areEqual(oldDefault, newDefault)) {
                     return false;
                 }
                 member = newDefault.isNull() ? member : Optional.of(JsonOutline.ANY);

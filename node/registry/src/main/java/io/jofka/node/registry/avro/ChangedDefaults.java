@@ -1,6 +1,6 @@
 package io.jofka.node.registry.avro;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.jofka.node.registry.format.DefaultValues;
 import io.jofka.node.registry.format.JsonOutline;
 import java.util.Objects;
 import java.util.stream.IntStream;
@@ -55,15 +55,9 @@ final class ChangedDefaults {
                 });
     }
 
-    /** The default of a record also differs after it has gained a field, so it does not count. */
     private static boolean hasChanged(Schema.Field before, Schema.Field after) {
-        if (!before.hasDefaultValue() || !after.hasDefaultValue()) {
-            return false;
-        }
-        JsonNode one = Accessor.defaultValue(before);
-        JsonNode other = Accessor.defaultValue(after);
-        return (one.isNumber() && other.isNumber())
-                ? Double.compare(one.doubleValue(), other.doubleValue()) != 0
-                : !(one.equals(other) || (one.isObject() && other.isObject()));
+        return before.hasDefaultValue()
+                && after.hasDefaultValue()
+                && DefaultValues.contradict(Accessor.defaultValue(before), Accessor.defaultValue(after));
     }
 }

@@ -21,9 +21,6 @@ public interface ParsedSchema {
     /** What the JSON of a record may take beyond a small multiple of its bytes. Every reader can hold this much. */
     long MAX_EXPANSION = Math.min(16 << 20, Runtime.getRuntime().maxMemory() / 128);
 
-    /** Defaults that say nothing about a record, so that it loses nothing when their field is removed. */
-    Set<String> EMPTY_DEFAULTS = Set.of("null", "\"\"", "0", "0.0", "false", "[]", "{}");
-
     /** The text that the registry stores and returns. Parsing it gives an equal schema. */
     String text();
 

@@ -9,6 +9,7 @@ import com.networknt.schema.Error;
 import io.jofka.api.json.JsonFault;
 import io.jofka.api.json.JsonScanner;
 import io.jofka.api.json.Utf8;
+import io.jofka.node.registry.format.DefaultValues;
 import io.jofka.node.registry.format.InvalidSchema;
 import io.jofka.node.registry.format.JsonOutline;
 import io.jofka.node.registry.format.ParsedSchema;
@@ -155,19 +156,28 @@ public final class JsonSchema implements ParsedSchema {
     public boolean keepsMeaningOf(ParsedSchema older, VersionPath path, @Nullable String message, JsonOutline value) {
         return older.propertyDefaults().entrySet().stream().noneMatch(before -> {
             String now = propertyDefaults().get(before.getKey());
-            return !(now == null ? EMPTY_DEFAULTS.contains(before.getValue()) : now.equals(before.getValue()))
-                    && ((JsonSchema) older).testOwner(value, before.getKey(), JsonOutline::mayLack);
+            boolean isKept = now == null
+                    ? DefaultValues.isEmpty(before.getValue())
+                            && property(before.getKey(), new HashMap<>()).isEmpty()
+                    : agree(before.getValue(), now, DefaultValues::areEqual);
+            return !isKept && ((JsonSchema) older).testOwner(value, before.getKey(), JsonOutline::mayLack);
         });
     }
 
     @Override
     public Optional<String> changedDefault(ParsedSchema older, VersionPath path, JsonOutline value, boolean isRow) {
         return propertyDefaults().entrySet().stream()
-                .filter(now ->
-                        !now.getValue().equals(older.propertyDefaults().getOrDefault(now.getKey(), now.getValue())))
+                .filter(now -> !agree(
+                        older.propertyDefaults().getOrDefault(now.getKey(), now.getValue()),
+                        now.getValue(),
+                        (one, other) -> !DefaultValues.contradict(one, other)))
                 .map(Map.Entry::getKey)
                 .filter(property -> testOwner(value, property, (object, name) -> object.lacks(name, isRow)))
                 .min(Comparator.naturalOrder());
+    }
+
+    private static boolean agree(String json, String otherJson, BiPredicate<JsonNode, JsonNode> rule) {
+        return json.equals(otherJson) || rule.test(ReferenceLoader.read(json), ReferenceLoader.read(otherJson));
     }
 
     /** Tests the objects that would have a property, together with its name. */

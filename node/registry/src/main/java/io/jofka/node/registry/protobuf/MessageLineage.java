@@ -167,11 +167,16 @@ final class MessageLineage {
         if (first == null || last == null) {
             return Map.of();
         }
+        // of several aliases, a read shows the first
+        Map<Integer, String> shown =
+                last.stream().collect(Collectors.toMap(Member::number, Member::name, (one, _) -> one));
         int[] same = trace(values)[path.size() - 1];
         return IntStream.range(0, same.length)
                 .filter(i -> same[i] >= 0)
                 .boxed()
                 .collect(Collectors.toMap(
-                        i -> first.get(i).number(), i -> last.get(same[i]).name(), (one, _) -> one));
+                        i -> first.get(i).number(),
+                        i -> requireNonNull(shown.get(last.get(same[i]).number())),
+                        (one, _) -> one));
     }
 }

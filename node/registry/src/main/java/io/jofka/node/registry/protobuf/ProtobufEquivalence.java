@@ -70,7 +70,12 @@ final class ProtobufEquivalence {
     private static boolean hasSameSymbols(EnumDescriptor older, EnumDescriptor newer) {
         return older.getValues().stream().allMatch(before -> {
             EnumValueDescriptor after = newer.findValueByName(before.getName());
-            return after != null && after.getNumber() == before.getNumber();
+            // of several aliases, a read shows the first
+            return after != null
+                    && after.getNumber() == before.getNumber()
+                    && newer.findValueByNumber(after.getNumber())
+                            .getName()
+                            .equals(older.findValueByNumber(after.getNumber()).getName());
         });
     }
 }

@@ -2,14 +2,11 @@ package io.jofka.node.registry.typed;
 
 import io.jofka.node.registry.catalog.SchemaCatalog;
 import io.jofka.node.registry.catalog.SchemaCatalog.Version;
-import io.jofka.node.registry.format.FloatAmounts;
 import io.jofka.node.registry.format.JsonOutline;
 import io.jofka.node.registry.format.ParsedSchema;
 import io.jofka.node.registry.format.SchemaType;
 import io.jofka.node.registry.format.VersionPath;
-import io.jofka.node.rest.data.json.JsonOut;
 import io.jofka.node.rest.data.schema.InvalidValue;
-import io.jofka.node.rest.data.schema.JsonView;
 import io.jofka.node.rest.data.schema.RecordPart;
 import io.jofka.node.rest.data.schema.VersionPin;
 import java.nio.ByteBuffer;
@@ -120,8 +117,6 @@ final class VersionSelection {
         BitSet skipped = coerce ? lackingColumns(json) : NONE;
         InvalidValue reported = null;
         boolean keepsOldMeaning = false;
-        // the rank and data of the first candidate that has accepted the value
-        Map.Entry<Integer, byte[]> preferred = null;
         for (int rank = 0; rank < candidates.size(); rank++) {
             Candidate candidate = candidates.get(rank);
             if (skipped.get(rank)) {
@@ -129,12 +124,6 @@ final class VersionSelection {
             }
             try {
                 byte[] data = encoder.encode(rank, candidate);
-                if (preferred != null
-                        && !keepsOldMeaning
-                        && roundsMore(json, rank, data, preferred.getKey(), preferred.getValue())) {
-                    continue;
-                }
-                preferred = preferred == null ? Map.entry(rank, data) : preferred;
                 if (part == RecordPart.KEY
                         || rank == candidates.size() - 1
                         || !changesMeaning(rank, json, data, encoder, coerce, skipped)) {
@@ -159,7 +148,7 @@ final class VersionSelection {
             try {
                 if ((isConflict || (comparesData && isJson(older))) && !skipped.get(older)) {
                     byte[] before = encoder.encode(older, candidates.get(older));
-                    if (isConflict ? !roundsMore(json, older, before, rank, data) : !Arrays.equals(before, data)) {
+                    if (isConflict || !Arrays.equals(before, data)) {
                         return true;
                     }
                 }
@@ -215,20 +204,6 @@ final class VersionSelection {
                                     + "' than similar values get. Name one version, with valueVersion=latest or valueSchemaId="
                                     + newer.id() + ", or give the field.");
                 });
-    }
-
-    /** A {@code float} cannot hold every amount, as an {@code int} cannot hold every integer. */
-    private boolean roundsMore(ByteBuffer json, int older, byte[] olderData, int newer, byte[] newerData) {
-        FloatAmounts amounts = FloatAmounts.in(json);
-        return !amounts.rounded().isEmpty()
-                && amounts.countIn(decoded(older, olderData)) < amounts.countIn(decoded(newer, newerData));
-    }
-
-    private ByteBuffer decoded(int rank, byte[] data) {
-        JsonOut out = new JsonOut(data.length);
-        catalog.parsed(candidates.get(rank).id())
-                .ifPresent(schema -> schema.toJson(data, 0, data.length, JsonView.PLAIN, out));
-        return ByteBuffer.wrap(out.array(), 0, out.length());
     }
 
     private Set<String> findUndeclared(int rank) {
