@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * Benchmarks a cluster of three nodes and, optionally, a cluster of three Apache Kafka nodes. See tests/README.md.
  *
  * <p>usage: ClusterBench [kafka] [flushing] [nonode] [noforced] [earlier=JAR] [one] [runs=5] [warm=2] [scale=1] [sizes=1024,100] [out=FILE] WHAT...,
- * where WHAT is produce, latency, transactions, idle, sdk, memory, failover, election, partitions or metadata
+ * where WHAT is produce, latency, transactions, idle, sdk, memory, failover, rolling, election, partitions or metadata
  */
 public final class ClusterBench {
     private static final int NODES = 3;
@@ -44,6 +44,9 @@ public final class ClusterBench {
             }
             if (bench.options.has("failover")) {
                 bench.failover();
+            }
+            if (bench.options.has("rolling")) {
+                bench.rolling();
             }
             if (bench.options.has("election")) {
                 bench.election();
@@ -259,6 +262,25 @@ public final class ClusterBench {
         }
         figures.recording(true);
         figures.add(target.name(), "memory", "three nodes after the load", target.residentMiB(), "MiB");
+    }
+
+    private void rolling() {
+        if (options.has("kafka")) {
+            try (Cluster cluster = kafka(Map.of())) {
+                restarts(target("kafka", cluster, Map.of()), cluster);
+            }
+        }
+        if (!options.has("nonode")) {
+            try (JofkaCluster cluster = jofka()) {
+                restarts(target("jofka-forced", cluster, Map.of()), cluster);
+            }
+        }
+    }
+
+    private void restarts(BenchTarget target, Cluster cluster) {
+        for (int run = 0; run < options.number("runs", 5); run++) {
+            new RollingRestart(figures, target, cluster, options.number("rate", 200)).run(options.number("seconds", 8));
+        }
     }
 
     private void election() {

@@ -6,6 +6,7 @@ import io.jofka.tests.harness.Commands;
 import io.jofka.tests.harness.Folders;
 import io.jofka.tests.harness.NodeOptions;
 import io.jofka.tests.harness.NodeProcess;
+import io.jofka.tests.harness.ProcessFigures;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -40,6 +41,9 @@ public final class PostBench {
             List<Target> targets = bench.warm(targets("jofka", node));
             if (bench.options.has("limit")) {
                 bench.limit(targets);
+            }
+            if (bench.options.has("connections")) {
+                bench.connections(targets.getFirst());
             }
             if (bench.options.has("new")) {
                 bench.newNodes(node, targets.getFirst());
@@ -132,13 +136,31 @@ public final class PostBench {
         }
     }
 
+    private void connections(Target target) {
+        for (int run = 0; run < options.number("runs", 7); run++) {
+            for (int count : options.numbers("counts", "10,100,1000")) {
+                post(target, "connections=" + count, options.number("seconds", 8), count);
+                figures.add(
+                        target.name(),
+                        "memory",
+                        "connections=" + count,
+                        ProcessFigures.of(target.pid()).residentMiB(),
+                        "MiB");
+            }
+        }
+    }
+
     private void post(Target target, String config, int seconds) {
+        post(target, config, seconds, CONNECTIONS);
+    }
+
+    private void post(Target target, String config, int seconds, int connections) {
         Bench.sync();
         ProcessCounters before = ProcessCounters.of(List.of(target.pid()));
         Map<String, Double> seen = new RestLoad(figures, scratch, seconds)
                 .wrk(
                         target.url(),
-                        CONNECTIONS,
+                        connections,
                         Map.of("BODY", Payloads.jsonBody(scratch, 100, 1).toString(), "TYPE", "application/json"),
                         "post.lua");
         ProcessCounters after = ProcessCounters.of(List.of(target.pid()));

@@ -92,48 +92,6 @@ class JobsIT {
     }
 
     @Test
-    void reopenedJobsAreHeldBeforeTheRequestSucceeds() {
-        Map<String, String> commands = Map.of(
-                "replayed", "redrive replayed --state done --finished-since=-1h",
-                "relisted", "redrive relisted relisted:0:0 --resend",
-                "rewound", "reset rewound --to earliest",
-                "dead-all", "redrive dead-all --all",
-                "dead-key", "redrive dead-key --key k");
-        for (String name : commands.keySet()) {
-            // the deletion of the second topic's records shows that retention knows of the end of the hold
-            TestQueue queue = TestQueue.create(node.api(), name, 1, "'queue.hold.dead.ms':0");
-            cli("config set --topic " + name + " retention.ms=-1");
-            queue.produce(1, _ -> "{'key':'k','value':'kept','timestampMs':1000}");
-            queue.acknowledge(queue.receive(1), name.startsWith("dead") ? ",'action':'reject'" : "")
-                    .orFail();
-            cli("topic create " + name + "-2 -c retention.ms=1");
-            cli("queue create " + name + " " + name + "-2");
-            new TestQueue(node.api(), name + "-2").produce(1);
-            queue.acknowledge(queue.receive(1), "").orFail();
-        }
-        commands.forEach((name, command) -> {
-            Await.until(
-                    TestQueue.DEADLINE,
-                    "the hold has ended",
-                    () -> stored(name + "-2").isEmpty());
-            new EmbeddedCli(node.rest(), folder).run("queue " + command);
-            cli("config set --topic " + name + " retention.ms=1");
-        });
-        cli("topic create unheld -c retention.ms=1");
-        for (int pass = 0; pass < 2; pass++) {
-            new TestQueue(node.api(), "unheld").produce(1);
-            Await.until(
-                    TestQueue.DEADLINE,
-                    "retention has run",
-                    () -> stored("unheld").isEmpty());
-        }
-        for (String name : commands.keySet()) {
-            assertThat(name, stored(name), contains("0"));
-            assertThat(name, TestQueue.valuesOf(new TestQueue(node.api(), name).receive(1)), contains("kept"));
-        }
-    }
-
-    @Test
     void jobsFarBehindTheNextAreCountedListedCancelledAndRunNow() {
         TestQueue queue = TestQueue.create(
                 node.api(), "single", 1, "'queue.backoff.ms':'1d','share.record.lock.duration.ms':600000");

@@ -269,7 +269,6 @@ final class LeaderExecutor {
             case LeaderEffect.Response<LeaderCommand> e -> respond((Append) e.ticket(), e.response());
             case LeaderEffect.Flush<LeaderCommand> e -> {
                 flushing = true;
-
                 var _ = context.flushQueue().flushSoon(log).whenComplete(leader::onFlushEnded);
             }
             case LeaderEffect.ProposeIsr<LeaderCommand> e -> remote.propose(e);
@@ -366,7 +365,6 @@ final class LeaderExecutor {
 
     void onFlushEnded(long offset, @Nullable Throwable failure) {
         flushing = false;
-
         writeGathered();
 
         if (failed || finished) {
