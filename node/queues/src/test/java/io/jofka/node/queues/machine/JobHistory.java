@@ -227,8 +227,7 @@ final class JobHistory extends QueueHistory {
             settle();
         }
         assertThat("13: the last due time", produced.getLast(), greaterThan(wallMs - PERIOD_MS));
-        // cancelled records are held for up to two hours
-        pass(7_200_000);
+        pass(QueueMachine.TICK_MS);
         settle();
         hold.getFromList()
                 .forEach(held -> assertThat(

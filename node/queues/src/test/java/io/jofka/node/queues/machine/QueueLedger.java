@@ -132,11 +132,26 @@ final class QueueLedger {
         boolean ends = !open.containsKey(address)
                 && before != null
                 && !(isReset(step, address) && before.getRange().getResentMs() != 0);
-        if (ends && before != null && acks(step, address, before, Ack.Action.ACCEPT)) {
+        if (ends && before != null && acks(step, address, before, Ack.Action.ACCEPT) && !isRejectedAtClose(step)) {
             acceptedMs.put(address, step.wallMs);
         } else if (ends || wasNew) {
             acceptedMs.remove(address);
         }
+    }
+
+    /** A member that leaves can end a record by the release of its last attempt, although its accept has failed. */
+    private static boolean isRejectedAtClose(Step step) {
+        return step.request.getExchange().getCloses()
+                && step.effects.replies().stream()
+                        .anyMatch(reply -> isOwnRequest(step, reply.ticket())
+                                && reply.outcome() instanceof Outcome.Ok<?> ok
+                                && !((Reply) ok.value()).getResultsList().contains(AckResult.APPLIED));
+    }
+
+    /** By identity: a repeat also ends the wait of its original, whose acknowledgements were applied in an earlier step. */
+    @SuppressWarnings("ReferenceEquality")
+    private static boolean isOwnRequest(Step step, Request ticket) {
+        return ticket == step.request;
     }
 
     private boolean isAcceptedIn(Resend period, Address address) {
@@ -300,7 +315,7 @@ final class QueueLedger {
 
     private void checkReply(Step step, Request request, Reply reply, Map<Address, OpenRun> before) {
         Exchange exchange = request.getExchange();
-        for (int i = 0; i < exchange.getAcksCount() && request.equals(step.request); i++) {
+        for (int i = 0; i < exchange.getAcksCount() && isOwnRequest(step, request); i++) {
             Ack ack = exchange.getAcks(i);
             Address address = new Address(ack.getPartition().getPartition(), ack.getFirst());
             OpenRun run = open.get(address);
