@@ -5,7 +5,7 @@ import static org.hamcrest.Matchers.contains;
 
 import io.jofka.cli.EmbeddedCli;
 import io.jofka.tests.harness.Await;
-import io.jofka.tests.harness.NodeOptions;
+import io.jofka.tests.harness.TestCluster;
 import io.jofka.tests.harness.TestNode;
 import java.nio.file.Path;
 import java.util.List;
@@ -16,9 +16,16 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Retention does not delete a job that has just been opened again. */
 class ReopenedJobsIT {
-    private final TestNode node = TestNode.start(NodeOptions.fresh("reopened")
-            .withProperty("jofka.groups.partitions", "1")
-            .withProperty("jofka.log.retention-interval", "100ms"));
+    private final TestCluster cluster = TestCluster.embedded(
+            "reopened",
+            3,
+            options -> options.withLongSessions()
+                    .withProperty("jofka.queues.partitions", "3")
+                    .withProperty("jofka.groups.partitions", "1")
+                    .withProperty("jofka.log.retention-interval", "100ms"));
+
+    /** Gets the requests, while another node has the topics. */
+    private final TestNode node = cluster.node(1);
 
     @SuppressWarnings("NullAway.Init")
     @TempDir
@@ -26,7 +33,11 @@ class ReopenedJobsIT {
 
     @AfterEach
     void stop() {
-        node.close();
+        cluster.close();
+    }
+
+    private void createTopic(String name, int retentionMs) {
+        cluster.createTopicOn(name, List.of(2), Map.of("retention.ms", Integer.toString(retentionMs)));
     }
 
     private void cli(String line) {
@@ -50,12 +61,13 @@ class ReopenedJobsIT {
                 "dead-key", "redrive dead-key --key k");
         for (String name : commands.keySet()) {
             // the deletion of the second topic's records shows that retention knows of the end of the hold
-            TestQueue queue = TestQueue.create(node.api(), name, 1, "'queue.hold.dead.ms':0");
-            cli("config set --topic " + name + " retention.ms=-1");
+            TestQueue queue = new TestQueue(node.api(), name);
+            createTopic(name, -1);
+            cli("queue create " + name + " " + name + " -c queue.hold.dead.ms=0");
             queue.produce(1, _ -> "{'key':'k','value':'kept','timestampMs':1000}");
             queue.acknowledge(queue.receive(1), name.startsWith("dead") ? ",'action':'reject'" : "")
                     .orFail();
-            cli("topic create " + name + "-2 -c retention.ms=1");
+            createTopic(name + "-2", 1);
             cli("queue create " + name + " " + name + "-2");
             new TestQueue(node.api(), name + "-2").produce(1);
             queue.acknowledge(queue.receive(1), "").orFail();
@@ -68,7 +80,7 @@ class ReopenedJobsIT {
             new EmbeddedCli(node.rest(), folder).run("queue " + command);
             cli("config set --topic " + name + " retention.ms=1");
         });
-        cli("topic create unheld -c retention.ms=1");
+        createTopic("unheld", 1);
         for (int pass = 0; pass < 2; pass++) {
             new TestQueue(node.api(), "unheld").produce(1);
             Await.until(
