@@ -19,7 +19,7 @@ import java.util.function.Consumer;
 /**
  * Benchmarks this node and, optionally, Apache Kafka on the same machine, with alternating runs. See tests/README.md.
  *
- * <p>usage: Bench [kafka] [flushing] [nonode] [noforced] [secure] [earlier=JAR] [runs=5] [warm=3] [scale=1] [seconds=8] [sizes=1024,100] [parts=1,12]
+ * <p>usage: Bench [kafka] [flushing] [nonode] [noforced] [noreplicated] [secure] [earlier=JAR] [runs=5] [warm=3] [scale=1] [seconds=8] [sizes=1024,100] [parts=1,12]
  * [out=FILE] WHAT..., where WHAT is produce, producers, consume, tail, follow, latency, transactions, memory, rest, live, sdk, streams, groups or
  * startup. With {@code secure}, clients log in over TLS.
  */
@@ -93,11 +93,14 @@ public final class Bench {
         }
         NodeProcess node = NodeProcess.start(secure.isPresent() ? secure.get().of(fresh) : fresh, jar);
         servers.add(node);
-        targets.add(
-                new BenchTarget(name, node, Optional.of(node.rest()), 1, Map.of("durability", "replicated"), login()));
-        if (!options.has("noforced")) {
+        for (String durability : options.durabilities()) {
             targets.add(new BenchTarget(
-                    name + "-forced", node, Optional.of(node.rest()), 1, Map.of("durability", "forced"), login()));
+                    BenchTarget.nameOf(name, durability),
+                    node,
+                    Optional.of(node.rest()),
+                    1,
+                    Map.of("durability", durability),
+                    login()));
         }
     }
 
@@ -202,10 +205,8 @@ public final class Bench {
 
     /** Resident memory after the loads that all servers have had, which are those over the Kafka protocol. */
     private void memory() {
-        for (BenchTarget target : targets) {
-            if (!target.name().endsWith("-forced")) {
-                figures.add(target.name(), "memory", "one node after the load", target.residentMiB(), "MiB");
-            }
+        for (BenchTarget target : BenchTarget.onePerServer(targets)) {
+            figures.add(target.name(), "memory", "one node after the load", target.residentMiB(), "MiB");
         }
     }
 
@@ -238,9 +239,7 @@ public final class Bench {
         for (int size : options.numbers("sizes", "1024,100")) {
             for (int partitions : options.numbers("parts", "1,12")) {
                 Map<BenchTarget, String> topics = new HashMap<>();
-                List<BenchTarget> once = targets.stream()
-                        .filter(target -> !target.name().endsWith("-forced"))
-                        .toList();
+                List<BenchTarget> once = BenchTarget.onePerServer(targets);
                 once.forEach(target -> topics.put(target, kafka.fill(target, size, partitions)));
                 // the JIT compilers of both servers are busy for a minute, which is not part of the cost of serving
                 for (int run = -options.number("consume-warm", 10); run < runs; run++) {

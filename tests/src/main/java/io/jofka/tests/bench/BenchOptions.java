@@ -47,4 +47,11 @@ final class BenchOptions {
     Path out(Path otherwise) {
         return Path.of(text("out", otherwise.toString()));
     }
+
+    /** The durabilities with which nodes are measured. */
+    List<String> durabilities() {
+        return Stream.of("replicated", "forced")
+                .filter(durability -> !has("no" + durability))
+                .toList();
+    }
 }

@@ -5,9 +5,11 @@ import io.jofka.tests.harness.Server;
 import java.net.URI;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.kafka.clients.admin.Admin;
@@ -95,5 +97,16 @@ record BenchTarget(
         long[] copy = values.clone();
         Arrays.sort(copy);
         return copy;
+    }
+
+    /** The name under which a build is measured with a durability. */
+    static String nameOf(String build, String durability) {
+        return durability.equals("forced") ? build + "-forced" : build;
+    }
+
+    /** The first target of each server. */
+    static List<BenchTarget> onePerServer(List<BenchTarget> targets) {
+        Set<Server> seen = new HashSet<>();
+        return targets.stream().filter(target -> seen.add(target.server())).toList();
     }
 }

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 /**
  * Benchmarks a cluster of three nodes and, optionally, a cluster of three Apache Kafka nodes. See tests/README.md.
  *
- * <p>usage: ClusterBench [kafka] [flushing] [nonode] [noforced] [earlier=JAR] [one] [runs=5] [warm=2] [scale=1] [sizes=1024,100] [out=FILE] WHAT...,
+ * <p>usage: ClusterBench [kafka] [flushing] [nonode] [noforced] [noreplicated] [earlier=JAR] [one] [runs=5] [warm=2] [scale=1] [sizes=1024,100] [out=FILE] WHAT...,
  * where WHAT is produce, latency, transactions, idle, sdk, memory, failover, rolling, election, partitions or metadata
  */
 public final class ClusterBench {
@@ -86,6 +86,13 @@ public final class ClusterBench {
         return new BenchTarget(name, cluster, rest, options.number("replicas", NODES), configs, Map.of());
     }
 
+    private List<BenchTarget> targets(String build, Cluster cluster) {
+        return options.durabilities().stream()
+                .map(durability ->
+                        target(BenchTarget.nameOf(build, durability), cluster, Map.of("durability", durability)))
+                .toList();
+    }
+
     /** Both clusters run at the same time, and runs alternate, so that both find the machine in the same state. */
     private void load() {
         List<Cluster> clusters = new ArrayList<>();
@@ -100,18 +107,12 @@ public final class ClusterBench {
             }
             if (!options.has("nonode")) {
                 clusters.add(jofka());
-                targets.add(target("jofka", clusters.getLast(), Map.of("durability", "replicated")));
-                if (!options.has("noforced")) {
-                    targets.add(target("jofka-forced", clusters.getLast(), Map.of("durability", "forced")));
-                }
+                targets.addAll(targets("jofka", clusters.getLast()));
             }
             String earlier = options.text("earlier", "");
             if (!earlier.isEmpty()) {
                 clusters.add(jofka(Path.of(earlier)));
-                targets.add(target("earlier", clusters.getLast(), Map.of("durability", "replicated")));
-                if (!options.has("noforced")) {
-                    targets.add(target("earlier-forced", clusters.getLast(), Map.of("durability", "forced")));
-                }
+                targets.addAll(targets("earlier", clusters.getLast()));
             }
             measure(targets);
         } finally {
@@ -153,10 +154,8 @@ public final class ClusterBench {
         if (options.has("idle")) {
             idle(targets);
         }
-        for (BenchTarget target : targets) {
-            if (!target.name().endsWith("-forced")) {
-                figures.add(target.name(), "memory", "three nodes after the load", target.residentMiB(), "MiB");
-            }
+        for (BenchTarget target : BenchTarget.onePerServer(targets)) {
+            figures.add(target.name(), "memory", "three nodes after the load", target.residentMiB(), "MiB");
         }
     }
 

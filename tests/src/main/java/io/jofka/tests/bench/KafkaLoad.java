@@ -52,10 +52,12 @@ final class KafkaLoad {
                 Map.of("acks", "all"));
         List<Double> cpuAfter = target.cpuByProcess();
         ProcessCounters after = ProcessCounters.of(target.server().pids());
+        double residentMiB = target.residentMiB();
         target.deleteTopic(topic);
         Matcher match = last(out);
         String config = "size=" + size + ",parts=" + partitions + ",acks=all";
         figures.add(target.name(), "produce_mb", config, Double.parseDouble(match.group(2)), "MB/s");
+        figures.add(target.name(), "produce_memory", config, residentMiB, "MiB");
         figures.add(target.name(), "produce_rate", config, Double.parseDouble(match.group(1)), "rec/s");
         figures.add(target.name(), "produce_saturated_latency", config, Double.parseDouble(match.group(3)), "ms avg");
         addCpu(target.name(), "produce", config, cpuBefore, cpuAfter, new Amount(counted + warm, size));

@@ -107,6 +107,7 @@ public final class PostBench {
             for (int run = 0; run < options.number("runs", 7); run++) {
                 targets.forEach(target -> post(target, "warm", options.number("seconds", 8)));
             }
+            targets.forEach(this::allocation);
         } finally {
             empty.destroyForcibly();
         }
@@ -136,6 +137,19 @@ public final class PostBench {
         }
     }
 
+    private void allocation(Target target) {
+        EdenUsage before = EdenUsage.of(target.pid());
+        figures.recording(false);
+        double posts = post(target, "", options.number("seconds", 8), CONNECTIONS);
+        figures.recording(true);
+        figures.add(
+                target.name(),
+                "allocated",
+                "warm",
+                EdenUsage.of(target.pid()).allocatedBytesSince(before) / posts,
+                "bytes per post");
+    }
+
     private void connections(Target target) {
         for (int run = 0; run < options.number("runs", 7); run++) {
             for (int count : options.numbers("counts", "10,100,1000")) {
@@ -154,7 +168,8 @@ public final class PostBench {
         post(target, config, seconds, CONNECTIONS);
     }
 
-    private void post(Target target, String config, int seconds, int connections) {
+    /** Returns the number of posts. */
+    private double post(Target target, String config, int seconds, int connections) {
         Bench.sync();
         ProcessCounters before = ProcessCounters.of(List.of(target.pid()));
         Map<String, Double> seen = new RestLoad(figures, scratch, seconds)
@@ -176,5 +191,6 @@ public final class PostBench {
                 (after.cpuSeconds() - before.cpuSeconds()) * 1e6 / (rate * seconds),
                 "us");
         after.report(before, figures, target.name(), config, rate * seconds, "post");
+        return rate * seconds;
     }
 }
