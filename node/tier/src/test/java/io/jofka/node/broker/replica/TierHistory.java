@@ -204,7 +204,8 @@ final class TierHistory {
         if (!covers(offsets.leaderEpoch())) {
             return;
         }
-        if (leader.offline() == null) {
+        // a leader writes its queued appends in the step in which it resigns
+        if (leader.offline() == null || leader.log().equals(node.log(partition))) {
             led.uncommitted.addAll(PlainBatch.local(
                     node, leader.log(), Math.max(log.end(), led.seen.logEndOffset()), offsets.logEndOffset()));
         }

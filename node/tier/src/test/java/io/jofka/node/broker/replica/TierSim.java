@@ -62,6 +62,7 @@ class TierSim {
                 5536, // the local log starts inside a remote batch
                 12471, // a follower lacks the producer state of its remote records
                 14056, // as 1771, and that replica leads again
+                689584589, // a leader resigns while an append waits for the running flush
             })
     void invariantsHoldInRareHistories(long seed) {
         assertThat(TierRun.of(seed, TierBug.NONE).reached, not(empty()));
