@@ -163,11 +163,12 @@ class OptionsIT {
         return new Seen(result.exit(), lasting(effects.replace(name, "@")));
     }
 
-    /** Without times, ids, measured figures and the order of lines. */
+    /** Without times, ids, measured figures, the progress of a check in the background, and the order of lines. */
     private static String lasting(String text) {
         return text.replaceAll(
                         "(?m)^(<= |p50 |\\d{4}-).*\\R|[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}|\\d{4}-\\d\\d-\\d\\dT[0-9:.]+Z|\\d{13}| in [0-9.]+ .*|(?i)(index\"?|epoch|timeoutMs|after)[ :=]+\\d{2,}|(coordinator|oldest seconds) +\\d+|password +\\S+",
                         "")
+                .replaceAll("STATE +(?=OFFSETS)|(checking|no damage found) +(?=- )", "")
                 .lines()
                 .sorted()
                 .collect(Collectors.joining("\n"));
