@@ -163,7 +163,7 @@ class MemoryBudgetIT {
 
     private static void fillQueue(Rest api) {
         TestQueue queue = TestQueue.create(api, "jobs", 1, "");
-        for (int i = 0; i < 22; i++) {
+        for (int i = 0; i < 32; i++) {
             queue.produce(20_000, number -> "{'value':1,'delayMs':" + (3_600_000 + number) + "}");
         }
         Await.until(DEADLINE, "the queue is full", () -> {

@@ -25,8 +25,8 @@ final class InFlightRange {
     static final Comparator<InFlightRange> BY_TIME =
             (a, b) -> a.timeMs == b.timeMs ? Integer.compare(a.slot, b.slot) : Long.compare(a.timeMs, b.timeMs);
 
-    /** Estimated heap size of a range, including its entries in three trees. */
-    static final int HEAP_BYTES = 200;
+    /** Estimated heap size of a range, including its entries in three sorted sets and its lock. */
+    static final int HEAP_BYTES = 136;
 
     final PartitionState partition;
     final long first;

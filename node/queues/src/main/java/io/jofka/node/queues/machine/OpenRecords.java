@@ -10,7 +10,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,9 +17,9 @@ import org.jspecify.annotations.Nullable;
  * Numbers are reused, so that the log never has more keys than the queue has had runs at one time.
  */
 final class OpenRecords {
-    final TreeSet<InFlightRange> locks = new TreeSet<>(InFlightRange.BY_TIME);
-    final TreeSet<InFlightRange> delays = new TreeSet<>(InFlightRange.BY_TIME);
-    final TreeSet<InFlightRange> dying = new TreeSet<>(InFlightRange.BY_TIME);
+    final ChunkedSortedSet<InFlightRange> locks = new ChunkedSortedSet<>(InFlightRange.BY_TIME);
+    final ChunkedSortedSet<InFlightRange> delays = new ChunkedSortedSet<>(InFlightRange.BY_TIME);
+    final ChunkedSortedSet<InFlightRange> dying = new ChunkedSortedSet<>(InFlightRange.BY_TIME);
 
     private final long[] counts = new long[State.DEAD_VALUE + 1];
     private final Map<Long, Integer> runsByLock = new HashMap<>();

@@ -6,9 +6,7 @@ import io.jofka.node.queues.proto.Position;
 import io.jofka.node.queues.proto.Span;
 import java.util.ArrayDeque;
 import java.util.HashSet;
-import java.util.NavigableSet;
 import java.util.Set;
-import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,12 +20,12 @@ final class PartitionState {
     final Partition message;
 
     /** Kept by {@link OpenRecords}: all open records, and those that can be locked now. */
-    final TreeSet<InFlightRange> open = new TreeSet<>(InFlightRange.BY_OFFSET);
+    final ChunkedSortedSet<InFlightRange> open = new ChunkedSortedSet<>(InFlightRange.BY_OFFSET);
 
-    final TreeSet<InFlightRange> available = new TreeSet<>(InFlightRange.DELIVERY_ORDER);
+    final ChunkedSortedSet<InFlightRange> available = new ChunkedSortedSet<>(InFlightRange.DELIVERY_ORDER);
 
     /** The unfinished records that have a key, and the keys with a locked record. */
-    final TreeSet<InFlightRange> byKey = new TreeSet<>(InFlightRange.BY_KEY);
+    final ChunkedSortedSet<InFlightRange> byKey = new ChunkedSortedSet<>(InFlightRange.BY_KEY);
 
     final Set<Long> lockedKeys = new HashSet<>();
     int locked;
@@ -125,10 +123,10 @@ final class PartitionState {
     }
 
     /** The runs that have offsets from {@code offset} on. */
-    NavigableSet<InFlightRange> from(long offset) {
+    ChunkedSortedSet.Tail<InFlightRange> from(long offset) {
         InFlightRange probe = new InFlightRange(this, offset, 0);
         InFlightRange before = open.floor(probe);
-        return open.tailSet(before != null && before.end() > offset ? before : probe, true);
+        return open.tail(before != null && before.end() > offset ? before : probe);
     }
 
     /** The lowest offset that is neither done nor dead. */

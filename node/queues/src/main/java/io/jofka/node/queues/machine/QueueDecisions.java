@@ -20,8 +20,6 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.SortedSet;
-import java.util.TreeSet;
 import java.util.function.LongSupplier;
 
 /** Decides the requests about one queue, and does what is due. */
@@ -168,7 +166,7 @@ final class QueueDecisions<T> {
         deadlineMs = Math.min(deadlineMs, Math.min(scheduleMs, queue.rate.nextTokenMs()));
     }
 
-    private static long endOf(SortedSet<InFlightRange> byTime) {
+    private static long endOf(ChunkedSortedSet<InFlightRange> byTime) {
         return byTime.isEmpty() ? Long.MAX_VALUE : byTime.first().timeMs;
     }
 
@@ -191,7 +189,7 @@ final class QueueDecisions<T> {
 
     /** After an attempt without any success, the next one waits for a tick. */
     private void copyDead(Acknowledgements acks, boolean ticks, List<QueueAction> actions) {
-        TreeSet<InFlightRange> dying = queue.open.dying;
+        ChunkedSortedSet<InFlightRange> dying = queue.open.dying;
         boolean copies = !queue.settings().deadLetterTopic().isEmpty();
         for (int i = 0; i < QueueMachine.MAX_STEP_RUNS && !copies && !dying.isEmpty(); i++) {
             acks.markDeadOrDiscard(dying.first(), dying.first().reason);

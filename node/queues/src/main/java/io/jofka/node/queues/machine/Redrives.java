@@ -161,15 +161,12 @@ record Redrives(QueueState queue, Redrive request, long nowMs) {
                     nowMs);
         } else if (run.state != State.READY || expedites) {
             if (expedites && run.keyHash != 0) {
-                run
-                        .partition
-                        .byKey
-                        .subSet(new InFlightRange(run.partition, Long.MIN_VALUE, run.keyHash), false, run, false)
-                        .descendingSet()
-                        .stream()
-                        .takeWhile(earlier -> !earlier.isExpedited)
-                        .toList()
-                        .forEach(earlier -> queue.open.change(earlier, () -> earlier.isExpedited = true));
+                for (InFlightRange earlier = run.partition.byKey.lower(run);
+                        earlier != null && earlier.keyHash == run.keyHash && !earlier.isExpedited;
+                        earlier = run.partition.byKey.lower(earlier)) {
+                    InFlightRange blocking = earlier;
+                    queue.open.change(blocking, () -> blocking.isExpedited = true);
+                }
             }
             queue.open.change(run, () -> {
                 run.isExpedited = expedites;
