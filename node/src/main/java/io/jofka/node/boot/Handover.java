@@ -4,6 +4,7 @@ import io.jofka.node.broker.replica.Broker;
 import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.controller.runtime.MetadataPlane;
 import io.jofka.node.metadata.ClusterImage;
+import io.jofka.node.metadata.PlannedLeaderChanges;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
@@ -14,6 +15,7 @@ final class Handover {
     private Handover() {}
 
     static void run(int self, MetadataPlane metadata, Broker broker) throws Exception {
+        broker.handovers().prepareShutdown();
         metadata.leave(LEAVE_MS).get(LEAVE_MS + 1_000L, TimeUnit.MILLISECONDS);
         long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(LEAVE_MS);
         MetadataImages newest = metadata.images();
@@ -26,8 +28,6 @@ final class Handover {
     }
 
     private static boolean leads(ClusterImage image, int node) {
-        return image.topics().stream()
-                .flatMap(topic -> topic.partitions().stream())
-                .anyMatch(partition -> partition.leader() == node);
+        return PlannedLeaderChanges.ledBy(image, node).findAny().isPresent();
     }
 }

@@ -37,6 +37,7 @@ import io.jofka.node.peer.PeerNetwork;
 import io.jofka.node.rest.CorsFilter;
 import io.jofka.node.rest.ProblemWriter;
 import io.jofka.node.rest.RequestIds;
+import io.jofka.node.rest.ShutdownFilter;
 import io.jofka.node.rest.StartingFilter;
 import io.jofka.node.rest.TransportFaults;
 import io.jofka.node.rest.data.exchange.DataContext;
@@ -103,6 +104,7 @@ final class NodeCore implements AutoCloseable {
     private final LivePlane live;
     private final DemoLoads demo;
     private final ConnectionGuard connections;
+    private final ShutdownFilter writes;
     private final MetadataPlane metadata;
     private final MetadataCopy metadataCopy;
     private final UserAccess access;
@@ -140,6 +142,7 @@ final class NodeCore implements AutoCloseable {
         connections = new ConnectionGuard(NodeConfigFactory.transport(settings), clock, node.memory());
         requestIds = new RequestIds(random);
         problems = new ProblemWriter(nodeId, requestIds);
+        writes = new ShutdownFilter(problems, clock);
         cors = new CorsFilter(NodeConfigFactory.allowedOrigins(settings));
         ClusterSettings cluster = ClusterSettings.of(settings);
         alone = cluster.isAlone(nodeId);
@@ -209,6 +212,7 @@ final class NodeCore implements AutoCloseable {
                 metadata.withFailureMonitor(net),
                 health::markUnhealthy);
         opened.accept(new Component("broker", () -> built.close().get()));
+        metadata.beforeEachCommand(built.handovers()::prepare);
         built.setTrafficListener(live.traffic());
         built.scrubEvery(settings.number("jofka.log.scrub-interval"));
         return built;
@@ -349,6 +353,7 @@ final class NodeCore implements AutoCloseable {
     Runnable routes(HttpRouting.Builder routing, Beans beans) {
         routing.addFilter(connections);
         routing.addFilter(cors);
+        routing.addFilter(writes);
         routing.addFilter(new StartingFilter(health.started(), problems));
         return new RestRoutes(
                         platform,
@@ -461,6 +466,7 @@ final class NodeCore implements AutoCloseable {
         stop.step("demo loads", demo::close);
         stop.step("tails of records", platform.data().streams()::endTails);
         stop.step("live feeds", live::endStreams);
+        stop.step("REST requests", writes::drain);
     }
 
     @Override

@@ -60,6 +60,7 @@ public final class Broker {
     private final Housekeeper housekeeper;
     private final FailedReplicas failed;
     private final FullDiskHandover fullDisk;
+    private final PlannedHandovers handovers;
     private final Repairs repairs;
     private final Scrubber scrubber;
     private final PartitionDamage damage;
@@ -122,6 +123,8 @@ public final class Broker {
         this.damage = new DamageService(nodeId, store, partitions, repairs, net);
         this.service = new FollowerFetchHandler(partitions, images, context);
         service.serve(net);
+        this.handovers = new PlannedHandovers(nodeId, leaders, images, net, clock);
+        handovers.serve();
         IsolationCheck isolation = new IsolationCheck(nodeId, images, clock);
         this.metrics = new BrokerMetrics(registry);
         this.housekeeper = new Housekeeper(this::leaders, followers, context, isolation, metrics);
@@ -281,6 +284,10 @@ public final class Broker {
     /** Sets how often the scrubber reads each log; with 0, it does so only on request. */
     public void scrubEvery(long intervalMs) {
         scrubber.setInterval(intervalMs);
+    }
+
+    public PlannedHandovers handovers() {
+        return handovers;
     }
 
     public PartitionDamage damage() {

@@ -25,6 +25,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 
 /**
  * Owns the metadata state of this node: applies committed records and, on the active controller, decides commands.
@@ -46,6 +47,7 @@ final class ControllerLoop implements MetadataLog.Listener {
 
     private static final long TICK_MS = 500;
     private static final String SHUTDOWN_MESSAGE = "The node is shutting down";
+    private static final CompletableFuture<?> PREPARED = CompletableFuture.completedFuture(true);
 
     private final int nodeId;
     private final int maxWaiting;
@@ -67,6 +69,7 @@ final class ControllerLoop implements MetadataLog.Listener {
 
     private volatile int term;
     private volatile Runnable leaderWatcher = () -> {};
+    private volatile Function<MetadataCommand<?>, CompletableFuture<?>> preparation = _ -> PREPARED;
 
     // confined to the loop's thread
     private final Deque<PendingCall<?>> waiting = new ArrayDeque<>();
@@ -127,15 +130,26 @@ final class ControllerLoop implements MetadataLog.Listener {
     <A> CompletableFuture<ControllerReply<A>> call(MetadataCommand<A> command, boolean validateOnly, long timeoutMs) {
         long deadline = clock.nanos() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
         PendingCall<A> call = new PendingCall<>(command, validateOnly, deadline);
+        CompletableFuture<?> prepared = validateOnly ? PREPARED : preparation.apply(command);
+        if (prepared.isDone()) {
+            enqueue(call);
+        } else {
+            var _ = prepared.orTimeout(timeoutMs / 2, TimeUnit.MILLISECONDS).whenComplete((_, _) -> enqueue(call));
+        }
+        return call.reply();
+    }
+
+    void setPreparation(Function<MetadataCommand<?>, CompletableFuture<?>> step) {
+        preparation = step;
+    }
+
+    private void enqueue(PendingCall<?> call) {
         if (waitingCount.incrementAndGet() > maxWaiting || !queue.offer(new LoopEvent.Call(call))) {
             waitingCount.decrementAndGet();
             call.fail(Fault.OVERLOADED, "Too many metadata changes are queued at the controller");
-            return call.reply();
-        }
-        if (ended) {
+        } else if (ended) {
             call.fail(Fault.SHUTTING_DOWN, SHUTDOWN_MESSAGE);
         }
-        return call.reply();
     }
 
     CompletableFuture<Long> snapshot() {

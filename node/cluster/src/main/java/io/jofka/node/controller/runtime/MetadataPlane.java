@@ -24,6 +24,7 @@ import io.jofka.node.controller.TopicAdmin;
 import io.jofka.node.controller.UserAdmin;
 import io.jofka.node.metadata.ControllerReply;
 import io.jofka.node.metadata.EffectiveConfigs;
+import io.jofka.node.metadata.MetadataCommand;
 import io.jofka.node.metadata.MetadataCommand.AdoptLogs;
 import io.jofka.node.metadata.MetadataCommand.FenceNode;
 import io.jofka.node.metadata.NodeImage;
@@ -46,6 +47,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Gatherers;
 
 /**
@@ -278,6 +280,11 @@ public final class MetadataPlane implements AutoCloseable {
             Thread.currentThread().interrupt();
             return false;
         }
+    }
+
+    /** Sets a step that each command waits for on the active controller, for at most half of its timeout. The step must not block. */
+    public void beforeEachCommand(Function<MetadataCommand<?>, CompletableFuture<?>> step) {
+        loop.setPreparation(step);
     }
 
     /** The latest records of the metadata log. */
