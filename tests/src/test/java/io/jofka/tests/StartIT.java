@@ -53,6 +53,17 @@ class StartIT {
     }
 
     @Test
+    void theStartupCacheIsNotTrainedOnExistingData(@TempDir Path folder) throws IOException {
+        Files.createDirectory(folder.resolve("logs"));
+        NodeOptions options = NodeOptions.fresh("train")
+                .withProperty("jofka.boot.train", "true")
+                .withProperty("jofka.data-dir", folder.toString());
+        assertThat(
+                NodeProcess.startRefused(options, Duration.ofMinutes(2)),
+                containsString("needs an empty jofka.data-dir"));
+    }
+
+    @Test
     void aLogInJsonHasOneObjectOnEachLineUntilTheNodeHasStopped() throws IOException {
         NodeOptions options = NodeOptions.fresh("json").withEnvironment(Map.of("JOFKA_LOGGING_FORMAT", "json"));
         try (NodeProcess node = NodeProcess.start(options)) {

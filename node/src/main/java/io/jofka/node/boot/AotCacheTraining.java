@@ -35,6 +35,7 @@ record AotCacheTraining(TrainingClient client, Settings settings, Optional<PeerA
             train();
         } catch (IOException | RuntimeException e) {
             System.err.println("training: " + e);
+            System.exit(1);
         }
         System.exit(0);
     }

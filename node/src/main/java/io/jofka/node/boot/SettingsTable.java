@@ -152,7 +152,7 @@ final class SettingsTable {
             flag(
                     "jofka.boot.train",
                     false,
-                    "Starts the node, runs a short workload and stops, so that the JVM can write its startup cache."),
+                    "Starts the node, runs a short workload and stops, so that the JVM can write its startup cache. Needs an empty data directory."),
             duration(
                     "jofka.boot.train-time",
                     "0s",

@@ -22,6 +22,11 @@ final class StartChecks {
                 .ifPresent(fault -> {
                     throw new StartFailure(fault, null);
                 });
+        if (settings.flag("jofka.boot.train") && !isScratchNode(settings)) {
+            throw new StartFailure(
+                    "jofka.boot.train creates topics and writes records, so it needs an empty jofka.data-dir and no server.cluster.peers.",
+                    null);
+        }
         List<String> warnings = new ArrayList<>(settings.warnings());
         var _ = BalanceConfig.of(settings);
         warnings.addAll(TierSettings.warnings(settings));
@@ -99,5 +104,11 @@ final class StartChecks {
                     null);
         }
         return Optional.of("SECURITY: " + open);
+    }
+
+    private static boolean isScratchNode(Settings settings) {
+        String[] files = settings.path("jofka.data-dir").toFile().list();
+        return (files == null || files.length == 0)
+                && settings.text("server.cluster.peers").isEmpty();
     }
 }

@@ -18,7 +18,9 @@ import javax.net.ssl.SSLContext;
 
 /** The requests of {@link AotCacheTraining}. It does little work of its own, which would take the place of the node's in the cache. Thread-safe. */
 record TrainingClient(int restPort, int kafkaPort, Optional<SSLContext> tls) {
-    private static final int TIMEOUT_MS = 30_000;
+    /** A training in the background has the lowest priority. */
+    private static final int TIMEOUT_MS = 300_000;
+
     private static final int BUFFER_BYTES = 64 << 10;
 
     /** Returns the body of the response. Single quotes in the request stand for double ones. */
