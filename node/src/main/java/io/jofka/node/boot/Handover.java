@@ -4,7 +4,6 @@ import io.jofka.node.broker.replica.Broker;
 import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.controller.runtime.MetadataPlane;
 import io.jofka.node.metadata.ClusterImage;
-import io.jofka.node.metadata.PlannedLeaderChanges;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
@@ -15,7 +14,15 @@ final class Handover {
     private Handover() {}
 
     static void run(int self, MetadataPlane metadata, Broker broker) throws Exception {
-        broker.handovers().prepareShutdown();
+        Runnable resumeAppends = broker.handovers().prepareShutdown();
+        try {
+            leave(self, metadata, broker);
+        } finally {
+            resumeAppends.run();
+        }
+    }
+
+    private static void leave(int self, MetadataPlane metadata, Broker broker) throws Exception {
         metadata.leave(LEAVE_MS).get(LEAVE_MS + 1_000L, TimeUnit.MILLISECONDS);
         long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(LEAVE_MS);
         MetadataImages newest = metadata.images();
@@ -28,6 +35,8 @@ final class Handover {
     }
 
     private static boolean leads(ClusterImage image, int node) {
-        return PlannedLeaderChanges.ledBy(image, node).findAny().isPresent();
+        return image.topics().stream()
+                .flatMap(topic -> topic.partitions().stream())
+                .anyMatch(partition -> partition.leader() == node);
     }
 }

@@ -1,21 +1,31 @@
 package io.jofka.tests.cluster;
 
 import static org.hamcrest.MatcherAssert.assertThat;
+import static org.hamcrest.Matchers.contains;
+import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.is;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.jofka.tests.harness.Await;
 import io.jofka.tests.harness.Rest;
 import io.jofka.tests.harness.TestCluster;
+import io.jofka.tests.harness.TestNode;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Planned changes of the leader keep the records that were acknowledged with {@code acks=1}. */
+/** Planned changes of the leader fail no post, and keep the records with {@code acks=1} too. */
 class PlannedHandoverIT {
     private static final Duration DEADLINE = Duration.ofMinutes(2);
     private static final String TOPIC = "/topics/orders";
@@ -26,6 +36,8 @@ class PlannedHandoverIT {
             options -> options.withLongSessions().withProperty("jofka.controller.balance-interval", "1d"));
     private final Rest api = cluster.node(3).api();
     private final Map<String, Long> acknowledged = new ConcurrentHashMap<>();
+    private final AtomicInteger values = new AtomicInteger();
+    private final List<CompletableFuture<Void>> clients = new ArrayList<>();
     private volatile boolean isPosting = true;
 
     @AfterEach
@@ -35,11 +47,13 @@ class PlannedHandoverIT {
     }
 
     @Test
-    void anElectionADrainAMoveAndAStopLoseNothing() {
+    void anElectionADrainAMoveAndAStopLoseNothing() throws IOException {
         cluster.createTopicOn("orders", List.of(1, 2), Map.of());
         // the follower always lacks the newest records
         cluster.links().delay(1, 2, Duration.ofMillis(30));
-        CompletableFuture<Void> posting = CompletableFuture.runAsync(this::post, Thread::startVirtualThread);
+        for (String acks : List.of("1", "all")) {
+            clients.add(CompletableFuture.runAsync(() -> post(acks), Thread::startVirtualThread));
+        }
         awaitPostsTo(1);
         api.post(TOPIC + "/partitions/0/elect-leader", "{\"node\":2}").orFail();
         awaitPostsTo(2);
@@ -51,10 +65,10 @@ class PlannedHandoverIT {
         api.post("/reassignments", "{\"moves\":[{\"topic\":\"orders\",\"partition\":0,\"replicas\":[1,3]}]}")
                 .orFail();
         awaitPostsTo(1);
-        cluster.node(1).stop();
+        stopDuringAStream(cluster.node(1));
         awaitPostsTo(3);
         isPosting = false;
-        posting.join();
+        clients.forEach(CompletableFuture::join);
 
         long end = api.post(TOPIC + "/records", "{\"records\":[{\"value\":-1}]}")
                 .orFail()
@@ -74,20 +88,42 @@ class PlannedHandoverIT {
         assertThat("acknowledged, but not at their offsets", acknowledged, is(Map.of()));
     }
 
-    private void post() {
-        for (int i = 0; isPosting; i++) {
-            Rest.Answer answer = api.post(TOPIC + "/records?acks=1", "{\"records\":[{\"value\":" + i + "}]}");
-            if (answer.status() == 200) {
-                acknowledged.put(
-                        Integer.toString(i),
-                        answer.json().at("/results/0/offset").asLong());
-            }
+    private void post(String acks) {
+        while (isPosting) {
+            int i = values.incrementAndGet();
+            Rest.Answer answer = api.post(TOPIC + "/records?acks=" + acks, "{\"records\":[{\"value\":" + i + "}]}");
+
+            acknowledged.put(
+                    Integer.toString(i),
+                    answer.orFail().json().at("/results/0/offset").asLong());
         }
     }
 
     private void awaitPostsTo(int leader) {
         Await.until(DEADLINE, "node " + leader + " leads", () -> cluster.leader(3, "orders", 0) == leader);
         int before = acknowledged.size();
-        Await.until(DEADLINE, "posts succeed", () -> acknowledged.size() > before + 10);
+        Await.until(
+                DEADLINE,
+                "posts succeed",
+                () -> acknowledged.size() > before + 10 || clients.stream().anyMatch(CompletableFuture::isDone));
+    }
+
+    private static void stopDuringAStream(TestNode node) throws IOException {
+        try (Socket socket = new Socket(node.rest().getHost(), node.rest().getPort())) {
+            socket.setSoTimeout((int) DEADLINE.toMillis());
+            socket.getOutputStream()
+                    .write(("POST /api/v1" + TOPIC + "/records HTTP/1.1\r\nHost: localhost\r\n"
+                                    + "Content-Type: application/x-ndjson\r\nContent-Length: 999\r\n\r\n{\"value\":0}\n{\"val")
+                            .getBytes(StandardCharsets.UTF_8));
+            BufferedReader in =
+                    new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8));
+            assertThat(
+                    in.lines().filter(line -> line.startsWith("{")).findFirst().orElse(""),
+                    containsString("\"offset\""));
+            node.stop();
+            assertThat(
+                    in.lines().filter(line -> line.startsWith("{")).toList(),
+                    contains(containsString("Nothing after line 1 was stored")));
+        }
     }
 }

@@ -109,9 +109,6 @@ public sealed interface LeaderEvent<T> {
 
     record RulesChanged<T>(LeaderRules rules) implements LeaderEvent<T> {}
 
-    /** Another replica is about to lead. Until the given time, appends with {@code acks=1} wait for the in-sync replicas too. */
-    record HandoverPlanned<T>(long untilNanos) implements LeaderEvent<T> {}
-
     /** Answers appends whose deadline has passed. */
     record TimePassed<T>(long nowNanos) implements LeaderEvent<T> {}
 

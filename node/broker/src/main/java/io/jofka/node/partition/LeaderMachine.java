@@ -1,5 +1,6 @@
 package io.jofka.node.partition;
 
+import io.jofka.api.batch.BatchFields;
 import io.jofka.api.batch.BatchHeader;
 import io.jofka.api.batch.ControlRecord;
 import io.jofka.api.fault.Fault;
@@ -7,6 +8,7 @@ import io.jofka.node.common.Invariant;
 import io.jofka.node.partition.LeaderEffect.Response;
 import io.jofka.node.partition.LeaderEvent.Ack;
 import io.jofka.node.storage.Log.AbortedTransaction;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
@@ -35,7 +37,6 @@ public final class LeaderMachine<T> {
     private final ProducerState producers;
     private final AppendPlan<T> plan = new AppendPlan<>();
     private final PendingAcks<T> waiting = new PendingAcks<>();
-    private final EarlyAcks earlyAcks = new EarlyAcks();
     private final Admissions<T> admissions = new Admissions<>();
     private final Deletions<T> deletions;
     private final OffsetInvariants invariants = new OffsetInvariants();
@@ -132,12 +133,7 @@ public final class LeaderMachine<T> {
     }
 
     public boolean isWaiting() {
-        return !waiting.isEmpty() || !admissions.isEmpty() || !deletions.isEmpty() || earlyAcks.isSuspended();
-    }
-
-    /** The high watermark from which every in-sync replica has all acknowledged records; the current one if it cannot advance. */
-    public long handoverOffset() {
-        return replicas.meetsMinIsr(rules.minInsyncReplicas()) ? earlyAcks.endOffset() : highWatermark;
+        return !waiting.isEmpty() || !admissions.isEmpty() || !deletions.isEmpty();
     }
 
     /** Whether any append is planned and not yet reported as written or failed. */
@@ -187,15 +183,12 @@ public final class LeaderMachine<T> {
                 advanceAndAck(effects);
                 maybeFlush(false, effects);
             }
-            case LeaderEvent.HandoverPlanned<T> e -> earlyAcks.suspend(e.untilNanos());
             case LeaderEvent.TimePassed<T> e -> {
-                earlyAcks.resumeIfDue(e.nowNanos());
                 waiting.expired(e.nowNanos(), effects);
                 admissions.expired(e.nowNanos(), effects);
                 deletions.expired(e.nowNanos(), effects);
             }
             case LeaderEvent.Stopped<T> e -> {
-                earlyAcks.resume();
                 writeFailed(new LeaderEvent.WriteFailed<>(e.fault(), e.detail(), false), effects);
                 waiting.stopped(e.fault(), e.detail(), effects);
                 admissions.stopped(e.fault(), e.detail(), effects);
@@ -337,8 +330,35 @@ public final class LeaderMachine<T> {
         }
     }
 
+    /** The headers as they will be in the log, with offsets from the planned end on. */
     private List<BatchHeader> assignOffsets(List<BatchHeader> batches, long nowMs) {
-        return new OffsetAssignment(plannedEnd, epoch, rules.logAppendTime(), nowMs).assign(batches);
+        if (batches.size() == 1) {
+            return List.of(assignOffset(batches.getFirst(), plannedEnd, nowMs));
+        }
+        List<BatchHeader> decided = new ArrayList<>(batches.size());
+        long offset = plannedEnd;
+        for (BatchHeader batch : batches) {
+            BatchHeader header = assignOffset(batch, offset, nowMs);
+            decided.add(header);
+            offset = header.nextOffset();
+        }
+        return decided;
+    }
+
+    private BatchHeader assignOffset(BatchHeader header, long offset, long nowMs) {
+        boolean stamp = rules.logAppendTime() && !header.isControl();
+        return new BatchHeader(
+                offset,
+                header.sizeBytes(),
+                epoch,
+                stamp ? (short) (header.attributes() | BatchFields.LOG_APPEND_TIME_FLAG) : header.attributes(),
+                header.lastOffsetDelta(),
+                header.baseTimestampMs(),
+                stamp ? nowMs : header.maxTimestampMs(),
+                header.producerId(),
+                header.producerEpoch(),
+                header.baseSequence(),
+                header.recordCount());
     }
 
     private void accept(
@@ -392,10 +412,7 @@ public final class LeaderMachine<T> {
     /** Answers now, or once the high watermark has passed the records. */
     private void ackOrWait(
             T ticket, Ack ack, AppendResponse.Done done, long deadlineNanos, List<LeaderEffect<T>> effects) {
-        boolean awaitsReplicas =
-                ack == Ack.ALL || (earlyAcks.isSuspended() && replicas.meetsMinIsr(rules.minInsyncReplicas()));
-        if (!awaitsReplicas || done.lastOffset() < highWatermark) {
-            earlyAcks.acknowledged(done.lastOffset());
+        if (ack == Ack.LEADER || done.lastOffset() < highWatermark) {
             effects.add(new Response<>(ticket, done));
         } else {
             waiting.add(ticket, done, deadlineNanos);

@@ -19,8 +19,8 @@ public final class PlannedLeaderChanges {
                         .filter(id -> image.partition(id)
                                 .filter(now -> isReplaced(now, elect.kind()))
                                 .isPresent());
-            case MetadataCommand.DrainNode drain when drain.draining() -> ledBy(image, drain.id());
-            case MetadataCommand.DecommissionNode decommission -> ledBy(image, decommission.id());
+            case MetadataCommand.DrainNode drain when drain.draining() -> transferableFrom(image, drain.id());
+            case MetadataCommand.DecommissionNode decommission -> transferableFrom(image, decommission.id());
             case MetadataCommand.MoveReplicas moves ->
                 moves.moves().stream()
                         .filter(move -> image.partition(move.partition())
@@ -29,11 +29,10 @@ public final class PlannedLeaderChanges {
                         .map(MetadataCommand.Move::partition);
             case MetadataCommand.AlterIsr alter ->
                 alter.changes().stream()
-                        .filter(change -> change.isr().contains(alter.node()))
-                        .map(change -> new TopicPartition(change.topicId(), change.partition()))
-                        .filter(id -> image.partition(id)
-                                .filter(now -> now.removing().contains(now.leader()))
-                                .isPresent());
+                        .filter(change -> image.partition(idOf(change))
+                                .filter(now -> completesRemovalOfLeader(now, change.isr()))
+                                .isPresent())
+                        .map(PlannedLeaderChanges::idOf);
             default -> Stream.empty();
         };
         Map<Integer, List<TopicPartition>> byLeader = new TreeMap<>();
@@ -45,16 +44,20 @@ public final class PlannedLeaderChanges {
         return byLeader;
     }
 
-    public static Stream<TopicPartition> ledBy(ClusterImage image, int node) {
+    /** The partitions that the node leads and that have another in-sync replica. */
+    public static Stream<TopicPartition> transferableFrom(ClusterImage image, int node) {
         return image.topics().stream()
                 .flatMap(topic -> topic.partitions().stream()
-                        .filter(partition -> partition.leader() == node)
+                        .filter(partition ->
+                                partition.leader() == node && partition.isr().size() > 1)
                         .map(partition -> new TopicPartition(topic.id(), partition.partition())));
     }
 
     private static boolean isReplaced(PartitionImage partition, MetadataCommand.ElectLeaders.Election kind) {
         return switch (kind) {
-            case PREFERRED -> partition.leader() != partition.replicas().getFirst();
+            case PREFERRED ->
+                partition.leader() != partition.replicas().getFirst()
+                        && partition.isr().contains(partition.replicas().getFirst());
             case DESIGNATED -> true;
             case UNCLEAN -> false;
         };
@@ -64,5 +67,15 @@ public final class PlannedLeaderChanges {
         return move.target()
                 .map(target -> !target.contains(partition.leader()))
                 .orElse(partition.adding().contains(partition.leader()));
+    }
+
+    private static TopicPartition idOf(MetadataCommand.IsrChange change) {
+        return new TopicPartition(change.topicId(), change.partition());
+    }
+
+    private static boolean completesRemovalOfLeader(PartitionImage partition, List<Integer> isr) {
+        return partition.removing().contains(partition.leader())
+                && isr.contains(partition.leader())
+                && isr.containsAll(partition.adding());
     }
 }

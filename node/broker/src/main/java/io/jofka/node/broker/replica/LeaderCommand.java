@@ -1,5 +1,6 @@
 package io.jofka.node.broker.replica;
 
+import io.jofka.api.batch.BatchFields;
 import io.jofka.api.batch.BatchHeader;
 import io.jofka.api.batch.ControlRecord;
 import io.jofka.api.fault.Fault;
@@ -7,6 +8,7 @@ import io.jofka.node.broker.BatchOrder;
 import io.jofka.node.broker.ProduceOutcome;
 import io.jofka.node.broker.ProduceService.ProduceOptions;
 import io.jofka.node.broker.ProduceService.Transaction;
+import io.jofka.node.common.Invariant;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.partition.FirstSequence;
 import io.jofka.node.partition.LeaderEvent;
@@ -85,6 +87,32 @@ abstract sealed class LeaderCommand extends FlatCombiner.Node<LeaderCommand> {
          */
         boolean canAwaitFlush(PartitionSettings settings) {
             return ack == LeaderEvent.Ack.ALL && settings.rules().forced() && queuedBytes() <= MAX_DEFERRED_BYTES;
+        }
+
+        /**
+         * Writes the assigned offsets, epoch and append time into the batches. Offset and epoch are not covered by the CRC,
+         * the append time is. It is therefore written into a copy: the caller may send its bytes again, and leaders reject
+         * batches of producers that have an append time.
+         */
+        ByteBuffer withHeaders(List<BatchHeader> decided) {
+            BatchHeader first = decided.getFirst();
+            ByteBuffer bytes = first.isLogAppendTime() && !first.isControl() ? copy(batches) : batches;
+            int position = bytes.position();
+            for (int i = 0; i < decided.size(); i++) {
+                BatchHeader header = decided.get(i);
+                BatchFields.setBaseOffset(bytes, position, header.baseOffset());
+                BatchFields.setLeaderEpoch(bytes, position, header.leaderEpoch());
+                if (header.isLogAppendTime() && !header.isControl()) {
+                    BatchFields.setLogAppendTime(bytes, position, header.maxTimestampMs());
+                }
+                position += header.sizeBytes();
+            }
+            Invariant.check(position == bytes.limit(), "batches end at %s, the buffer at %s", position, bytes.limit());
+            return bytes;
+        }
+
+        private static ByteBuffer copy(ByteBuffer bytes) {
+            return ByteBuffer.allocate(bytes.remaining()).put(bytes.duplicate()).flip();
         }
 
         LeaderEvent<LeaderCommand> proposal(long nowMs, FirstSequence first) {

@@ -1,6 +1,5 @@
 package io.jofka.node.broker.replica;
 
-import io.jofka.api.batch.BatchFields;
 import io.jofka.api.batch.BatchHeader;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.broker.AppendOutcomes;
@@ -8,7 +7,6 @@ import io.jofka.node.broker.PartitionOffsets;
 import io.jofka.node.broker.ProduceOutcome;
 import io.jofka.node.broker.replica.LeaderCommand.Append;
 import io.jofka.node.broker.replica.LeaderCommand.DeleteRecords;
-import io.jofka.node.common.Invariant;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.metadata.PartitionImage;
 import io.jofka.node.partition.AppendResponse;
@@ -35,6 +33,7 @@ final class LeaderExecutor {
     private final Log log;
     private final LeaderMachine<LeaderCommand> machine;
     private final RemoteDecisions remote;
+    private final PausedAppends paused = new PausedAppends();
 
     /** Effects of the machine that are not carried out yet. */
     private final List<LeaderEffect<LeaderCommand>> effects = new ArrayList<>(4);
@@ -100,6 +99,9 @@ final class LeaderExecutor {
             }
             command = next;
         }
+        if (leader.offline() != null) {
+            paused.release(this::reject);
+        }
         boolean waiting = machine.isWaiting();
         awaitsOnlyFlush = flushing && waiting && machine.isSoleInSyncReplica();
         if (waiting != inWaitingList) {
@@ -110,6 +112,7 @@ final class LeaderExecutor {
 
     private void execute(LeaderCommand command) {
         switch (command) {
+            case Append a when paused.isPaused() -> paused.hold(a, context.limits());
             case Append a -> append(a);
             case DeleteRecords d -> {
                 writeGathered();
@@ -142,6 +145,20 @@ final class LeaderExecutor {
             step(new LeaderEvent.EpochRaised<>(image.leaderEpoch()));
         }
         step(new LeaderEvent.IsrCommitted<>(LeaderOpener.committed(image)));
+    }
+
+    /** Holds new appends until this pause and all others have ended. Returns the end of the log. */
+    long pauseAppends(Object pause) {
+        writeGathered();
+        paused.begin(pause);
+        return machine.logEndOffset();
+    }
+
+    void resumeAppends(Object pause) {
+        paused.end(pause);
+        if (!paused.isPaused()) {
+            paused.release(this::append);
+        }
     }
 
     void configure(PartitionSettings settings) {
@@ -295,32 +312,10 @@ final class LeaderExecutor {
         step(new LeaderEvent.DeleteRequested<>(command, offset, command.deadlineNanos));
     }
 
-    /**
-     * Writes the assigned offsets, epoch and append time into the batches. Offset and epoch are not covered by the CRC,
-     * the append time is. It is therefore written into a copy: the caller may send its bytes again, and leaders reject
-     * batches of producers that have an append time.
-     */
     private void gather(Append append, List<BatchHeader> decided) {
-        BatchHeader first = decided.getFirst();
-        ByteBuffer bytes = first.isLogAppendTime() && !first.isControl() ? copy(append.batches) : append.batches;
-        int position = bytes.position();
-        for (int i = 0; i < decided.size(); i++) {
-            BatchHeader header = decided.get(i);
-            BatchFields.setBaseOffset(bytes, position, header.baseOffset());
-            BatchFields.setLeaderEpoch(bytes, position, header.leaderEpoch());
-            if (header.isLogAppendTime() && !header.isControl()) {
-                BatchFields.setLogAppendTime(bytes, position, header.maxTimestampMs());
-            }
-            position += header.sizeBytes();
-        }
-        Invariant.check(position == bytes.limit(), "batches end at %s, the buffer at %s", position, bytes.limit());
-        buffers.add(bytes);
+        buffers.add(append.withHeaders(decided));
         headers.addAll(decided);
         gatheredBytes += append.sizeBytes();
-    }
-
-    private static ByteBuffer copy(ByteBuffer bytes) {
-        return ByteBuffer.allocate(bytes.remaining()).put(bytes.duplicate()).flip();
     }
 
     /** Hands an unacknowledged append to the follower that this node becomes; false if it needs a response now. */

@@ -25,7 +25,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Function;
 
 /**
  * Owns the metadata state of this node: applies committed records and, on the active controller, decides commands.
@@ -69,7 +68,7 @@ final class ControllerLoop implements MetadataLog.Listener {
 
     private volatile int term;
     private volatile Runnable leaderWatcher = () -> {};
-    private volatile Function<MetadataCommand<?>, CompletableFuture<?>> preparation = _ -> PREPARED;
+    private volatile CommandPreparation preparation = (_, _) -> PREPARED;
 
     // confined to the loop's thread
     private final Deque<PendingCall<?>> waiting = new ArrayDeque<>();
@@ -130,7 +129,7 @@ final class ControllerLoop implements MetadataLog.Listener {
     <A> CompletableFuture<ControllerReply<A>> call(MetadataCommand<A> command, boolean validateOnly, long timeoutMs) {
         long deadline = clock.nanos() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
         PendingCall<A> call = new PendingCall<>(command, validateOnly, deadline);
-        CompletableFuture<?> prepared = validateOnly ? PREPARED : preparation.apply(command);
+        CompletableFuture<?> prepared = validateOnly ? PREPARED : preparation.prepare(command, call.reply());
         if (prepared.isDone()) {
             enqueue(call);
         } else {
@@ -139,7 +138,7 @@ final class ControllerLoop implements MetadataLog.Listener {
         return call.reply();
     }
 
-    void setPreparation(Function<MetadataCommand<?>, CompletableFuture<?>> step) {
+    void setPreparation(CommandPreparation step) {
         preparation = step;
     }
 

@@ -24,7 +24,6 @@ import io.jofka.node.controller.TopicAdmin;
 import io.jofka.node.controller.UserAdmin;
 import io.jofka.node.metadata.ControllerReply;
 import io.jofka.node.metadata.EffectiveConfigs;
-import io.jofka.node.metadata.MetadataCommand;
 import io.jofka.node.metadata.MetadataCommand.AdoptLogs;
 import io.jofka.node.metadata.MetadataCommand.FenceNode;
 import io.jofka.node.metadata.NodeImage;
@@ -47,7 +46,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.stream.Gatherers;
 
 /**
@@ -282,8 +280,7 @@ public final class MetadataPlane implements AutoCloseable {
         }
     }
 
-    /** Sets a step that each command waits for on the active controller, for at most half of its timeout. The step must not block. */
-    public void beforeEachCommand(Function<MetadataCommand<?>, CompletableFuture<?>> step) {
+    public void beforeEachCommand(CommandPreparation step) {
         loop.setPreparation(step);
     }
 

@@ -15,6 +15,8 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 
 /**
@@ -30,6 +32,9 @@ final class LineProducer {
     private static final int LINGER_MS = 1;
     /** Time without data after which the client is considered gone. */
     private static final int IDLE_TIMEOUT_MS = 60_000;
+
+    private static final int STOP_CHECK_MS = 500;
+    private static final long DISCARD_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     private final ProduceCall call;
     private final DataLimits limits;
@@ -66,29 +71,46 @@ final class LineProducer {
                 call.collector(placement, false, clock.wallMs(), call.encoding().ofNextBatch(call.target())));
     }
 
-    void run(BodyChunks chunks) {
+    void run(BodyChunks chunks, BooleanSupplier isStopping) {
         LineSplitter lines = new LineSplitter(limits.maxLineBytes(), this::processLine, this::rejectLongLine);
+        int idleMs = 0;
         try {
-            while (true) {
+            while (!isStopping.getAsBoolean()) {
                 boolean idle = open.size() == 0 && inFlight.isEmpty();
-                Chunk chunk = chunks.next(idle ? IDLE_TIMEOUT_MS : LINGER_MS);
-                if (chunk == null) {
-                    if (idle) {
-                        results.problem(Problem.of(Fault.MALFORMED_REQUEST, "No line was received for a minute."));
-                        return;
-                    }
+                Chunk chunk = chunks.next(idle ? STOP_CHECK_MS : LINGER_MS);
+                idleMs = chunk == null && idle ? idleMs + STOP_CHECK_MS : 0;
+                if (idleMs >= IDLE_TIMEOUT_MS) {
+                    results.problem(Problem.of(Fault.MALFORMED_REQUEST, "No line was received for a minute."));
+                    return;
+                }
+                if (chunk != null && processChunk(chunk, lines)) {
+                    return;
+                }
+                if (chunk == null && !idle) {
                     send();
                     awaitInFlight(0);
                     results.flush();
-                    continue;
-                }
-                if (processChunk(chunk, lines)) {
-                    return;
                 }
             }
+            endForShutdown(chunks);
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    /** Writes no summary, which would say that the whole body was processed. */
+    private void endForShutdown(BodyChunks chunks) throws InterruptedException {
+        send();
+        awaitInFlight(0);
+        results.problem(Problem.of(
+                Fault.SHUTTING_DOWN,
+                "The node is shutting down. Nothing after line " + line + " was stored; send the rest again."));
+        // closing a connection with unread data resets it, and the client might lose these responses
+        long deadlineNanos = clock.nanos() + DISCARD_NANOS;
+        Chunk discarded;
+        do {
+            discarded = chunks.next(STOP_CHECK_MS);
+        } while (discarded instanceof Chunk.Bytes && deadlineNanos - clock.nanos() > 0);
     }
 
     /** Processes a chunk. Returns whether it was the last one. */

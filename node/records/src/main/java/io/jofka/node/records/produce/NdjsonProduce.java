@@ -55,7 +55,8 @@ record NdjsonProduce(DataContext context, StickyPartitions sticky, BatchAppends 
                             context.limits().maxResponseBacklogBytes());
                     BodyChunks chunks = BodyChunks.start(request)) {
                 LineResults results = new LineResults(call, context.responses(), backlog);
-                new LineProducer(call, context.limits(), context.clock(), placement, appends, results).run(chunks);
+                new LineProducer(call, context.limits(), context.clock(), placement, appends, results)
+                        .run(chunks, context.streams()::isClosed);
                 backlog.finish();
             }
         } finally {
