@@ -13,7 +13,7 @@ import java.util.Set;
 public record TransactionFilter(Set<TransactionState> states, String prefix, long startedBeforeMs) {
     /**
      * Begins the transactional ids that nodes use for single requests. Lists show them only if the prefix asks for them,
-     * and they expire soon.
+     * or among the long transactions, since they hold up readers like any other. They expire soon.
      */
     public static final String REQUEST_ID_PREFIX = "__request.";
 
@@ -22,7 +22,9 @@ public record TransactionFilter(Set<TransactionState> states, String prefix, lon
     public boolean matches(Head head) {
         return (states.isEmpty() || states.contains(head.state()))
                 && head.transactionalId().startsWith(prefix)
-                && (prefix.startsWith("__") || !head.transactionalId().startsWith(REQUEST_ID_PREFIX))
+                && (prefix.startsWith("__")
+                        || startedBeforeMs != Long.MAX_VALUE
+                        || !head.transactionalId().startsWith(REQUEST_ID_PREFIX))
                 && (startedBeforeMs == Long.MAX_VALUE
                         || (head.state().isOpen() && head.startedMs() <= startedBeforeMs));
     }

@@ -26,6 +26,7 @@ import io.jofka.node.transactions.coordinator.ClusterTransactions;
 import io.jofka.node.transactions.machine.ProducerEpoch;
 import io.jofka.node.transactions.machine.TransactionFilter;
 import io.jofka.node.transactions.machine.TransactionRequest;
+import io.jofka.node.transactions.machine.TransactionRequest.Abort;
 import io.jofka.node.transactions.machine.TransactionRequest.Describe;
 import io.jofka.node.transactions.machine.TransactionRequest.End;
 import io.jofka.node.transactions.machine.TransactionRequest.Init;
@@ -145,7 +146,7 @@ public final class RequestTransactions {
     /**
      * Like {@link #write}, for a request that may have been carried out before, or is carried out by another node at the
      * same time. All use the same transactional id, so that there is one transaction; its epoch stays the same, so that the
-     * partitions recognize the records also after its end.
+     * partitions recognize the records also after its commit. An attempt that fails aborts it.
      *
      * @param isOvertaken whether another node has finished the request, so that the transactional id may serve another
      *     one; nothing is written then
@@ -188,12 +189,11 @@ public final class RequestTransactions {
                             "The request is committed, but its offsets are not known any more.");
                 }
                 boolean overtaken = OVERTAKEN.contains(e.problem().fault());
-                // a full disk lasts too long for the readers of the other partitions to wait
-                boolean isFinal =
-                        !e.problem().fault().retriable() || e.problem().fault() == Fault.DISK_FULL;
-                if (!overtaken && !committed && isFinal) {
-                    // a repeat must not take the aborted records for stored ones
-                    var _ = abort(id, producer);
+                if (!overtaken && !committed) {
+                    // Readers must not wait for a repeat, which writes everything anew in the next epoch. Unlike End,
+                    // this
+                    // leaves a transaction alone that another node has committed meanwhile.
+                    var _ = transactions.ask(new Abort(id, false), GroupCalls.RETRY_TIMEOUT_MS);
                 }
                 if (!overtaken || clock.nanos() - deadlineNanos > 0) {
                     throw e;

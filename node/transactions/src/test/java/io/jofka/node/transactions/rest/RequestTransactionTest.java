@@ -73,21 +73,37 @@ class RequestTransactionTest {
         server.log.loseResponses(server.partition("b", 0), 1);
         HttpResponse<String> failed = server.post("/transactions", BODY, JSON);
         assertThat("nothing is stored: " + failed.body(), failed.statusCode(), is(503));
+        assertNoOpenTransaction();
+    }
+
+    private void assertNoOpenTransaction() {
         TransactionFilter open = new TransactionFilter(Set.of(TransactionState.ONGOING), "__", Long.MAX_VALUE);
         assertThat(server.transactions.list(open, 1).join(), is(new Outcome.Ok<>(new Listing(List.of()))));
     }
 
     @Test
-    void aRequestWithoutAnOutcomeIsContinuedByAnotherNode() {
+    void aRequestWithAKeyThatIsRejectedForNowLeavesNoOpenTransaction() {
+        server.log.fail(server.partition("b", 0), Fault.NOT_ENOUGH_REPLICAS, "one replica is in sync");
+        assertThat(post(server, "k", BODY).statusCode(), is(503));
+        assertNoOpenTransaction();
+        server.log.heal(server.partition("b", 0));
+        HttpResponse<String> repeated = post(server, "k", BODY);
+        assertThat("after the aborted ones", repeated.body(), containsString("\"offset\":3"));
+        assertThat(post(server, "k", BODY).body(), is(repeated.body()));
+    }
+
+    @Test
+    void aRequestWithoutAnOutcomeIsAbortedAndRepeatedByAnotherNode() {
         server.log.loseResponses(server.partition("b", 0), 1);
         assertThat(post(server, "k", BODY).statusCode(), is(504));
+        assertNoOpenTransaction();
         try (TransactionServer other = new TransactionServer(server)) {
             HttpResponse<String> repeated = post(other, "k", BODY);
             assertThat(repeated.body(), repeated.statusCode(), is(200));
             assertThat(post(server, "k", BODY).body(), is(repeated.body()));
         }
-        assertThat(read("a"), containsString("\"highWatermark\":2"));
-        assertThat(read("b"), containsString("\"highWatermark\":1"));
+        assertThat("two aborted and two committed", read("a"), containsString("\"highWatermark\":4"));
+        assertThat("one aborted and one committed", read("b"), containsString("\"highWatermark\":2"));
     }
 
     /** The end of the request cannot be recorded, as if the node had died after the commit. */
