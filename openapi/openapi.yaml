@@ -1014,11 +1014,11 @@ paths:
       operationId: listQueueRecords
       x-right: read group, inside
       tags: [Queues]
-      summary: List the records in one state without locking them
+      summary: List the records in one state or with one key, without locking them
       description: |
         A page can be short or empty. The list ends with the page that has no `nextPageToken`.
       parameters:
-        - {name: state, in: query, description: The state of the records, schema: {type: string, enum: [ready, locked, delayed, dying, dead], default: ready}}
+        - {name: state, in: query, description: "The state of the records. By default ready, or with a key all of these", schema: {type: string, enum: [ready, locked, delayed, dying, dead]}}
         - {name: key, in: query, description: Only the records with this key, schema: {type: string, maxLength: 4096}}
         - {$ref: '#/components/parameters/Limit'}
         - {$ref: '#/components/parameters/PageToken'}
@@ -3796,6 +3796,7 @@ components:
         valueSizeBytes: {type: integer, format: int32, description: "Size of the complete value"}
         unreadable: {type: string, description: "Why key and value cannot be shown"}
         deliveryCount: {type: integer, format: int32}
+        state: {type: string, description: "ready, locked, delayed, dying or dead"}
         reason: {type: string, description: "Why the last delivery failed"}
         lockedUntil: {type: string, format: date-time, description: "Of a locked record"}
         deliverAt: {type: string, format: date-time, description: "Of a delayed record"}

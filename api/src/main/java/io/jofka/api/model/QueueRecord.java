@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param reason why its last delivery failed
  * @param since when it entered its state, unless it is locked or delayed
+ * @param state {@code ready}, {@code locked}, {@code delayed}, {@code dying} or {@code dead}
  */
 public record QueueRecord(
         String topic,
@@ -22,4 +23,36 @@ public record QueueRecord(
         @Nullable String reason,
         @Nullable Instant lockedUntil,
         @Nullable Instant deliverAt,
-        @Nullable Instant since) {}
+        @Nullable Instant since,
+        @Nullable String state) {
+    public QueueRecord(
+            String topic,
+            int partition,
+            long offset,
+            @Nullable Object key,
+            @Nullable String keyBase64,
+            @Nullable Object value,
+            @Nullable String valueBase64,
+            @Nullable String unreadable,
+            int deliveryCount,
+            @Nullable String reason,
+            @Nullable Instant lockedUntil,
+            @Nullable Instant deliverAt,
+            @Nullable Instant since) {
+        this(
+                topic,
+                partition,
+                offset,
+                key,
+                keyBase64,
+                value,
+                valueBase64,
+                unreadable,
+                deliveryCount,
+                reason,
+                lockedUntil,
+                deliverAt,
+                since,
+                null);
+    }
+}

@@ -158,8 +158,8 @@ final class QueueCommands {
             @Option(
                             names = "--state",
                             paramLabel = "STATE",
-                            defaultValue = "ready",
-                            description = "ready (default), locked, delayed, dying or dead.")
+                            description = "ready, locked, delayed, dying or dead; default: ready, or all with --key.")
+                    @Nullable
                     String state,
             @Option(names = "--key", paramLabel = "TEXT", description = "Only those with this key.") @Nullable
                     String key,
@@ -170,13 +170,17 @@ final class QueueCommands {
                             description = "At most so many records; default: 20.")
                     int max) {
         Usage.rejectIf(max < 1, "--max must be at least 1");
-        main.out()
-                .list(
-                        queues().peek(queue, state, key, max),
-                        text("RECORD", record -> record.topic() + ":" + record.partition() + ":" + record.offset()),
-                        number("DELIVERIES", QueueRecord::deliveryCount),
-                        text("REASON", QueueRecord::reason),
-                        text("VALUE", QueueCommands::value));
+        List<QueueRecord> records = queues().peek(queue, state, key, max);
+        Column<QueueRecord> address =
+                text("RECORD", record -> record.topic() + ":" + record.partition() + ":" + record.offset());
+        Column<QueueRecord> deliveries = number("DELIVERIES", QueueRecord::deliveryCount);
+        Column<QueueRecord> reason = text("REASON", QueueRecord::reason);
+        Column<QueueRecord> value = text("VALUE", QueueCommands::value);
+        if (state == null && key != null) {
+            main.out().list(records, address, text("STATE", QueueRecord::state), deliveries, reason, value);
+        } else {
+            main.out().list(records, address, deliveries, reason, value);
+        }
     }
 
     private static @Nullable String value(QueueRecord record) {

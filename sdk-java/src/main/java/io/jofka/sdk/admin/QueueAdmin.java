@@ -72,14 +72,17 @@ public final class QueueAdmin {
         return peek(queue, state, null, max);
     }
 
-    /** @param key null for all */
-    public List<QueueRecord> peek(String queue, String state, @Nullable String key, int max) {
+    /**
+     * @param state null for the ready records, or with a key for those in all states
+     * @param key null for all
+     */
+    public List<QueueRecord> peek(String queue, @Nullable String state, @Nullable String key, int max) {
         List<QueueRecord> records = new ArrayList<>();
         String token = null;
         do {
-            String address =
-                    path("/queues/{}/records?state={}&limit={}", queue, state, Math.min(PAGE, max - records.size()))
-                            + (key == null ? "" : path("&key={}", key));
+            String address = path("/queues/{}/records?limit={}", queue, Math.min(PAGE, max - records.size()))
+                    + (state == null ? "" : path("&state={}", state))
+                    + (key == null ? "" : path("&key={}", key));
             QueueRecordPage page =
                     calls.get(QueueRecordPage.class, token == null ? address : address + path("&pageToken={}", token));
             records.addAll(page.records());

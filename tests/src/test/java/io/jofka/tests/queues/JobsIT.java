@@ -92,6 +92,34 @@ class JobsIT {
     }
 
     @Test
+    void aJobThatHasWaitedBeyondRetentionCanBeReplayed() {
+        TestQueue queue = TestQueue.create(node.api(), "waited", 1, "");
+        cli("topic create waited-sized -c retention.bytes=1000000");
+        cli("queue create waited waited-sized");
+        List<TestQueue> topics = List.of(queue, new TestQueue(node.api(), "waited-sized"));
+        // the deletion of the second topic's records shows that retention knows of the end of both jobs
+        for (TestQueue topic : List.of(topics.get(0), topics.get(1), topics.get(1))) {
+            topic.produce(1, _ -> "{'value':'old','timestampMs':1000}");
+            queue.acknowledge(queue.receive(1), "").orFail();
+            Await.until(
+                    TestQueue.DEADLINE,
+                    "retention has run",
+                    () -> stored("waited-sized").isEmpty());
+        }
+        assertThat(
+                queue.post("/redrive?dryRun=true", "{'state':'done','finishedSince':'-1h'}")
+                        .json()
+                        .path("records")
+                        .asInt(),
+                is(1));
+        cli("config set --topic waited retention.ms=1");
+        Await.until(
+                TestQueue.DEADLINE,
+                "a shorter retention applies",
+                () -> stored("waited").isEmpty());
+    }
+
+    @Test
     void jobsFarBehindTheNextAreCountedListedCancelledAndRunNow() {
         TestQueue queue = TestQueue.create(
                 node.api(), "single", 1, "'queue.backoff.ms':'1d','share.record.lock.duration.ms':600000");
@@ -107,6 +135,13 @@ class JobsIT {
                         not(containsString("estimated"))));
         assertThat(cli("queue peek single --state delayed --max 5000").lines().count(), is(3_001L));
         assertThat(cli("queue peek single --state delayed --key k7").lines().count(), is(4L));
+        assertThat(
+                cli("queue peek single --key k1")
+                        .lines()
+                        .skip(1)
+                        .map(line -> line.split(" +", -1)[1])
+                        .toList(),
+                contains("ready", "delayed", "delayed", "delayed"));
         assertThat(queue.job(2_500), is("delayed 0"));
         List<JsonNode> running = queue.receive(1);
         assertThat(

@@ -83,9 +83,10 @@ public final class QueueConfigs {
     public static final ConfigKey HOLD_FINISHED = row(
                     "queue.hold.finished.ms",
                     ValueType.STRING,
-                    "0",
-                    new Matching(Pattern.compile("\\d{1,15}"), "milliseconds"))
-            .honoured("How long they also keep a record after it has finished, so that it can be replayed.");
+                    "auto",
+                    new Matching(Pattern.compile("auto|\\d{1,15}"), "milliseconds, or auto"))
+            .honoured(
+                    "How long they also keep a record after it has finished, so that it can be replayed. With `auto`, for its topic's `retention.ms`, unless that topic is compacted or has `retention.bytes`.");
     public static final ConfigKey CONCURRENCY = intAtLeast("queue.concurrency.limit", "0", 0)
             .honoured("Records that all workers together may have locked; 0 for no limit.");
     public static final ConfigKey RATE = intAtLeast("queue.rate.limit", "0", 0)

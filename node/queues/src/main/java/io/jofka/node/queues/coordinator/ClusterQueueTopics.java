@@ -2,11 +2,13 @@ package io.jofka.node.queues.coordinator;
 
 import io.jofka.node.coordinator.ClusterTopics;
 import io.jofka.node.metadata.ClusterImage;
+import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.queues.machine.QueueTopics;
 import io.jofka.node.queues.proto.Schedule;
 import java.time.ZoneId;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.function.LongUnaryOperator;
 
 /** The topics and queues of a cluster image. Immutable. */
@@ -24,7 +26,19 @@ final class ClusterQueueTopics extends ClusterTopics implements QueueTopics {
 
     @Override
     protected boolean isValidFor(ClusterImage before, ClusterImage after) {
-        return after.table(QueueCatalog.TABLE).revision() == revision() && super.isValidFor(before, after);
+        return after.table(QueueCatalog.TABLE).revision() == revision()
+                && super.isValidFor(before, after)
+                && after.changedTopics(before).orElseThrow().stream()
+                        .allMatch(id -> before.topic(id)
+                                .map(TopicImage::configs)
+                                .equals(after.topic(id).map(TopicImage::configs)));
+    }
+
+    @Override
+    public long timeRetentionMs(UUID topicId) {
+        return image.topic(topicId)
+                .map(topic -> catalog.timeRetentionMs(image, topic))
+                .orElse(0L);
     }
 
     @Override

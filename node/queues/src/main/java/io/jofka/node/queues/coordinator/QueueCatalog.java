@@ -7,6 +7,8 @@ import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.EffectiveConfigs;
 import io.jofka.node.metadata.FeatureTable;
 import io.jofka.node.metadata.NamedConfigs;
+import io.jofka.node.metadata.TopicImage;
+import io.jofka.node.metadata.TopicSettings;
 import io.jofka.node.metadata.config.ConfigKey;
 import io.jofka.node.metadata.config.QueueConfigs;
 import io.jofka.node.queues.machine.QueueSettings;
@@ -122,11 +124,19 @@ public final class QueueCatalog {
                 value.apply(QueueConfigs.DEAD_LETTER_TOPIC),
                 Integer.parseInt(value.apply(QueueConfigs.SESSION_TIMEOUT)),
                 Long.parseLong(value.apply(QueueConfigs.HOLD_DEAD)),
-                Long.parseLong(value.apply(QueueConfigs.HOLD_FINISHED)),
+                value.apply(QueueConfigs.HOLD_FINISHED).equals("auto")
+                        ? -1
+                        : Long.parseLong(value.apply(QueueConfigs.HOLD_FINISHED)),
                 new QueueSettings.Limits(
                         Integer.parseInt(value.apply(QueueConfigs.CONCURRENCY)),
                         Integer.parseInt(value.apply(QueueConfigs.RATE)),
                         Integer.parseInt(value.apply(QueueConfigs.RATE_PERIOD))));
+    }
+
+    /** 0 unless only its age makes the topic delete a record. */
+    long timeRetentionMs(ClusterImage image, TopicImage topic) {
+        TopicSettings settings = configs.settings(image, topic.configs());
+        return settings.compact() || settings.retentionBytes() >= 0 ? 0 : Math.max(0, settings.retentionMs());
     }
 
     /** Whether retention waits for the queue. By default not for one that a Kafka client created: if abandoned, it would fill the disks. */

@@ -112,6 +112,11 @@ final class FinishedRecords {
         minutes.deleteBefore(partition, logStart);
     }
 
+    /** Holds end only with a minute. So the one that follows the topic's retention is a minute shorter, and never outlasts it. */
+    static long holdMs(QueueSettings settings, long retentionMs) {
+        return settings.holdFinishedMs() < 0 ? Math.max(0, retentionMs - MINUTE_MS) : settings.holdFinishedMs();
+    }
+
     /** The first record that has finished less than {@code holdMs} ago, or else the position. */
     long heldFrom(PartitionState partition, long holdMs, long nowMs) {
         return holdMs == 0

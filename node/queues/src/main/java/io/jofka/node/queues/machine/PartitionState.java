@@ -45,6 +45,8 @@ final class PartitionState {
     long timesStart;
     /** See {@link Position#getDeletedMinute}. */
     long deletedMinute;
+    /** How long retention keeps a finished record. */
+    long holdFinishedMs;
     /** Records before this offset are opened without a worker, because a request needs one of them. */
     long openUntil;
 

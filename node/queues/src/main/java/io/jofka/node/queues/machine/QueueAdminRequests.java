@@ -127,10 +127,7 @@ record QueueAdminRequests(QueueState queue, long nowMs) {
                             .filter(run -> run.state != State.DEAD || deadMs < 0 || nowMs - run.timeMs < deadMs)
                             .mapToLong(run -> run.first)
                             .limit(1)
-                            .reduce(
-                                    queue.finished.heldFrom(
-                                            partition, queue.settings().holdFinishedMs(), nowMs),
-                                    Math::min)));
+                            .reduce(queue.finished.heldFrom(partition, partition.holdFinishedMs, nowMs), Math::min)));
         }
         return hold.build();
     }

@@ -9,6 +9,7 @@ import java.util.List;
  * @param backoffMs the delay after each failed delivery; the last one repeats
  * @param deadLetterTopic empty if there is none
  * @param holdDeadMs how long retention keeps a dead record; negative for ever
+ * @param holdFinishedMs how long it keeps a finished record; negative for the retention time of its topic
  */
 public record QueueSettings(
         boolean readCommitted,

@@ -141,9 +141,11 @@ final class QueueState {
         Set<TopicPartition> wanted = new HashSet<>();
         for (Source source : next.definition().getSourcesList()) {
             topics.named(source.getTopic()).ifPresent(topic -> {
+                long holdFinishedMs = FinishedRecords.holdMs(next.settings(), topics.timeRetentionMs(topic.id()));
                 for (int number = 0; number < topic.partitions(); number++) {
                     PartitionState partition = partition(new TopicPartition(topic.id(), number));
                     wanted.add(partition.id);
+                    partition.holdFinishedMs = holdFinishedMs;
                     if (partition.since < source.getSince()) {
                         begin(partition, source);
                     } else if (rescans) {

@@ -4,6 +4,7 @@ import io.jofka.node.queues.proto.Definition;
 import io.jofka.node.queues.proto.Schedule;
 import io.jofka.node.shard.Topics;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.function.LongUnaryOperator;
 
 /** The topics and the queues of the cluster. Immutable. */
@@ -15,6 +16,9 @@ public interface QueueTopics extends Topics {
     long revision();
 
     Optional<Defined> queue(long id);
+
+    /** The topic's {@code retention.ms}; 0 if that has no limit, or if the topic also deletes by size or key. */
+    long timeRetentionMs(UUID topicId);
 
     /** Maps a time to the next due time of the schedule, or to {@link Long#MAX_VALUE}. */
     LongUnaryOperator dueTimes(Schedule schedule);

@@ -30,13 +30,14 @@ import io.jofka.node.server.Platform;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 
-/** Lists the records of a queue that are in one state, without locking them. Thread-safe. */
+/** Lists the records of a queue that are in one state or have one key, without locking them. Thread-safe. */
 public record RecordListing(Platform platform, QueueCoordination queues) {
     private static final byte TOKEN_KIND = 6;
     private static final int TOKEN_BYTES = 40;
@@ -47,25 +48,22 @@ public record RecordListing(Platform platform, QueueCoordination queues) {
         MediaTypes.ofResponse(request.headers(), List.of(MediaTypes.JSON));
         Parameters parameters = Parameters.of(request);
         String state = parameters.choice("state", "ready", "ready", "locked", "delayed", "dying", "dead");
+        Optional<String> key = parameters.text("key", KeyMatcher.MAX_KEY);
+        Set<State> states = key.isPresent() && parameters.text("state").isEmpty()
+                ? EnumSet.range(State.READY, State.DEAD)
+                : Set.of(State.valueOf(state.toUpperCase(Locale.ROOT)));
         int limit = parameters.integer("limit", 1, Paging.MAX_LIMIT, DEFAULT_LIMIT);
         RecordFormat format = RecordFormat.of(parameters, false);
         Optional<Offset> from = parameters.text("pageToken").map(RecordListing::parseToken);
-        UnaryOperator<List<Range>> filter = parameters
-                .text("key", KeyMatcher.MAX_KEY)
-                .<UnaryOperator<List<Range>>>map(
-                        key -> new RangeFilter(queues.reader().cursor(), new KeyMatcher(platform, key)))
+        UnaryOperator<List<Range>> filter = key.<UnaryOperator<List<Range>>>map(
+                        text -> new RangeFilter(queues.reader().cursor(), new KeyMatcher(platform, text)))
                 .orElse(UnaryOperator.identity());
         QueueRef queue = QueueAccess.readable(queues.catalog(), address.get("queue"));
         int maxBytes = QueueAccess.paceRead();
         DataContext context = platform.data();
         context.admission().requests().admit(() -> {
             try (RecordArray records = new RecordArray(context, format, maxBytes)) {
-                Found found = find(
-                        new QueueRecords(platform, queues, queue),
-                        State.valueOf(state.toUpperCase(Locale.ROOT)),
-                        from,
-                        filter,
-                        limit);
+                Found found = find(new QueueRecords(platform, queues, queue), states, from, filter, limit);
                 Optional<String> next =
                         write(queue, found.ranges, limit, records).or(found::token);
                 JsonOut out = records.end(context);
@@ -80,7 +78,11 @@ public record RecordListing(Platform platform, QueueCoordination queues) {
     private record Found(List<Range> ranges, Optional<String> token) {}
 
     private static Found find(
-            QueueRecords records, State state, Optional<Offset> from, UnaryOperator<List<Range>> filter, int limit) {
+            QueueRecords records,
+            Set<State> states,
+            Optional<Offset> from,
+            UnaryOperator<List<Range>> filter,
+            int limit) {
         List<Range> found = new ArrayList<>();
         int readsLeft = MAX_READS;
         for (TopicPartition partition : records.partitions()) {
@@ -88,7 +90,7 @@ public record RecordListing(Platform platform, QueueCoordination queues) {
                     .orElse(1);
             long next = order == 0 ? from.orElseThrow().getOffset() : 0;
             for (boolean isLast = order < 0; !isLast; ) {
-                QueueRecords.Page page = records.page(partition, Set.of(state), next, Paging.MAX_LIMIT + 1);
+                QueueRecords.Page page = records.page(partition, states, next, Paging.MAX_LIMIT + 1);
                 found.addAll(filter.apply(page.ranges()));
                 next = page.next();
                 isLast = page.isLast();
@@ -151,6 +153,7 @@ public record RecordListing(Platform platform, QueueCoordination queues) {
         if (!unreadable.isEmpty()) {
             out.ascii(",\"unreadable\":").string(unreadable);
         }
+        out.ascii(",\"state\":").string(range.getState().name().toLowerCase(Locale.ROOT));
         out.raw('}');
         return true;
     }

@@ -87,6 +87,11 @@ final class SimulatedTopic {
             }
 
             @Override
+            public long timeRetentionMs(UUID topicId) {
+                return 0;
+            }
+
+            @Override
             public long revision() {
                 return 1;
             }
