@@ -111,7 +111,8 @@ final class LeaderSelection {
     }
 
     /**
-     * Completes a move once all added replicas are in sync: drops the old replicas, and one of those that stay leads.
+     * Completes a move once all added replicas are in sync: drops the old replicas, and one of those that stay leads. An
+     * old replica that is in sync stays for as long as the partition needs it for {@code min.insync.replicas}.
      */
     void completeReassignment(TopicImage topic, PartitionDraft draft) {
         List<Integer> staying = PartitionDraft.without(draft.isr, draft.removing);
@@ -120,7 +121,12 @@ final class LeaderSelection {
                 || staying.isEmpty()) {
             return;
         }
-        draft.replicas = PartitionDraft.without(draft.replicas, draft.removing);
+        List<Integer> target = PartitionDraft.without(draft.replicas, draft.removing);
+        if (staying.size() < draft.isr.size()
+                && staying.size() < Math.min(settings.minInsyncReplicas(topic), target.size())) {
+            return;
+        }
+        draft.replicas = target;
         draft.isr = staying;
         draft.eligible = PartitionDraft.without(draft.eligible, draft.removing);
         draft.adding = List.of();

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Plans the moves that empty a node. Each replica goes to another rack if possible, and there to the node with the fewest
@@ -105,11 +106,16 @@ public final class ReassignmentPlanner {
                 }
                 List<Integer> target = partition.target();
                 boolean allLeave = target.stream().allMatch(lost);
+                // a move that has all its new replicas waits for the old ones of its target
+                List<Integer> awaited = partition.isr().containsAll(partition.adding())
+                        ? PartitionDraft.without(target, partition.isr())
+                        : partition.adding();
                 if (partition.isMoving()
                         && !allLeave
-                        && partition.adding().stream().noneMatch(lost)) {
+                        && Stream.concat(partition.adding().stream(), awaited.stream())
+                                .noneMatch(lost)) {
                     moving += partition.removing().contains(node) ? 1 : 0;
-                    waitsFor = waitsFor.or(() -> findFencedTarget(image, partition)
+                    waitsFor = waitsFor.or(() -> findFenced(image, awaited)
                             .map(to -> name + " is being copied to node " + to + ", which is not running"));
                     continue;
                 }
@@ -117,7 +123,9 @@ public final class ReassignmentPlanner {
                         target,
                         id -> id == node
                                 || (lost.test(id)
-                                        && (allLeave || partition.adding().contains(id))));
+                                        && (allLeave
+                                                || partition.adding().contains(id)
+                                                || (partition.isMoving() && awaited.contains(id)))));
                 if (next.isEmpty()) {
                     stuck++;
                     first = first.or(() -> Optional.of(name));
@@ -131,8 +139,8 @@ public final class ReassignmentPlanner {
         return new DecommissionPlan(List.copyOf(plan.steps), held, moving, stuck, first, waitsFor);
     }
 
-    private static Optional<Integer> findFencedTarget(ClusterImage image, PartitionImage partition) {
-        return partition.adding().stream()
+    private static Optional<Integer> findFenced(ClusterImage image, List<Integer> nodes) {
+        return nodes.stream()
                 .filter(to -> image.node(to).filter(NodeImage::fenced).isPresent())
                 .findFirst();
     }

@@ -159,4 +159,46 @@ final class MoveDecisionsTest {
         assertThat(MachineFixture.faultOf(grown), is(Fault.INVALID_TOPIC));
         assertThat(kit.image.topic("__consumer_offsets").orElseThrow().partitions(), hasSize(3));
     }
+
+    @Test
+    void aMoveKeepsAReplicaThatIsNeededForTheMinimumInSync() {
+        create(List.of(1, 2, 3), Map.of("min.insync.replicas", "2"));
+        fence(3);
+        move(List.of(1, 3));
+        assertThat(partition(0).isr(), contains(1, 2));
+        assertThat(partition(0).removing(), contains(2));
+        MachineFixture.accepted(kit.run(new FenceNode(3, new UUID(7, 3), false)));
+        inSync(1, 2, 3);
+        assertThat(partition(0).replicas(), contains(1, 3));
+        assertThat(partition(0).isMoving(), is(false));
+    }
+
+    @Test
+    void aMoveToFewerReplicasThanTheMinimumInSyncEnds() {
+        create(List.of(1, 2, 3), Map.of("min.insync.replicas", "2"));
+        fence(3);
+        move(List.of(1));
+        assertThat(partition(0).replicas(), contains(1));
+    }
+
+    @Test
+    void aDecommissionNamesTheReplicaThatItWaitsForAndReplacesItWhenItIsGone() {
+        create(List.of(2, 3), Map.of("min.insync.replicas", "2"));
+        fence(3);
+        MachineFixture.accepted(kit.run(new DecommissionNode(2)));
+        move(List.of(4, 3));
+        inSync(2, 4);
+        assertThat(partition(0).isr(), contains(4, 2));
+        assertThat(
+                ReassignmentPlanner.planDecommission(kit.image, 2, 100, Set.of())
+                        .waitsFor()
+                        .orElse(""),
+                containsString("node 3, which is not running"));
+        move(ReassignmentPlanner.planDecommission(kit.image, 2, 100, Set.of(3))
+                .steps()
+                .getFirst()
+                .replicas());
+        inSync(1, 2, 4);
+        assertThat(partition(0).replicas(), contains(4, 1));
+    }
 }
