@@ -4,6 +4,7 @@ import io.jofka.node.broker.replica.Broker;
 import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.controller.runtime.MetadataPlane;
 import io.jofka.node.metadata.ClusterImage;
+import io.jofka.node.settings.Settings;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
@@ -13,17 +14,9 @@ final class Handover {
 
     private Handover() {}
 
-    static void run(int self, MetadataPlane metadata, Broker broker) throws Exception {
-        Runnable resumeAppends = broker.handovers().prepareShutdown();
-        try {
-            leave(self, metadata, broker);
-        } finally {
-            resumeAppends.run();
-        }
-    }
-
-    private static void leave(int self, MetadataPlane metadata, Broker broker) throws Exception {
-        metadata.leave(LEAVE_MS).get(LEAVE_MS + 1_000L, TimeUnit.MILLISECONDS);
+    static void run(int self, MetadataPlane metadata, Broker broker, Settings settings) throws Exception {
+        int timeoutMs = Math.max(LEAVE_MS, settings.integer("jofka.replica.handover-timeout") + 1_000);
+        metadata.leave(timeoutMs).get(timeoutMs + 1_000L, TimeUnit.MILLISECONDS);
         long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(LEAVE_MS);
         MetadataImages newest = metadata.images();
         while (System.nanoTime() < deadline && leads(newest.current(), self)) {

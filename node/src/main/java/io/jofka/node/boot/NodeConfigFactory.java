@@ -129,7 +129,8 @@ final class NodeConfigFactory {
                 settings.number("jofka.log.retention-interval"),
                 settings.number("jofka.log.compaction-interval"),
                 settings.number("jofka.log.flush-interval"),
-                settings.integer("jofka.replica.lag-max"));
+                settings.integer("jofka.replica.lag-max"),
+                settings.integer("jofka.replica.handover-timeout"));
     }
 
     static EffectiveConfigs configs(Settings settings) {

@@ -212,7 +212,7 @@ final class NodeCore implements AutoCloseable {
                 metadata.withFailureMonitor(net),
                 health::markUnhealthy);
         opened.accept(new Component("broker", () -> built.close().get()));
-        metadata.beforeEachCommand(built.handovers()::prepare);
+        metadata.setLeaderPauses(built.handovers());
         built.setTrafficListener(live.traffic());
         built.scrubEvery(settings.number("jofka.log.scrub-interval"));
         return built;
@@ -461,7 +461,7 @@ final class NodeCore implements AutoCloseable {
         int self = settings.integer("server.node-id");
         live.events().publish("node.stopping", "Node " + self + " is stopping", Map.of("node", self));
         if (handOver && !alone && registered) {
-            stop.step("leadership", () -> Handover.run(self, metadata, broker));
+            stop.step("leadership", () -> Handover.run(self, metadata, broker, settings));
         }
         stop.step("demo loads", demo::close);
         stop.step("tails of records", platform.data().streams()::endTails);

@@ -337,6 +337,12 @@ final class SettingsTable {
                     3_600_000,
                     "Time after which a follower that has not caught up leaves the in-sync replicas."),
             duration(
+                    "jofka.replica.handover-timeout",
+                    "2s",
+                    100,
+                    60_000,
+                    "How long a leader pauses its appends before a planned change, so that its followers get all records with acks=1."),
+            duration(
                     "jofka.health.sync-max",
                     "10m",
                     0,

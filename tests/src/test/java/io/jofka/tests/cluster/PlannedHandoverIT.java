@@ -4,6 +4,7 @@ import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.is;
+import static org.hamcrest.Matchers.oneOf;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.jofka.tests.harness.Await;
@@ -22,6 +23,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -33,7 +35,9 @@ class PlannedHandoverIT {
     private final TestCluster cluster = TestCluster.embeddedRelayed(
             "handover",
             3,
-            options -> options.withLongSessions().withProperty("jofka.controller.balance-interval", "1d"));
+            options -> options.withLongSessions()
+                    .withProperty("jofka.controller.balance-interval", "1d")
+                    .withProperty("jofka.replica.handover-timeout", "1m"));
     private final Rest api = cluster.node(3).api();
     private final Map<String, Long> acknowledged = new ConcurrentHashMap<>();
     private final AtomicInteger values = new AtomicInteger();
@@ -47,7 +51,48 @@ class PlannedHandoverIT {
     }
 
     @Test
-    void anElectionADrainAMoveAndAStopLoseNothing() throws IOException {
+    void anElectionADrainAResumeAMoveAndAStopLoseNothing() throws IOException {
+        startPosting();
+        api.post(TOPIC + "/partitions/0/elect-leader", "{\"node\":2}").orFail();
+        awaitPostsTo(2);
+        api.post(TOPIC + "/partitions/0/elect-leader", "{\"preferred\":true}").orFail();
+        awaitPostsTo(1);
+        api.post("/nodes/1/drain", "").orFail();
+        awaitPostsTo(2);
+        api.post("/nodes/2/drain", "").orFail();
+        api.post("/nodes/1/resume", "").orFail();
+        awaitPostsTo(1);
+        api.post("/nodes/2/resume", "").orFail();
+        api.post(TOPIC + "/partitions/0/elect-leader", "{\"node\":2}").orFail();
+        api.post("/reassignments", "{\"moves\":[{\"topic\":\"orders\",\"partition\":0,\"replicas\":[1,3]}]}")
+                .orFail();
+        awaitPostsTo(1);
+        stopDuringAStream(cluster.node(1));
+        awaitPostsTo(3);
+        assertNothingIsLost();
+    }
+
+    @Test
+    void changesThatOverlapOrFollowAtOnceLoseNothing() {
+        startPosting();
+        for (int round = 0; round < 5; round++) {
+            Stream.of(1, 2)
+                    .map(node -> CompletableFuture.runAsync(() -> changeLeaders(node), Thread::startVirtualThread))
+                    .toList()
+                    .forEach(CompletableFuture::join);
+            awaitPostsTo(cluster.leader(3, "orders", 0));
+        }
+        assertNothingIsLost();
+    }
+
+    private void changeLeaders(int node) {
+        Rest.Answer election = api.post(TOPIC + "/partitions/0/elect-leader", "{\"node\":" + node + "}");
+        assertThat(election.text(), election.problem(), oneOf("", "election-not-needed"));
+        api.post("/nodes/" + node + "/drain", "").orFail();
+        api.post("/nodes/" + node + "/resume", "").orFail();
+    }
+
+    private void startPosting() {
         cluster.createTopicOn("orders", List.of(1, 2), Map.of());
         // the follower always lacks the newest records
         cluster.links().delay(1, 2, Duration.ofMillis(30));
@@ -55,18 +100,9 @@ class PlannedHandoverIT {
             clients.add(CompletableFuture.runAsync(() -> post(acks), Thread::startVirtualThread));
         }
         awaitPostsTo(1);
-        api.post(TOPIC + "/partitions/0/elect-leader", "{\"node\":2}").orFail();
-        awaitPostsTo(2);
-        api.post(TOPIC + "/partitions/0/elect-leader", "{\"preferred\":true}").orFail();
-        awaitPostsTo(1);
-        api.post("/nodes/1/drain", "").orFail();
-        awaitPostsTo(2);
-        api.post("/nodes/1/resume", "").orFail();
-        api.post("/reassignments", "{\"moves\":[{\"topic\":\"orders\",\"partition\":0,\"replicas\":[1,3]}]}")
-                .orFail();
-        awaitPostsTo(1);
-        stopDuringAStream(cluster.node(1));
-        awaitPostsTo(3);
+    }
+
+    private void assertNothingIsLost() {
         isPosting = false;
         clients.forEach(CompletableFuture::join);
 

@@ -123,7 +123,7 @@ public final class Broker {
         this.damage = new DamageService(nodeId, store, partitions, repairs, net);
         this.service = new FollowerFetchHandler(partitions, images, context);
         service.serve(net);
-        this.handovers = new PlannedHandovers(nodeId, leaders, images, net, clock);
+        this.handovers = new PlannedHandovers(nodeId, partitions, images, net, clock, config.handoverTimeoutMs());
         handovers.serve();
         IsolationCheck isolation = new IsolationCheck(nodeId, images, clock);
         this.metrics = new BrokerMetrics(registry);

@@ -25,6 +25,7 @@ package io.jofka.node.broker.replica;
  * @param checkpointMs interval at which changed logs are flushed and their producer state is stored, 100 ms or more
  * @param replicaLagMs time after which a follower that has not caught up leaves the in-sync replicas ({@code
  *     replica.lag.time.max.ms}), 100 ms to an hour
+ * @param handoverTimeoutMs how long a leader that is about to be replaced waits for its followers, 100 to 60,000 ms
  */
 public record BrokerConfig(
         int queuedCommands,
@@ -43,7 +44,8 @@ public record BrokerConfig(
         long retentionMs,
         long compactionMs,
         long checkpointMs,
-        int replicaLagMs) {
+        int replicaLagMs,
+        int handoverTimeoutMs) {
     public BrokerConfig {
         requireInRange("queuedCommands", queuedCommands, 1, 1_000_000);
         requireInRange("queuedBytes", queuedBytes, 1 << 10, 1 << 30);
@@ -62,6 +64,7 @@ public record BrokerConfig(
         requireInRange("compactionMs", compactionMs, 100, Long.MAX_VALUE);
         requireInRange("checkpointMs", checkpointMs, 100, Long.MAX_VALUE);
         requireInRange("replicaLagMs", replicaLagMs, 100, 3_600_000);
+        requireInRange("handoverTimeoutMs", handoverTimeoutMs, 100, 60_000);
     }
 
     public static BrokerConfig defaults() {
@@ -82,7 +85,8 @@ public record BrokerConfig(
                 60_000,
                 15_000,
                 30_000,
-                10_000);
+                10_000,
+                2_000);
     }
 
     private static void requireInRange(String name, long value, long min, long max) {

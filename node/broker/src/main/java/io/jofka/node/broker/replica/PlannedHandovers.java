@@ -1,15 +1,16 @@
 package io.jofka.node.broker.replica;
 
 import io.jofka.api.fault.Fault;
+import io.jofka.node.broker.replica.PartitionLookup.Found;
 import io.jofka.node.broker.replica.proto.HandoverRequest;
 import io.jofka.node.common.Clock;
 import io.jofka.node.common.Network;
 import io.jofka.node.common.PeerRequests;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.controller.MetadataImages;
+import io.jofka.node.controller.runtime.LeaderPauses;
 import io.jofka.node.metadata.ControllerReply;
-import io.jofka.node.metadata.MetadataCommand;
-import io.jofka.node.metadata.PlannedLeaderChanges;
+import io.jofka.node.metadata.PlannedLeaderChanges.Leadership;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -21,39 +22,74 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Pauses the appends of partitions while their leaders change as planned. The followers first fetch all that is written, so no record
  * with {@code acks=1} is lost and no append is left with an unknown outcome. A node that is too slow does not prevent the change. Thread-safe.
  */
-public final class PlannedHandovers {
+public final class PlannedHandovers implements LeaderPauses {
     private static final System.Logger LOG = System.getLogger(PlannedHandovers.class.getName());
     private static final Network.Call PAUSE = new Network.Call("HANDOVER_PAUSE", Network.Lane.WAITING);
     private static final Network.Call RESUME = new Network.Call("HANDOVER_RESUME", Network.Lane.WAITING);
-    private static final int REPLICATION_TIMEOUT_MS = 2_000;
-    private static final int CALL_TIMEOUT_MS = 2_500;
-
-    /** Ends a pause if the controller fails meanwhile. */
-    private static final int MAX_PAUSE_MS = 5_000;
+    private static final int NETWORK_DELAY_MS = 500;
+    private static final int OPENING_POLL_MS = 5;
 
     /** @param controller the node that has numbered it */
     private record PauseId(int controller, long number) {}
 
+    /** The leaders that one request has paused. Its resume may overtake it. */
+    private static final class Pause {
+        private final List<LeaderReplica> leaders = new ArrayList<>();
+        private boolean hasEnded;
+
+        /** Returns the end of the paused log, or nothing if this pause is over. */
+        synchronized Optional<CompletableFuture<Long>> add(LeaderReplica leader) {
+            if (hasEnded) {
+                return Optional.empty();
+            }
+            leaders.add(leader);
+            return Optional.of(leader.query(owner -> owner.pauseAppends(this)));
+        }
+
+        synchronized boolean hasEnded() {
+            return hasEnded;
+        }
+
+        synchronized void end(Predicate<LeaderReplica> resumes) {
+            hasEnded = true;
+            List<LeaderReplica> resumed = leaders.stream().filter(resumes).toList();
+            resumed.forEach(leader -> leader.run(owner -> owner.resumeAppends(this)));
+            leaders.removeAll(Set.copyOf(resumed));
+        }
+    }
+
     private final int self;
-    private final LeaderReplicas leaders;
+    private final PartitionLookup partitions;
     private final MetadataImages images;
     private final Network net;
     private final Clock clock;
+    private final int timeoutMs;
     private final AtomicLong lastNumber;
-    private final Map<PauseId, List<LeaderReplica>> pauses = new ConcurrentHashMap<>();
+    private final Map<PauseId, Pause> pauses = new ConcurrentHashMap<>();
 
-    PlannedHandovers(int self, LeaderReplicas leaders, MetadataImages images, Network net, Clock clock) {
+    /** @param timeoutMs how long a leader waits for its followers */
+    PlannedHandovers(
+            int self, PartitionLookup partitions, MetadataImages images, Network net, Clock clock, int timeoutMs) {
         this.self = self;
-        this.leaders = leaders;
+        this.partitions = partitions;
         this.images = images;
         this.net = net;
         this.clock = clock;
+        this.timeoutMs = timeoutMs;
         this.lastNumber = new AtomicLong(clock.nanos());
+    }
+
+    /** Ends a pause if the controller fails meanwhile. */
+    private int maxPauseMs() {
+        return 2 * (timeoutMs + NETWORK_DELAY_MS);
     }
 
     void serve() {
@@ -65,119 +101,152 @@ public final class PlannedHandovers {
         }
     }
 
-    /** Completes when the leaders that the command may replace have paused or timed out. They resume after the reply. Never blocks. */
-    public CompletableFuture<?> prepare(
-            MetadataCommand<?> command, CompletableFuture<? extends ControllerReply<?>> reply) {
-        return CompletableFuture.allOf(PlannedLeaderChanges.of(images.current(), command).entrySet().stream()
-                .map(leader -> prepareOn(leader.getKey(), leader.getValue(), reply))
-                .toArray(CompletableFuture[]::new));
+    @Override
+    public CompletableFuture<?> pause(
+            Set<Leadership> leaders, long index, CompletableFuture<? extends ControllerReply<?>> reply) {
+        return CompletableFuture.allOf(
+                leaders.stream().collect(Collectors.groupingBy(Leadership::leader)).entrySet().stream()
+                        .map(ofNode -> pauseOn(ofNode.getKey(), ofNode.getValue(), index, reply))
+                        .toArray(CompletableFuture[]::new));
     }
 
-    /** Blocks until this node's partitions have paused or timed out. Returns what resumes those that no other node has taken. */
-    public Runnable prepareShutdown() {
-        PauseId id = new PauseId(self, lastNumber.incrementAndGet());
-        pause(id, PlannedLeaderChanges.transferableFrom(images.current(), self).toList());
-        return () -> resume(id);
-    }
-
-    private CompletableFuture<?> prepareOn(
-            int node, List<TopicPartition> partitions, CompletableFuture<? extends ControllerReply<?>> reply) {
-        long number = lastNumber.incrementAndGet();
-        HandoverRequest.Builder request = HandoverRequest.newBuilder().setNumber(number);
-        partitions.forEach(id -> request.addPartitionsBuilder()
-                .setTopicHigh(id.topicId().getMostSignificantBits())
-                .setTopicLow(id.topicId().getLeastSignificantBits())
-                .setPartition(id.partition()));
-        CompletableFuture<?> paused = send(node, PAUSE, request.build());
-        var _ = paused.thenAcceptBoth(reply, (_, outcome) -> {
+    private CompletableFuture<?> pauseOn(
+            int node, List<Leadership> leaders, long index, CompletableFuture<? extends ControllerReply<?>> reply) {
+        HandoverRequest numbered = HandoverRequest.newBuilder()
+                .setNumber(lastNumber.incrementAndGet())
+                .build();
+        HandoverRequest.Builder request = numbered.toBuilder().setMetadataIndex(index);
+        leaders.stream()
+                .map(Leadership::partition)
+                .forEach(id -> request.addPartitionsBuilder()
+                        .setTopicHigh(id.topicId().getMostSignificantBits())
+                        .setTopicLow(id.topicId().getLeastSignificantBits())
+                        .setPartition(id.partition()));
+        var _ = reply.thenAccept(outcome -> {
             if (!(outcome instanceof ControllerReply.Failed<?> failed && failed.fault() == Fault.OUTCOME_UNKNOWN)) {
-                long index = outcome instanceof ControllerReply.Done<?> done ? done.index() : 0;
+                long committed = outcome instanceof ControllerReply.Done<?> done ? done.index() : 0;
                 var _ = send(
                         node,
                         RESUME,
-                        HandoverRequest.newBuilder()
-                                .setNumber(number)
-                                .setMetadataIndex(index)
-                                .build());
+                        numbered.toBuilder().setMetadataIndex(committed).build());
             }
         });
-        return paused;
+        return send(node, PAUSE, request.build());
     }
 
+    /** Leaves the work to another thread, since the controller's must not wait for a connection. */
     private CompletableFuture<?> send(int node, Network.Call call, HandoverRequest request) {
         if (node == self) {
             return CompletableFuture.runAsync(() -> handle(self, call, request), Thread::startVirtualThread);
         }
-        return net.call(node, call, request.toByteArray(), CALL_TIMEOUT_MS).exceptionally(failure -> {
-            LOG.log(System.Logger.Level.INFO, "Node {0} has not confirmed {1}: {2}", node, call, failure.getMessage());
-            return new byte[0];
-        });
+        return CompletableFuture.supplyAsync(request::toByteArray, Thread::startVirtualThread)
+                .thenCompose(bytes -> net.call(node, call, bytes, timeoutMs + NETWORK_DELAY_MS))
+                .exceptionally(failure -> {
+                    LOG.log(
+                            System.Logger.Level.INFO,
+                            "Node {0} has not confirmed {1}: {2}",
+                            node,
+                            call,
+                            failure.getMessage());
+                    return new byte[0];
+                });
     }
 
     private void handle(int from, Network.Call call, HandoverRequest request) {
-        PauseId id = new PauseId(from, request.getNumber());
+        Pause pause = pauses.computeIfAbsent(new PauseId(from, request.getNumber()), this::newPause);
         try {
             if (call.equals(PAUSE)) {
-                pause(
-                        id,
-                        request.getPartitionsList().stream()
-                                .map(one -> new TopicPartition(
-                                        new UUID(one.getTopicHigh(), one.getTopicLow()), one.getPartition()))
-                                .toList());
-            } else if (images.await(request.getMetadataIndex(), MAX_PAUSE_MS)) {
-                resume(id);
+                long deadlineNanos = clock.nanos() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
+                boolean _ = images.await(request.getMetadataIndex(), timeoutMs);
+                awaitFollowers(pause, pauseLeaders(pause, request, deadlineNanos), deadlineNanos);
+            } else if (images.await(request.getMetadataIndex(), maxPauseMs())) {
+                // a replaced leader stays paused: it is about to close, which rejects its held appends
+                pause.end(leader -> isLeader(leader.partition()));
             }
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
         }
     }
 
-    private void pause(PauseId id, List<TopicPartition> partitions) {
-        long deadlineNanos = clock.nanos() + TimeUnit.MILLISECONDS.toNanos(REPLICATION_TIMEOUT_MS);
-        Map<LeaderReplica, CompletableFuture<Long>> ends = new HashMap<>();
-        for (TopicPartition partition : Set.copyOf(partitions)) {
-            Optional.ofNullable(leaders.get(partition))
-                    .map(LedPartition::leader)
-                    .filter(leader -> leader.offline() == null)
-                    .ifPresent(leader -> ends.put(
-                            leader,
-                            leader.query(owner -> owner.pauseAppends(id))
-                                    .orTimeout(REPLICATION_TIMEOUT_MS, TimeUnit.MILLISECONDS)
-                                    .exceptionally(_ -> leader.offsets().logEndOffset())));
-        }
-        pauses.put(id, List.copyOf(ends.keySet()));
-        CompletableFuture.delayedExecutor(MAX_PAUSE_MS, TimeUnit.MILLISECONDS, Thread::startVirtualThread)
+    private Pause newPause(PauseId id) {
+        Pause pause = new Pause();
+        CompletableFuture.delayedExecutor(maxPauseMs(), TimeUnit.MILLISECONDS, Thread::startVirtualThread)
                 .execute(() -> {
                     pauses.remove(id);
-                    ends.keySet().stream()
-                            .filter(leader -> leader.offline() == null)
-                            .forEach(leader -> leader.run(owner -> owner.resumeAppends(id)));
+                    pause.end(leader -> leader.offline() == null);
                 });
-        List<TopicPartition> unreplicated = new ArrayList<>();
-        ends.forEach((leader, end) -> {
-            leader.awaitHighWatermark(end.join(), deadlineNanos);
-            if (leader.offsets().highWatermark() < end.join()) {
-                unreplicated.add(leader.partition());
+        return pause;
+    }
+
+    private boolean isLeader(TopicPartition partition) {
+        return images.current()
+                .partition(partition)
+                .filter(now -> now.leader() == self)
+                .isPresent();
+    }
+
+    /** Returns the ends of the logs. A leader that is still opening would take appends afterwards, so this waits for it. */
+    private Map<LeaderReplica, CompletableFuture<Long>> pauseLeaders(
+            Pause pause, HandoverRequest request, long deadlineNanos) throws InterruptedException {
+        Map<LeaderReplica, CompletableFuture<Long>> ends = new HashMap<>();
+        Set<TopicPartition> left = request.getPartitionsList().stream()
+                .map(one -> new TopicPartition(new UUID(one.getTopicHigh(), one.getTopicLow()), one.getPartition()))
+                .collect(Collectors.toSet());
+        while (true) {
+            left = left.stream()
+                    .filter(partition -> !tryPause(pause, partition, ends))
+                    .collect(Collectors.toSet());
+            if (left.isEmpty() || pause.hasEnded() || clock.nanos() - deadlineNanos >= 0) {
+                warnOf(List.copyOf(left), pause);
+                return ends;
             }
-        });
-        if (!unreplicated.isEmpty()) {
-            LOG.log(
-                    System.Logger.Level.WARNING,
-                    "The newest records of {0} partitions, such as {1}, are not replicated before a change of the leader. Those with acks=1 may be lost.",
-                    unreplicated.size(),
-                    unreplicated.getFirst());
+            boolean _ = images.await(images.current().index() + 1, OPENING_POLL_MS);
         }
     }
 
-    /** A replaced leader stays paused: it is about to close, which rejects its held appends. */
-    private void resume(PauseId id) {
-        for (LeaderReplica leader : pauses.getOrDefault(id, List.of())) {
-            if (images.current()
-                    .partition(leader.partition())
-                    .filter(now -> now.leader() == self)
-                    .isPresent()) {
-                leader.run(owner -> owner.resumeAppends(id));
+    /** Returns false if the leader is not open yet. */
+    private boolean tryPause(Pause pause, TopicPartition partition, Map<LeaderReplica, CompletableFuture<Long>> ends) {
+        return switch (partitions.find(partition)) {
+            case Found.Here(LeaderReplica leader)
+            when leader.offline() == null -> {
+                pause.add(leader).ifPresent(end -> ends.put(leader, end));
+                yield true;
             }
+            // an earlier leadership is still closing
+            case Found.Here(LeaderReplica leader) -> !isReopening(partition, leader.offline());
+            case Found.Opening _ -> false;
+            case Found.NotHere(Fault fault, String detail) ->
+                !isReopening(partition, new LeaderReplica.Offline(fault, detail));
+        };
+    }
+
+    private boolean isReopening(TopicPartition partition, LeaderReplica.@Nullable Offline why) {
+        return why != null
+                && (why.fault() == Fault.NOT_LEADER || why.fault() == Fault.LEADER_NOT_AVAILABLE)
+                && isLeader(partition);
+    }
+
+    private void awaitFollowers(Pause pause, Map<LeaderReplica, CompletableFuture<Long>> ends, long deadlineNanos) {
+        List<TopicPartition> unreplicated = new ArrayList<>();
+        ends.forEach((leader, paused) -> {
+            long end = paused.orTimeout(Math.max(1, deadlineNanos - clock.nanos()), TimeUnit.NANOSECONDS)
+                    .exceptionally(_ -> leader.offsets().logEndOffset())
+                    .join();
+            leader.awaitHighWatermark(end, deadlineNanos);
+            if (leader.offsets().highWatermark() < end) {
+                unreplicated.add(leader.partition());
+            }
+        });
+        warnOf(unreplicated, pause);
+    }
+
+    private static void warnOf(List<TopicPartition> unreplicated, Pause pause) {
+        if (!unreplicated.isEmpty() && !pause.hasEnded()) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "The newest records of {0} partitions, such as {1}, are not replicated within jofka.replica.handover-timeout before a change of the leader. Those with acks=1 may be lost.",
+                    unreplicated.size(),
+                    unreplicated.getFirst());
         }
     }
 }

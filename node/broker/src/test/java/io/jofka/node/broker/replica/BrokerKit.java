@@ -113,7 +113,8 @@ public final class BrokerKit implements AutoCloseable {
                 d.retentionMs(),
                 d.compactionMs(),
                 d.checkpointMs(),
-                d.replicaLagMs());
+                d.replicaLagMs(),
+                2_000);
     }
 
     /** Wall time stands still for stored timestamps; waits take real time. */

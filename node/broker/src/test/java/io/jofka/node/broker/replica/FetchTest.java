@@ -53,7 +53,8 @@ class FetchTest {
                         d.retentionMs(),
                         d.compactionMs(),
                         d.checkpointMs(),
-                        10_000));
+                        10_000,
+                        2_000));
     }
 
     private static List<FetchOutcome> fetch(BrokerKit kit, int minBytes, int waitMs, FetchPosition... positions) {

@@ -36,7 +36,8 @@ final class RoomTest {
                 d.retentionMs(),
                 d.compactionMs(),
                 d.checkpointMs(),
-                d.replicaLagMs());
+                d.replicaLagMs(),
+                2_000);
     }
 
     private static boolean isFull(CompletableFuture<ProduceOutcome> outcome) {

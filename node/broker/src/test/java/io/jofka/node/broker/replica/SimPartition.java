@@ -90,7 +90,8 @@ final class SimPartition implements LeaderReplica.Context {
                 d.retentionMs(),
                 d.compactionMs(),
                 d.checkpointMs(),
-                10_000);
+                10_000,
+                2_000);
     }
 
     private PartitionSettings randomSettings() {

@@ -11,14 +11,17 @@ import io.jofka.node.metadata.ImageReplay;
 import io.jofka.node.metadata.MetadataCommand;
 import io.jofka.node.metadata.MetadataImage;
 import io.jofka.node.metadata.MetadataRecord;
+import io.jofka.node.metadata.PlannedLeaderChanges.Leadership;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.metadata.codec.RecordCodec;
 import io.jofka.node.metadata.decide.MetadataMachine;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -34,6 +37,9 @@ import java.util.concurrent.atomic.AtomicInteger;
  * no decision depends on uncommitted records of an earlier batch. Callers get their reply after the listeners of the
  * image have run.
  *
+ * <p>A decision that replaces a running leader is dropped. Its command waits, without holding up others, until that leader has
+ * paused its appends, and is then decided again.
+ *
  * <p>The published image never goes back: if the engine restarts within the process and replays the log, the image is
  * published again only once the replay has passed it.
  */
@@ -46,7 +52,6 @@ final class ControllerLoop implements MetadataLog.Listener {
 
     private static final long TICK_MS = 500;
     private static final String SHUTDOWN_MESSAGE = "The node is shutting down";
-    private static final CompletableFuture<?> PREPARED = CompletableFuture.completedFuture(true);
 
     private final int nodeId;
     private final int maxWaiting;
@@ -68,10 +73,13 @@ final class ControllerLoop implements MetadataLog.Listener {
 
     private volatile int term;
     private volatile Runnable leaderWatcher = () -> {};
-    private volatile CommandPreparation preparation = (_, _) -> PREPARED;
+    private volatile LeaderPauses pauses = (_, _, _) -> CompletableFuture.completedFuture(true);
 
     // confined to the loop's thread
     private final Deque<PendingCall<?>> waiting = new ArrayDeque<>();
+    /** Calls that wait for leaders to pause. They count as waiting. */
+    private final List<PendingCall<?>> pausing = new ArrayList<>();
+
     private final List<PendingCall<?>> inFlight = new ArrayList<>();
     private MetadataImage applied = MetadataImage.empty();
     private boolean appending;
@@ -127,28 +135,30 @@ final class ControllerLoop implements MetadataLog.Listener {
 
     /** Never blocks; the future never fails. */
     <A> CompletableFuture<ControllerReply<A>> call(MetadataCommand<A> command, boolean validateOnly, long timeoutMs) {
-        long deadline = clock.nanos() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
-        PendingCall<A> call = new PendingCall<>(command, validateOnly, deadline);
-        CompletableFuture<?> prepared = validateOnly ? PREPARED : preparation.prepare(command, call.reply());
-        if (prepared.isDone()) {
-            enqueue(call);
-        } else {
-            var _ = prepared.orTimeout(timeoutMs / 2, TimeUnit.MILLISECONDS).whenComplete((_, _) -> enqueue(call));
-        }
-        return call.reply();
+        return enqueue(new PendingCall<>(command, validateOnly, false, deadlineNanos(timeoutMs)));
     }
 
-    void setPreparation(CommandPreparation step) {
-        preparation = step;
+    /** Like {@link #call}, for a command that reacts to a failure: it does not wait for leaders to pause. */
+    <A> CompletableFuture<ControllerReply<A>> failOver(MetadataCommand<A> command, long timeoutMs) {
+        return enqueue(new PendingCall<>(command, false, true, deadlineNanos(timeoutMs)));
     }
 
-    private void enqueue(PendingCall<?> call) {
+    private long deadlineNanos(long timeoutMs) {
+        return clock.nanos() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
+    }
+
+    void setLeaderPauses(LeaderPauses leaderPauses) {
+        pauses = leaderPauses;
+    }
+
+    private <A> CompletableFuture<ControllerReply<A>> enqueue(PendingCall<A> call) {
         if (waitingCount.incrementAndGet() > maxWaiting || !queue.offer(new LoopEvent.Call(call))) {
             waitingCount.decrementAndGet();
             call.fail(Fault.OVERLOADED, "Too many metadata changes are queued at the controller");
         } else if (ended) {
             call.fail(Fault.SHUTTING_DOWN, SHUTDOWN_MESSAGE);
         }
+        return call.reply();
     }
 
     CompletableFuture<Long> snapshot() {
@@ -243,6 +253,11 @@ final class ControllerLoop implements MetadataLog.Listener {
     private void handle(LoopEvent event) {
         switch (event) {
             case LoopEvent.Call(PendingCall<?> call) -> waiting.add(call);
+            case LoopEvent.Paused(PendingCall<?> call) -> {
+                if (pausing.remove(call)) {
+                    waiting.add(call);
+                }
+            }
             case LoopEvent.Loaded(MetadataImage image) -> {
                 applied = image;
                 history.loaded(image.index());
@@ -344,19 +359,17 @@ final class ControllerLoop implements MetadataLog.Listener {
                 break;
             }
             waiting.remove();
+            if (awaitsPause(call, image, records)) {
+                continue;
+            }
             waitingCount.decrementAndGet();
             if (records.isEmpty() && batch.isEmpty()) {
                 call.done(image.index());
                 continue;
             }
             if (!records.isEmpty()) {
-                ImageReplay replay = new ImageReplay(image);
-                long index = image.index();
-                for (MetadataRecord record : records) {
-                    replay.replay(record, ++index, term);
-                }
                 batch.add(encoded);
-                image = replay.image();
+                image = PendingCall.replayed(image, records, term);
             }
             // even without records of its own, its answer may depend on those of an earlier call in this batch
             inFlight.add(call);
@@ -368,6 +381,23 @@ final class ControllerLoop implements MetadataLog.Listener {
         if (!batch.isEmpty()) {
             append(batch.records());
         }
+    }
+
+    /** Whether the call has to wait for leaders to pause; it is then set aside. */
+    private boolean awaitsPause(PendingCall<?> call, MetadataImage image, List<MetadataRecord> records) {
+        // a node that has asked to leave sends no more heartbeats, and has not failed
+        if (call.isFailover() && pausing.stream().noneMatch(call::hasSameCommand)) {
+            return false;
+        }
+        Set<Leadership> leaders = call.nextPause(machine, image, records);
+        if (leaders.isEmpty()) {
+            return false;
+        }
+        pausing.add(call);
+        // if the queue is full, the call expires
+        var _ = pauses.pause(leaders, image.index(), call.reply())
+                .handle((_, _) -> queue.offer(new LoopEvent.Paused(call)));
+        return true;
     }
 
     private void append(List<byte[]> batch) {
@@ -407,15 +437,21 @@ final class ControllerLoop implements MetadataLog.Listener {
 
     private void expire() {
         long now = clock.nanos();
-        List<PendingCall<?>> late =
-                waiting.stream().filter(call -> call.deadlineNanos - now <= 0).toList();
-        waiting.removeAll(late);
-        reject(late, "No controller accepted the change in time; nothing was changed");
+        expire(waiting, now, "No controller accepted the change in time; nothing was changed");
+        expire(pausing, now, "The replicas did not catch up with their leader in time; nothing was changed");
         for (PendingCall<?> call : inFlight) {
             if (!call.isDone() && call.deadlineNanos - now <= 0) {
                 call.fail(Fault.OUTCOME_UNKNOWN, "The change was not committed in time, but may still be");
             }
         }
+    }
+
+    private void expire(Collection<PendingCall<?>> calls, long nowNanos, String detail) {
+        List<PendingCall<?>> late = calls.stream()
+                .filter(call -> call.deadlineNanos - nowNanos <= 0)
+                .toList();
+        calls.removeAll(late);
+        reject(late, detail);
     }
 
     /** Updates the count before replying, so that a caller can submit its next command immediately. */
@@ -426,6 +462,8 @@ final class ControllerLoop implements MetadataLog.Listener {
 
     private void failAll() {
         inFlight.forEach(call -> call.fail(Fault.OUTCOME_UNKNOWN, SHUTDOWN_MESSAGE));
+        waiting.addAll(pausing);
+        pausing.clear();
         waiting.forEach(call -> call.fail(Fault.SHUTTING_DOWN, SHUTDOWN_MESSAGE));
         waiting.clear();
         LoopEvent left = queue.poll();

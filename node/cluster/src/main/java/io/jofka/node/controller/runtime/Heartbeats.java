@@ -366,7 +366,8 @@ final class Heartbeats {
         if (!fencing.add(command.id())) {
             return;
         }
-        var _ = loop.call(command, false, COMMAND_MS).thenAccept(reply -> onFenceReply(command, reply));
+        var _ = (command.fenced() ? loop.failOver(command, COMMAND_MS) : loop.call(command, false, COMMAND_MS))
+                .thenAccept(reply -> onFenceReply(command, reply));
     }
 
     private synchronized void onFenceReply(FenceNode command, ControllerReply<Outcome<OptionalInt>> reply) {

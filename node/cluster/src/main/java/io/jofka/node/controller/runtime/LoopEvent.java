@@ -10,6 +10,9 @@ import org.jspecify.annotations.Nullable;
 sealed interface LoopEvent {
     record Call(PendingCall<?> call) implements LoopEvent {}
 
+    /** The leaders that this call would replace have paused. */
+    record Paused(PendingCall<?> call) implements LoopEvent {}
+
     /** Resets the state to this image. */
     record Loaded(MetadataImage image) implements LoopEvent {}
 

@@ -280,8 +280,8 @@ public final class MetadataPlane implements AutoCloseable {
         }
     }
 
-    public void beforeEachCommand(CommandPreparation step) {
-        loop.setPreparation(step);
+    public void setLeaderPauses(LeaderPauses pauses) {
+        loop.setLeaderPauses(pauses);
     }
 
     /** The latest records of the metadata log. */

@@ -3,11 +3,16 @@ package io.jofka.node.controller.runtime;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.metadata.ControllerReply;
 import io.jofka.node.metadata.Decision;
+import io.jofka.node.metadata.ImageReplay;
 import io.jofka.node.metadata.MetadataCommand;
 import io.jofka.node.metadata.MetadataImage;
 import io.jofka.node.metadata.MetadataRecord;
+import io.jofka.node.metadata.PlannedLeaderChanges;
+import io.jofka.node.metadata.PlannedLeaderChanges.Leadership;
 import io.jofka.node.metadata.decide.MetadataMachine;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -22,7 +27,13 @@ final class PendingCall<A> {
     /** Whether a part of the command is already committed. */
     private boolean partlyCommitted;
 
-    PendingCall(MetadataCommand<A> command, boolean validateOnly, long deadlineNanos) {
+    /** Whether the command reacts to a failure, and so must not wait for leaders to pause. */
+    private final boolean isFailover;
+
+    private Set<Leadership> paused = Set.of();
+
+    PendingCall(MetadataCommand<A> command, boolean validateOnly, boolean isFailover, long deadlineNanos) {
+        this.isFailover = isFailover;
         this.command = command;
         this.validateOnly = validateOnly;
         this.deadlineNanos = deadlineNanos;
@@ -47,6 +58,47 @@ final class PendingCall<A> {
         response = decision.response();
         unfinished = !validateOnly && decision.unfinished();
         return validateOnly ? List.of() : decision.records();
+    }
+
+    boolean hasSameCommand(PendingCall<?> other) {
+        return command.equals(other.command);
+    }
+
+    boolean isFailover() {
+        return isFailover;
+    }
+
+    /**
+     * Returns the leaders that must pause before the command is decided again, or nothing if the last decision can be committed.
+     *
+     * @param records of the last decision, on this image. Its further parts count too, since no command may come between them
+     */
+    Set<Leadership> nextPause(MetadataMachine machine, MetadataImage image, List<MetadataRecord> records) {
+        if (partlyCommitted) {
+            return Set.of();
+        }
+        List<MetadataRecord> all = new ArrayList<>(records);
+        Decision<?> part = new Decision<>(records, true, unfinished);
+        for (MetadataImage next = image; part.unfinished(); all.addAll(part.records())) {
+            next = replayed(next, part.records(), image.term());
+            part = machine.decide(next, command);
+        }
+        Set<Leadership> replaced = PlannedLeaderChanges.of(image, command, all);
+        if (paused.containsAll(replaced)) {
+            return Set.of();
+        }
+        paused = replaced;
+        return replaced;
+    }
+
+    /** The image as it will be when these records are committed. */
+    static MetadataImage replayed(MetadataImage image, List<MetadataRecord> records, int term) {
+        ImageReplay replay = new ImageReplay(image);
+        long index = image.index();
+        for (MetadataRecord record : records) {
+            replay.replay(record, ++index, term);
+        }
+        return replay.image();
     }
 
     /** Sends the reply. Returns false if only a part of the command was committed: the rest must still be decided. */

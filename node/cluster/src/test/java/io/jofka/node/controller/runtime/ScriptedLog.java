@@ -53,6 +53,10 @@ final class ScriptedLog implements MetadataLog {
         }
     }
 
+    synchronized boolean hasAppend() {
+        return append.getCount() == 0;
+    }
+
     /** Commits what was appended, in a term. */
     synchronized void commit(int term) {
         List<Committed> batch = new ArrayList<>();
