@@ -3883,7 +3883,7 @@ components:
       required: [records]
       properties:
         locked: {type: integer, format: int64, description: "Selected records that were left alone, because workers have them"}
-        incomplete: {type: boolean, description: "Present if the topics have deleted records that finished after finishedSince"}
+        incomplete: {type: boolean, description: "Present if retention or compaction may have removed records that finished after finishedSince"}
         records: {type: integer, format: int64}
     QueueReset:
       type: object

@@ -170,14 +170,26 @@ final class QueueCommands {
                             description = "At most so many records; default: 20.")
                     int max) {
         Usage.rejectIf(max < 1, "--max must be at least 1");
-        List<QueueRecord> records = queues().peek(queue, state, key, max);
+        List<QueueRecord> records = queues().peek(queue, state, key, Math.clamp(max + 1L, 1, Integer.MAX_VALUE));
+        if (records.size() > max) {
+            records = records.subList(0, max);
+            main.warn("there are more than " + NumberFormat.of(max, "record") + "; raise --max to see the others");
+        }
         Column<QueueRecord> address =
                 text("RECORD", record -> record.topic() + ":" + record.partition() + ":" + record.offset());
         Column<QueueRecord> deliveries = number("DELIVERIES", QueueRecord::deliveryCount);
         Column<QueueRecord> reason = text("REASON", QueueRecord::reason);
         Column<QueueRecord> value = text("VALUE", QueueCommands::value);
         if (state == null && key != null) {
-            main.out().list(records, address, text("STATE", QueueRecord::state), deliveries, reason, value);
+            main.out()
+                    .list(
+                            records,
+                            address,
+                            text("STATE", QueueRecord::state),
+                            text("DUE", QueueRecord::deliverAt),
+                            deliveries,
+                            reason,
+                            value);
         } else {
             main.out().list(records, address, deliveries, reason, value);
         }
@@ -219,7 +231,7 @@ final class QueueCommands {
         RecordCount count = queues().replay(jobs.queue, selected, jobs.isDryRun);
         report(count, jobs.isDryRun ? "Would redrive " : "Redrove ");
         if (count.incomplete() != null) {
-            main.warn("the topics have already deleted some records that finished since then");
+            main.warn("records that finished since then may be missing: retention or compaction has passed them");
         }
         return (count.incomplete() == null ? ExitCode.DONE : ExitCode.PARTLY).number();
     }

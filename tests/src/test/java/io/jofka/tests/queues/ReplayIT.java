@@ -272,6 +272,39 @@ class ReplayIT {
     }
 
     @Test
+    void aJobBehindADelayedOneOfItsKeyIsHurriedOnlyWithThatOne() {
+        TestQueue queue = TestQueue.create(node.api(), "blocked", 1, "'queue.order':'key'," + SLOW);
+        queue.produce(2, i -> "{'key':'k','value':'" + i + "','delayMs':3600000}");
+        assertThat(
+                queue.post("/redrive", "{'records':[{'topic':'blocked','partition':0,'offset':1}]}")
+                        .text(),
+                containsString("is delayed: offset 0 of partition 0"));
+        assertThat(jobs(queue, 2), contains("delayed 0", "delayed 0"));
+        assertThat(
+                new EmbeddedCli(node.rest(), folder)
+                        .run("queue peek blocked --key k --max 1")
+                        .err(),
+                containsString("there are more than 1 record"));
+        assertThat(cli("queue redrive blocked --state scheduled --key k"), is("Redrove 2 records.\n"));
+        assertThat(TestQueue.valuesOf(queue.receive(1)), contains("0"));
+    }
+
+    @Test
+    void aReplayOnACompactedTopicIsCompleteOnlyWithinTheHold() {
+        TestQueue queue = TestQueue.create(node.api(), "compacted", 1, SLOW);
+        cli("config set --topic compacted cleanup.policy=compact");
+        queue.produce(2, _ -> "{'key':'k'}");
+        finish(queue, 2);
+        String period = "{'state':'done','finishedSince':'-1h'}";
+        assertThat(queue.post("/redrive?dryRun=true", period).text(), containsString("\"incomplete\":true"));
+        cli("queue configure compacted queue.hold.finished.ms=7200000");
+        Await.until(
+                TestQueue.DEADLINE,
+                "the hold covers the period",
+                () -> queue.post("/redrive?dryRun=true", period).text().equals("{\"records\":2}"));
+    }
+
+    @Test
     void anAcceptOfSeveralJobsShowsTheOneThatWasCancelled() {
         TestQueue queue = TestQueue.create(node.api(), "several", 1, SLOW);
         queue.produce(2);

@@ -2,6 +2,7 @@ package io.jofka.node.queues.coordinator;
 
 import io.jofka.node.common.MemoryBudget;
 import io.jofka.node.queues.machine.QueueLimits;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** The memory that the open records of all queues on this node may use. Thread-safe. */
 final class NodeLimits implements QueueLimits {
@@ -10,6 +11,8 @@ final class NodeLimits implements QueueLimits {
 
     private final int maxOpenRecords;
     private final MemoryBudget.Account memory;
+    /** The bytes of what the queues remember of finished records. */
+    private final AtomicLong finished = new AtomicLong();
 
     NodeLimits(int maxOpenRecords, MemoryBudget.Account memory) {
         this.memory = memory;
@@ -30,11 +33,14 @@ final class NodeLimits implements QueueLimits {
 
     @Override
     public boolean hasSpareMemory() {
-        return memory.used() < memory.maxBytes() / 4 && memory.available() > 0;
+        return finished.get() < memory.maxBytes() / 4;
     }
 
     @Override
-    public void use(long bytes) {
-        memory.add(bytes);
+    public void use(long openBytes, long finishedBytes) {
+        memory.add(openBytes + finishedBytes);
+        if (finishedBytes != 0) {
+            finished.addAndGet(finishedBytes);
+        }
     }
 }

@@ -2,6 +2,7 @@ package io.jofka.node.queues.machine;
 
 import io.jofka.node.queues.proto.Ending;
 import io.jofka.node.queues.proto.StoredValue;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -14,6 +15,9 @@ final class FinishedRecords {
 
     /** For the causes, and again for the minutes. */
     private static final int MAX_HEAP_BYTES = 32 << 20;
+
+    /** Coarse labels lengthen a hold by at most one of so many parts. */
+    private static final int COARSE_STEPS = 8;
 
     /** The numbers of {@link Ending.Cause}. Records that are done have no label. */
     final OffsetLabels causes = new OffsetLabels(FIRST_SLOT);
@@ -73,8 +77,37 @@ final class FinishedRecords {
         if (future == null || first < future.first()) {
             hasGrown |= minutes.set(partition, new LabelledRange(first, end, minute));
         }
-        if (hasGrown && (minutes.heapBytes() > MAX_HEAP_BYTES || !limits.hasSpareMemory())) {
-            minutes.evictOldest(partition).forEach(range -> forgetMinutesUntil(partition, range.label()));
+        if (hasGrown
+                && (minutes.heapBytes() > MAX_HEAP_BYTES
+                        || !limits.hasSpareMemory()
+                        || !limits.hasMemory(minutes.heapBytes(), 0))) {
+            coarsen(partition, minutes.evictOldest(partition), minute);
+        }
+    }
+
+    /**
+     * Replaces evicted ranges by a few whose labels rise with the offsets, and are never earlier than the true minutes. Holds and the
+     * check for deleted records need no more. Replays cannot select by these labels, so {@link PartitionState#timesStart} passes them.
+     */
+    private void coarsen(PartitionState partition, List<LabelledRange> evicted, long nowMinute) {
+        long latest = evicted.stream().mapToLong(LabelledRange::label).max().orElse(0);
+        long holdMinutes = partition.holdFinishedMs / MINUTE_MS;
+        long step = Math.max(1, holdMinutes / COARSE_STEPS);
+        long released = nowMinute - holdMinutes - 1;
+        List<LabelledRange> coarse = new ArrayList<>();
+        for (LabelledRange range : evicted) {
+            long bound = range.label() <= released ? released : Math.ceilDiv(range.label(), step) * step;
+            long label = Math.min(bound, latest);
+            if (!coarse.isEmpty() && coarse.getLast().label() >= label) {
+                LabelledRange last = coarse.removeLast();
+                coarse.add(new LabelledRange(last.first(), range.end(), last.label()));
+            } else {
+                coarse.add(new LabelledRange(range.first(), range.end(), label));
+            }
+        }
+        for (LabelledRange range : coarse) {
+            boolean _ = minutes.set(partition, range);
+            forgetMinutesUntil(partition, range.label());
         }
     }
 
@@ -93,6 +126,10 @@ final class FinishedRecords {
     void forgetMinutesUntil(PartitionState partition, long minute) {
         partition.timesStart = Math.max(partition.timesStart, minute + 1);
         queue.markDirty(partition);
+    }
+
+    boolean hasMinuteAt(PartitionState partition, long offset) {
+        return minutes.get(partition, offset, 1)[0] != OffsetLabels.NONE;
     }
 
     /** The last minute in which a record before this offset has finished, or 0. */

@@ -11,9 +11,9 @@ public interface QueueLimits {
      */
     boolean hasMemory(long ownBytes, long addedBytes);
 
-    /** Whether queues may remember more finished records. */
+    /** Whether queues may remember more finished records. Open records do not take this share from them. */
     boolean hasSpareMemory();
 
-    /** @param bytes negative if memory was freed */
-    void use(long bytes);
+    /** Both are negative if memory was freed. */
+    void use(long openBytes, long finishedBytes);
 }

@@ -43,7 +43,8 @@ final class QueueState {
     private final ArrayList<@Nullable InFlightRange> replayed = new ArrayList<>();
 
     private QueueTopics.@Nullable Defined defined;
-    private long usedBytes;
+    private long usedOpenBytes;
+    private long usedFinishedBytes;
 
     QueueState(long id, QueueLimits limits) {
         this.id = id;
@@ -201,7 +202,7 @@ final class QueueState {
                 || run.resentMs != 0
                 || !run.reason.isEmpty()
                 || !defined().definition().getPush().getWhere().isEmpty()) {
-            history.add(run, cause, nowMs, limits.hasSpareMemory());
+            history.add(run, cause, nowMs, limits.hasSpareMemory() && limits.hasMemory(history.heapBytes(), 0));
         }
         if (cause != Ending.Cause.EXPIRED) {
             finished.add(run.partition, run.first, run.end(), cause, nowMs);
@@ -281,13 +282,16 @@ final class QueueState {
         history.store(into);
         finished.store(into);
         schedules.store(id, into);
-        long bytes = open.heapBytes() + history.heapBytes() + finished.heapBytes();
-        limits.use(bytes - usedBytes);
-        usedBytes = bytes;
+        reportMemory(open.heapBytes(), history.heapBytes() + finished.heapBytes());
     }
 
     void freeMemory() {
-        limits.use(-usedBytes);
-        usedBytes = 0;
+        reportMemory(0, 0);
+    }
+
+    private void reportMemory(long openBytes, long finishedBytes) {
+        limits.use(openBytes - usedOpenBytes, finishedBytes - usedFinishedBytes);
+        usedOpenBytes = openBytes;
+        usedFinishedBytes = finishedBytes;
     }
 }

@@ -8,8 +8,12 @@ import io.jofka.node.queues.proto.Range;
 import io.jofka.node.queues.proto.Redrive;
 import io.jofka.node.queues.proto.Reply;
 import io.jofka.node.queues.proto.State;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -43,6 +47,15 @@ record Redrives(QueueState queue, Redrive request, long nowMs) {
             if (!error.isEmpty()) {
                 return Outcome.rejected(Fault.INVALID_BODY, "The record at index " + i + error);
             }
+        }
+        Optional<InFlightRange> blocking = delayedPredecessor(ranges);
+        if (blocking.isPresent()) {
+            return Outcome.rejected(
+                    Fault.POLICY_VIOLATION,
+                    "The queue keeps the order of keys, and an earlier record with the same key is delayed: offset "
+                            + blocking.get().first + " of partition "
+                            + blocking.get().partition.id.partition()
+                            + ". Redrive that one too, or cancel it.");
         }
         Reply.Builder reply = Reply.newBuilder();
         ranges.stream().distinct().forEach(range -> apply(range, reply));
@@ -93,6 +106,31 @@ record Redrives(QueueState queue, Redrive request, long nowMs) {
             return queue.hasCapacity() ? "" : " has no room. " + queue.whyFull();
         }
         return " is neither waiting nor dead.";
+    }
+
+    /** A delayed record that would keep one of these from running now, unless the request has it too. */
+    private Optional<InFlightRange> delayedPredecessor(List<Range> ranges) {
+        if (request.getDiscards()
+                || request.getResends()
+                || (request.getRecordsCount() == 0 && !request.getExpedites())) {
+            return Optional.empty();
+        }
+        Set<InFlightRange> hurried = ranges.stream()
+                .flatMap(range ->
+                        OpenRecords.between(partition(range), range.getFirst(), range.getFirst() + range.getCount() - 1)
+                                .stream())
+                .filter(run -> run.keyHash != 0 && run.isUnfinished())
+                .collect(Collectors.toCollection(LinkedHashSet::new));
+        for (InFlightRange run : hurried) {
+            for (InFlightRange earlier = run.partition.byKey.lower(run);
+                    earlier != null && earlier.keyHash == run.keyHash && !hurried.contains(earlier);
+                    earlier = run.partition.byKey.lower(earlier)) {
+                if (earlier.state == State.DELAYED) {
+                    return Optional.of(earlier);
+                }
+            }
+        }
+        return Optional.empty();
     }
 
     private void apply(Range range, Reply.Builder reply) {

@@ -58,17 +58,25 @@ record Resends(QueueState queue, Resend request) {
     private boolean lacksDeletedRecords() {
         PartitionState partition =
                 queue.partitions.get(Ids.of(request.getLogStart().getPartition()));
-        return partition != null
-                && queue.finished.lastMinuteBefore(
-                                partition, request.getLogStart().getOffset())
-                        >= Math.max(1, request.getSinceMs() / FinishedRecords.MINUTE_MS);
+        if (partition == null) {
+            return false;
+        }
+        long sinceMinute = Math.max(1, request.getSinceMs() / FinishedRecords.MINUTE_MS);
+        long kept = request.getLogStart().getOffset();
+        if (request.getCompacted()) {
+            kept = Math.max(kept, queue.finished.heldFrom(partition, partition.holdFinishedMs, request.getTimeMs()));
+        }
+        return queue.finished.lastMinuteBefore(partition, kept) >= sinceMinute
+                // a restore keeps no minutes
+                || (kept > 0 && partition.timesStart > sinceMinute && !queue.finished.hasMinuteAt(partition, kept - 1));
     }
 
     private Optional<String> whatIsForgotten(PartitionState partition, long offset) {
         if (request.hasSinceMs() && request.getSinceMs() < partition.timesStart * FinishedRecords.MINUTE_MS) {
-            return Optional.of("The queue knows when its records have finished only since "
-                    + TimeText.of(partition.timesStart * FinishedRecords.MINUTE_MS)
-                    + ". Select earlier ones with dueSince (--due-since).");
+            return Optional.of(
+                    "The queue knows when its records have finished only since "
+                            + TimeText.of(partition.timesStart * FinishedRecords.MINUTE_MS)
+                            + ". Select earlier ones by their key, or with dueSince (--due-since) by the time for which they were scheduled, which misses jobs that were hurried, retried or late.");
         }
         boolean needsCause = !request.getCausesList().containsAll(List.of(Ending.Cause.DONE, Ending.Cause.CANCELLED));
         return needsCause && offset < partition.removalsStart

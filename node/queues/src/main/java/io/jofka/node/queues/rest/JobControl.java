@@ -4,6 +4,7 @@ import io.jofka.api.fault.Fault;
 import io.jofka.api.model.JobStatus;
 import io.jofka.api.model.RecordCount;
 import io.jofka.node.common.TopicPartition;
+import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.MetadataLevel;
 import io.jofka.node.metadata.MetadataRecord;
 import io.jofka.node.queues.coordinator.QueueAdmin;
@@ -177,16 +178,31 @@ record JobControl(Platform platform, QueueAdmin admin, QueueRef queue) {
         Replay replay = Replay.ofAll(records(), filter, selection);
         Replay.Result plan = replay.plan();
         long count = (isDryRun || plan.records() == 0) ? plan.records() : replay.run(plan.firsts());
-        boolean isIncomplete = records().partitions().stream()
-                .map(partition ->
-                        Ids.offset(partition, admin.offset(queue.name(), partition, new OffsetSpec.Earliest())))
-                .anyMatch(start -> admin.queues()
-                        .ask(queue.request()
-                                .setResend(Resend.newBuilder()
-                                        .setSinceMs(earliestFinishMs)
-                                        .setLogStart(start)))
-                        .getIncomplete());
+        boolean isIncomplete =
+                records().partitions().stream().anyMatch(partition -> mayLackRecords(partition, earliestFinishMs));
         return new RecordCount(count, null, isIncomplete ? Boolean.TRUE : null);
+    }
+
+    /** Whether retention or compaction may have removed a record that has finished since this time. */
+    private boolean mayLackRecords(TopicPartition partition, long sinceMs) {
+        ClusterImage image = platform.images().current();
+        boolean isCompacted = image.topic(partition.topicId())
+                .filter(topic -> platform.metadata()
+                        .configs()
+                        .settings(image, topic.configs())
+                        .compact())
+                .isPresent();
+        long keptFrom = isCompacted && !admin.queues().catalog().holdsRecords(queue)
+                ? end(partition)
+                : admin.offset(queue.name(), partition, new OffsetSpec.Earliest());
+        return admin.queues()
+                .ask(queue.request()
+                        .setResend(Resend.newBuilder()
+                                .setSinceMs(sinceMs)
+                                .setTimeMs(platform.clock().wallMs())
+                                .setCompacted(isCompacted)
+                                .setLogStart(Ids.offset(partition, keptFrom))))
+                .getIncomplete();
     }
 
     /** Redrives the dead records of a partition from an offset on. */

@@ -18,8 +18,10 @@ import io.jofka.node.queues.proto.SaveOpen;
 import io.jofka.node.queues.proto.Start;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -106,6 +108,40 @@ class FinishedRecordsTest {
                 .addRanges(Range.newBuilder().setPartition(PARTITION).setCount(1))
                 .build();
         assertThat(new Resends(queue, first).apply().toString(), containsString("no longer knows"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3})
+    void withoutMemoryForTheirMinutesRecordsAreHeldLongEnoughAndNotForEver(long seed) {
+        QueueState queue = pausedQueue(new QueueHistory(1) {
+            @Override
+            public boolean hasSpareMemory() {
+                return false;
+            }
+        });
+        PartitionState partition = partition(queue);
+        int holdMinutes = 800;
+        partition.holdFinishedMs = holdMinutes * FinishedRecords.MINUTE_MS;
+        SplittableRandom random = new SplittableRandom(seed);
+        long[] minutes = new long[OFFSETS];
+        Arrays.setAll(minutes, offset -> 1 + offset / 4 + random.nextInt(50));
+        for (int offset : IntStream.range(0, OFFSETS)
+                .boxed()
+                .sorted(Comparator.comparingLong(i -> minutes[i]))
+                .toList()) {
+            long now = minutes[offset];
+            queue.finished.add(partition, offset, offset + 1L, Ending.Cause.DONE, now * FinishedRecords.MINUTE_MS);
+            long held = queue.finished.heldFrom(partition, partition.holdFinishedMs, now * FinishedRecords.MINUTE_MS);
+            if (offset % 100 == 0) {
+                long latestReleased =
+                        Arrays.stream(minutes, 0, (int) held).max().orElse(-holdMinutes);
+                assertThat("released early", latestReleased, lessThan(now - holdMinutes));
+                assertThat("held too long", minutes[(int) held], greaterThan(now - holdMinutes * 9 / 8 - 100));
+                assertThat(queue.finished.lastMinuteBefore(partition, offset + 1L), greaterThan(now - 1));
+            }
+        }
+        assertThat("times were evicted", partition.timesStart, greaterThan(4_000L));
+        assertThat(queue.finished.heapBytes(), lessThan(20_000L));
     }
 
     private QueueState pausedQueue() {

@@ -93,8 +93,8 @@ class QueueHistory implements QueueLimits {
     }
 
     @Override
-    public void use(long bytes) {
-        usedBytes += bytes;
+    public void use(long openBytes, long finishedBytes) {
+        usedBytes += openBytes + finishedBytes;
     }
 
     void run() {
