@@ -11,10 +11,13 @@ import java.util.concurrent.locks.LockSupport;
 /** Moves leadership to other nodes before a node rejects requests; those that arrive meanwhile are forwarded. */
 final class Handover {
     private static final int LEAVE_MS = 3_000;
+    /** By default, a follower has caught up or left the in-sync replicas after this time. */
+    private static final int CATCH_UP_MS = 15_000;
 
     private Handover() {}
 
     static void run(int self, MetadataPlane metadata, Broker broker, Settings settings) throws Exception {
+        broker.awaitEarlyAcks(CATCH_UP_MS);
         int timeoutMs = Math.max(LEAVE_MS, settings.integer("jofka.replica.handover-timeout") + 1_000);
         metadata.leave(timeoutMs).get(timeoutMs + 1_000L, TimeUnit.MILLISECONDS);
         long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(LEAVE_MS);

@@ -20,6 +20,8 @@ final class InSyncReplicas {
     /** Minimum pause after a rejected proposal. */
     private static final long BACKOFF_NANOS = 500_000_000L;
 
+    private static final long RECENT_FETCH_NANOS = 1_000_000_000L;
+
     private final int self;
     private CommittedReplicas committed;
     /** Replicas proposed since the last commit; the controller may have committed them. */
@@ -46,6 +48,8 @@ final class InSyncReplicas {
         long fetchedNanos;
         long leaderEndThen = Long.MAX_VALUE;
         long caughtUpNanos;
+        /** Whether its last fetch lacked only what was appended a moment ago. */
+        boolean isAtEnd;
 
         Follower(long nowNanos) {
             this.fetchedNanos = nowNanos;
@@ -94,6 +98,8 @@ final class InSyncReplicas {
         } else if (end >= follower.leaderEndThen) {
             follower.caughtUpNanos = Math.max(follower.caughtUpNanos, follower.fetchedNanos);
         }
+        follower.isAtEnd = end >= leaderEnd
+                || (end >= follower.leaderEndThen && nowNanos - follower.fetchedNanos <= RECENT_FETCH_NANOS);
         follower.start = Math.max(follower.start, start);
         follower.end = Math.max(follower.end, end);
         follower.leaderEndThen = leaderEnd;
@@ -107,9 +113,14 @@ final class InSyncReplicas {
         return followers.computeIfAbsent(node, n -> new Follower(nowNanos));
     }
 
-    /** The larger set to propose if the node has everything below {@code needed}. */
-    Optional<Set<Integer>> maybeExpand(int node, long end, long needed, long nowNanos) {
-        if (isr().contains(node) || end < needed || !mayPropose(nowNanos)) {
+    /**
+     * The larger set to propose if the node has everything below {@code needed}. With too few replicas in sync, the high watermark stands
+     * still while records with {@code acks=1} pile up behind it, so the node must then have reached the end of the log.
+     */
+    Optional<Set<Integer>> maybeExpand(int node, long end, long needed, int minInsyncReplicas, long nowNanos) {
+        Follower follower = follower(node, nowNanos);
+        boolean isBehind = end < needed || (!follower.isAtEnd && !meetsMinIsr(minInsyncReplicas));
+        if (isr().contains(node) || isBehind || !mayPropose(nowNanos)) {
             return Optional.empty();
         }
         Set<Integer> larger = new HashSet<>(isr());

@@ -454,9 +454,9 @@ public final class LeaderMachine<T> {
             advanceAndAck(effects);
             // only now, since a proposal holds back the high watermark until it is decided
             if (e.mayJoin() && e.logStart() >= deletions.requiredStart()) {
-                // a joining replica needs all acknowledged records, and everything that this leader began with
-                // (KIP-101)
-                replicas.maybeExpand(e.node(), e.offset(), Math.max(highWatermark, epochStart), e.nowNanos())
+                // a joining replica needs all committed records, and all that this leader began with (KIP-101)
+                long needed = Math.max(highWatermark, epochStart);
+                replicas.maybeExpand(e.node(), e.offset(), needed, rules.minInsyncReplicas(), e.nowNanos())
                         .ifPresent(isr -> propose(isr, Map.of(e.node(), e.incarnation()), effects));
             }
         }

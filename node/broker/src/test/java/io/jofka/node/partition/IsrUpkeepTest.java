@@ -161,4 +161,15 @@ final class IsrUpkeepTest {
         leader.step(fetched(2, 10, 0));
         assertThat(leader.proposed, contains(Set.of(1, 2, 3)));
     }
+
+    @Test
+    void belowTheMinimumAFollowerJoinsOnlyAtTheEndOfTheLog() {
+        Leader leader = new Leader(new LeaderRules(false, 2, false), Set.of(1), 3, 0);
+        leader.append("a", Headers.plain(5), Ack.LEADER);
+        leader.step(fetched(2, 0, 0));
+        leader.step(fetched(2, 4, 0));
+        assertThat("at the high watermark, but without acknowledged records", leader.proposed, empty());
+        leader.step(fetched(2, 5, 0));
+        assertThat(leader.proposed.size(), is(1));
+    }
 }

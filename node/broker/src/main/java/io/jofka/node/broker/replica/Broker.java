@@ -38,6 +38,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.ToLongBiFunction;
 import java.util.function.ToLongFunction;
@@ -288,6 +289,19 @@ public final class Broker {
 
     public PlannedHandovers handovers() {
         return handovers;
+    }
+
+    /** Blocks until the in-sync replicas have the records that were acknowledged with {@code acks=1} so far, or the time is up. */
+    public void awaitEarlyAcks(int timeoutMs) {
+        long deadlineNanos = context.clock().nanos() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
+        for (LeaderReplica leader : leaders.open()) {
+            if (images.current()
+                    .partition(leader.partition())
+                    .filter(now -> now.isr().size() > 1)
+                    .isPresent()) {
+                leader.awaitHighWatermark(leader.earlyAckEnd, deadlineNanos);
+            }
+        }
     }
 
     public PartitionDamage damage() {

@@ -340,10 +340,11 @@ final class LeaderExecutor {
         if (orphan(append, response)) {
             return;
         }
-        if (response instanceof AppendResponse.Done d
-                && d.lastOffset() >= machine.highWatermark()
-                && machine.isSoleInSyncReplica()) {
-            leader.acknowledgedBeforeFlush(d.lastOffset() + 1);
+        if (response instanceof AppendResponse.Done d && d.lastOffset() >= machine.highWatermark()) {
+            leader.earlyAckEnd = Math.max(leader.earlyAckEnd, d.lastOffset() + 1);
+            if (machine.isSoleInSyncReplica()) {
+                leader.acknowledgedBeforeFlush(d.lastOffset() + 1);
+            }
         }
         append.future.complete(AppendOutcomes.of(
                 response, machine.logStartOffset(), leader.mayHaveLostTail(), context::mayBeStaleLeader));

@@ -46,6 +46,8 @@ public final class LeaderReplica {
     private static final long DELETION_NANOS = 8_000_000_000L;
 
     record Offline(Fault fault, String detail) {}
+    /** The end of the last append that was acknowledged before it was committed. Only the owner writes it. */
+    volatile long earlyAckEnd;
 
     /** Services that all leader replicas of a node share. Thread-safe. */
     interface Context {
@@ -219,7 +221,6 @@ public final class LeaderReplica {
         return acknowledgedEnd;
     }
 
-    /** Called by the owner. */
     void acknowledgedBeforeFlush(long end) {
         acknowledgedEnd = Math.max(acknowledgedEnd, end);
     }

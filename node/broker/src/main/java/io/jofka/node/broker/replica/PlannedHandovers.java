@@ -3,6 +3,8 @@ package io.jofka.node.broker.replica;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.broker.replica.PartitionLookup.Found;
 import io.jofka.node.broker.replica.proto.HandoverRequest;
+import io.jofka.node.broker.replica.proto.HandoverResponse;
+import io.jofka.node.common.CallFailure;
 import io.jofka.node.common.Clock;
 import io.jofka.node.common.Network;
 import io.jofka.node.common.PeerRequests;
@@ -28,13 +30,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Pauses the appends of partitions while their leaders change as planned. The followers first fetch all that is written, so no record
- * with {@code acks=1} is lost and no append is left with an unknown outcome. A node that is too slow does not prevent the change. Thread-safe.
+ * with {@code acks=1} is lost and no append is left with an unknown outcome. Thread-safe.
  */
 public final class PlannedHandovers implements LeaderPauses {
     private static final System.Logger LOG = System.getLogger(PlannedHandovers.class.getName());
     private static final Network.Call PAUSE = new Network.Call("HANDOVER_PAUSE", Network.Lane.WAITING);
     private static final Network.Call RESUME = new Network.Call("HANDOVER_RESUME", Network.Lane.WAITING);
-    private static final int NETWORK_DELAY_MS = 500;
+    private static final int NETWORK_DELAY_MS = 2_000;
     private static final int OPENING_POLL_MS = 5;
 
     /** @param controller the node that has numbered it */
@@ -89,28 +91,34 @@ public final class PlannedHandovers implements LeaderPauses {
 
     /** Ends a pause if the controller fails meanwhile. */
     private int maxPauseMs() {
-        return 2 * (timeoutMs + NETWORK_DELAY_MS);
+        return timeoutMs + 2 * NETWORK_DELAY_MS;
     }
 
     void serve() {
         for (Network.Call call : List.of(PAUSE, RESUME)) {
-            net.serve(call, (from, bytes) -> {
-                handle(from, call, PeerRequests.parse(HandoverRequest.parser(), bytes, "invalid handover"));
-                return CompletableFuture.completedFuture(new byte[0]);
-            });
+            net.serve(
+                    call,
+                    (from, bytes) -> CompletableFuture.completedFuture(HandoverResponse.newBuilder()
+                            .setLacksAcknowledged(!handle(
+                                    from,
+                                    call,
+                                    PeerRequests.parse(HandoverRequest.parser(), bytes, "invalid handover")))
+                            .build()
+                            .toByteArray()));
         }
     }
 
     @Override
-    public CompletableFuture<?> pause(
+    public CompletableFuture<Boolean> pause(
             Set<Leadership> leaders, long index, CompletableFuture<? extends ControllerReply<?>> reply) {
-        return CompletableFuture.allOf(
-                leaders.stream().collect(Collectors.groupingBy(Leadership::leader)).entrySet().stream()
-                        .map(ofNode -> pauseOn(ofNode.getKey(), ofNode.getValue(), index, reply))
-                        .toArray(CompletableFuture[]::new));
+        return leaders.stream().collect(Collectors.groupingBy(Leadership::leader)).entrySet().stream()
+                .map(ofNode -> pauseOn(ofNode.getKey(), ofNode.getValue(), index, reply))
+                .reduce(
+                        CompletableFuture.completedFuture(true),
+                        (all, one) -> all.thenCombine(one, Boolean::logicalAnd));
     }
 
-    private CompletableFuture<?> pauseOn(
+    private CompletableFuture<Boolean> pauseOn(
             int node, List<Leadership> leaders, long index, CompletableFuture<? extends ControllerReply<?>> reply) {
         HandoverRequest numbered = HandoverRequest.newBuilder()
                 .setNumber(lastNumber.incrementAndGet())
@@ -135,12 +143,14 @@ public final class PlannedHandovers implements LeaderPauses {
     }
 
     /** Leaves the work to another thread, since the controller's must not wait for a connection. */
-    private CompletableFuture<?> send(int node, Network.Call call, HandoverRequest request) {
+    private CompletableFuture<Boolean> send(int node, Network.Call call, HandoverRequest request) {
         if (node == self) {
-            return CompletableFuture.runAsync(() -> handle(self, call, request), Thread::startVirtualThread);
+            return CompletableFuture.supplyAsync(() -> handle(self, call, request), Thread::startVirtualThread);
         }
         return CompletableFuture.supplyAsync(request::toByteArray, Thread::startVirtualThread)
                 .thenCompose(bytes -> net.call(node, call, bytes, timeoutMs + NETWORK_DELAY_MS))
+                .thenApply(bytes -> !PeerRequests.parse(HandoverResponse.parser(), bytes, "invalid handover")
+                        .getLacksAcknowledged())
                 .exceptionally(failure -> {
                     LOG.log(
                             System.Logger.Level.INFO,
@@ -148,17 +158,19 @@ public final class PlannedHandovers implements LeaderPauses {
                             node,
                             call,
                             failure.getMessage());
-                    return new byte[0];
+                    // a node that is gone, or of an earlier version, cannot pause
+                    return CallFailure.of("", failure).notExecuted();
                 });
     }
 
-    private void handle(int from, Network.Call call, HandoverRequest request) {
+    /** Returns false if followers lack acknowledged records. */
+    private boolean handle(int from, Network.Call call, HandoverRequest request) {
         Pause pause = pauses.computeIfAbsent(new PauseId(from, request.getNumber()), this::newPause);
         try {
             if (call.equals(PAUSE)) {
                 long deadlineNanos = clock.nanos() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
                 boolean _ = images.await(request.getMetadataIndex(), timeoutMs);
-                awaitFollowers(pause, pauseLeaders(pause, request, deadlineNanos), deadlineNanos);
+                return awaitFollowers(pause, pauseLeaders(pause, request, deadlineNanos), deadlineNanos);
             } else if (images.await(request.getMetadataIndex(), maxPauseMs())) {
                 // a replaced leader stays paused: it is about to close, which rejects its held appends
                 pause.end(leader -> isLeader(leader.partition()));
@@ -166,6 +178,7 @@ public final class PlannedHandovers implements LeaderPauses {
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
         }
+        return true;
     }
 
     private Pause newPause(PauseId id) {
@@ -226,25 +239,26 @@ public final class PlannedHandovers implements LeaderPauses {
                 && isLeader(partition);
     }
 
-    private void awaitFollowers(Pause pause, Map<LeaderReplica, CompletableFuture<Long>> ends, long deadlineNanos) {
+    private boolean awaitFollowers(Pause pause, Map<LeaderReplica, CompletableFuture<Long>> ends, long deadlineNanos) {
         List<TopicPartition> unreplicated = new ArrayList<>();
         ends.forEach((leader, paused) -> {
             long end = paused.orTimeout(Math.max(1, deadlineNanos - clock.nanos()), TimeUnit.NANOSECONDS)
                     .exceptionally(_ -> leader.offsets().logEndOffset())
                     .join();
             leader.awaitHighWatermark(end, deadlineNanos);
-            if (leader.offsets().highWatermark() < end) {
+            if (leader.offsets().highWatermark() < leader.earlyAckEnd) {
                 unreplicated.add(leader.partition());
             }
         });
         warnOf(unreplicated, pause);
+        return unreplicated.isEmpty();
     }
 
     private static void warnOf(List<TopicPartition> unreplicated, Pause pause) {
         if (!unreplicated.isEmpty() && !pause.hasEnded()) {
             LOG.log(
                     System.Logger.Level.WARNING,
-                    "The newest records of {0} partitions, such as {1}, are not replicated within jofka.replica.handover-timeout before a change of the leader. Those with acks=1 may be lost.",
+                    "The newest records of {0} partitions, such as {1}, are not replicated within jofka.replica.handover-timeout for a change of the leader. If it goes ahead, those with acks=1 may be lost.",
                     unreplicated.size(),
                     unreplicated.getFirst());
         }

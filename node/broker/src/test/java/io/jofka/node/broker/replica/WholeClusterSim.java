@@ -43,7 +43,7 @@ class WholeClusterSim {
                 6,
                 9,
                 26,
-                50);
+                58);
     }
 
     /** {@link ReplicaTransactions} says what is checked. */
@@ -70,6 +70,6 @@ class WholeClusterSim {
     @Tag("slow")
     void staleEpochsThatAreAcceptedAreFound() {
         Planted planted = Planted.STALE_EPOCHS_ACCEPTED;
-        PinnedSeeds.assertFinds(planted, "A1", seed -> ReplicaRun.of(seed, planted, true), 290);
+        PinnedSeeds.assertFinds(planted, "A1", seed -> ReplicaRun.of(seed, planted, true), 509);
     }
 }

@@ -253,11 +253,7 @@ final class ControllerLoop implements MetadataLog.Listener {
     private void handle(LoopEvent event) {
         switch (event) {
             case LoopEvent.Call(PendingCall<?> call) -> waiting.add(call);
-            case LoopEvent.Paused(PendingCall<?> call) -> {
-                if (pausing.remove(call)) {
-                    waiting.add(call);
-                }
-            }
+            case LoopEvent.Paused paused -> onPaused(paused.call(), paused.isReplicated());
             case LoopEvent.Loaded(MetadataImage image) -> {
                 applied = image;
                 history.loaded(image.index());
@@ -396,8 +392,21 @@ final class ControllerLoop implements MetadataLog.Listener {
         pausing.add(call);
         // if the queue is full, the call expires
         var _ = pauses.pause(leaders, image.index(), call.reply())
-                .handle((_, _) -> queue.offer(new LoopEvent.Paused(call)));
+                .handle((isReplicated, failure) ->
+                        queue.offer(new LoopEvent.Paused(call, failure != null || isReplicated)));
         return true;
+    }
+
+    private void onPaused(PendingCall<?> call, boolean isReplicated) {
+        if (!pausing.remove(call)) {
+            return;
+        }
+        if (isReplicated || !call.isOptional()) {
+            waiting.add(call);
+        } else {
+            waitingCount.decrementAndGet();
+            call.fail(Fault.LEADER_NOT_AVAILABLE, "A replica may lack records with acks=1; nothing was changed");
+        }
     }
 
     private void append(List<byte[]> batch) {

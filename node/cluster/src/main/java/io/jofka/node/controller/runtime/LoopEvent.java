@@ -11,7 +11,7 @@ sealed interface LoopEvent {
     record Call(PendingCall<?> call) implements LoopEvent {}
 
     /** The leaders that this call would replace have paused. */
-    record Paused(PendingCall<?> call) implements LoopEvent {}
+    record Paused(PendingCall<?> call, boolean isReplicated) implements LoopEvent {}
 
     /** Resets the state to this image. */
     record Loaded(MetadataImage image) implements LoopEvent {}

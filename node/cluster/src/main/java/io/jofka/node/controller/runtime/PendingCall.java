@@ -64,6 +64,11 @@ final class PendingCall<A> {
         return command.equals(other.command);
     }
 
+    /** Whether the cluster works on without the command, so that it must rather fail than lose a record. */
+    boolean isOptional() {
+        return !(command instanceof MetadataCommand.FenceNode || command instanceof MetadataCommand.AlterIsr);
+    }
+
     boolean isFailover() {
         return isFailover;
     }

@@ -61,7 +61,7 @@ class LeaderPausesSim {
     /** In effect from its confirmation until the reply to its command. */
     private record Pause(Set<Leadership> leaders, CompletableFuture<Boolean> confirmed, CompletableFuture<?> reply) {
         boolean covers(Leadership leader) {
-            return confirmed.isDone() && !reply.isDone() && leaders.contains(leader);
+            return confirmed.getNow(false) && !reply.isDone() && leaders.contains(leader);
         }
     }
 
@@ -72,6 +72,9 @@ class LeaderPausesSim {
         private final LocalMetadataImages images = new LocalMetadataImages();
         private final List<Pause> pauses = new ArrayList<>();
         private final List<CompletableFuture<?>> replies = new ArrayList<>();
+        /** The replies to elections, drains and moves, whose leaders may report followers that are behind. */
+        private final List<CompletableFuture<?>> optional = new ArrayList<>();
+
         private final List<Leadership> unpaused = new ArrayList<>();
         private final ControllerLoop loop;
 
@@ -112,7 +115,7 @@ class LeaderPausesSim {
             start();
             for (int step = 0; step < 300; step++) {
                 switch (random.nextInt(20)) {
-                    case 0, 1, 2, 3, 4, 5 -> replies.add(loop.call(command(), false, TIMEOUT_MS));
+                    case 0, 1, 2, 3, 4, 5 -> submit(command());
                     case 6, 7, 8, 9, 10, 11 -> confirmOne();
                     case 12 -> expireSome();
                     default -> commit();
@@ -126,6 +129,13 @@ class LeaderPausesSim {
                     is(0L));
             assertThat(loop.waitingCalls(), is(0));
             return unpaused;
+        }
+
+        private void submit(MetadataCommand<?> command) {
+            replies.add(loop.call(command, false, TIMEOUT_MS));
+            if (!(command instanceof FenceNode || command instanceof MetadataCommand.AlterIsr)) {
+                optional.add(replies.getLast());
+            }
         }
 
         private void start() {
@@ -188,7 +198,8 @@ class LeaderPausesSim {
             List<Pause> open =
                     pauses.stream().filter(pause -> !pause.confirmed().isDone()).toList();
             if (!open.isEmpty()) {
-                open.get(random.nextInt(open.size())).confirmed().complete(true);
+                Pause pause = open.get(random.nextInt(open.size()));
+                pause.confirmed().complete(!optional.contains(pause.reply()) || random.nextInt(5) > 0);
             }
         }
 

@@ -1,0 +1,49 @@
+package io.jofka.tests.cluster;
+
+import static org.hamcrest.MatcherAssert.assertThat;
+import static org.hamcrest.Matchers.containsString;
+import static org.hamcrest.Matchers.is;
+
+import io.jofka.tests.harness.Await;
+import io.jofka.tests.harness.Rest;
+import io.jofka.tests.harness.TestCluster;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** A planned change of the leader is rejected while it would lose a record with {@code acks=1}. */
+class LateFollowerIT {
+    @Test
+    void aDrainFailsWhileAFollowerLacksAnAcknowledgedRecord() {
+        try (TestCluster cluster = TestCluster.embeddedRelayed(
+                "late-follower",
+                3,
+                options -> options.withLongSessions()
+                        .withProperty("jofka.controller.session", "5m")
+                        .withProperty("jofka.replica.lag-max", "5m"))) {
+            Rest api = cluster.node(3).api();
+            cluster.createTopicOn("orders", List.of(1, 2), Map.of());
+            api.post("/topics/orders/records", "{\"records\":[{\"value\":\"first\"}]}")
+                    .orFail();
+            if (cluster.controller() != 3) {
+                api.post("/raft/transfer-leadership", "{\"node\":3}").orFail();
+            }
+            cluster.links().cut(1, 2);
+            api.post("/topics/orders/records?acks=1", "{\"records\":[{\"value\":\"early\"}]}")
+                    .orFail();
+            assertThat(api.post("/nodes/1/drain", "").text(), containsString("may lack records with acks=1"));
+            assertThat(cluster.leader(3, "orders", 0), is(1));
+            cluster.links().heal();
+            Await.until(
+                    Duration.ofMinutes(2),
+                    "the drain succeeds",
+                    () -> !api.post("/nodes/1/drain", "").unavailable());
+            assertThat(cluster.leader(3, "orders", 0), is(2));
+            Await.until(
+                    Duration.ofMinutes(2),
+                    "the new leader has the record",
+                    () -> api.get("/topics/orders/records?from=earliest").text().contains("early"));
+        }
+    }
+}
