@@ -3883,6 +3883,7 @@ components:
       required: [records]
       properties:
         locked: {type: integer, format: int64, description: "Selected records that were left alone, because workers have them"}
+        failed: {type: integer, format: int64, description: "Records that were left alone, because they have failed: dying ones by a request for all, and repeats by a withdrawal"}
         incomplete: {type: boolean, description: "Present if retention or compaction may have removed records that finished after finishedSince"}
         records: {type: integer, format: int64}
     QueueReset:

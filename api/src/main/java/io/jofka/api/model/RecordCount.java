@@ -7,14 +7,23 @@ import org.jspecify.annotations.Nullable;
  *
  * @param locked selected records that were left alone, because workers have them; null if there are none
  * @param incomplete true if retention or compaction may have removed records that finished after the start of the selected period
+ * @param failed records that were left alone, because they have failed: dying ones by a request for all dead records, and repeats
+ *     by a withdrawal; null if there are none
  */
 public record RecordCount(
-        long records, @Nullable Long locked, @Nullable Boolean incomplete) {
+        long records,
+        @Nullable Long locked,
+        @Nullable Boolean incomplete,
+        @Nullable Long failed) {
     public RecordCount(long records, @Nullable Long locked) {
-        this(records, locked, null);
+        this(records, locked, null, null);
     }
 
     public RecordCount(long records) {
         this(records, null);
+    }
+
+    public RecordCount withFailed(long count) {
+        return new RecordCount(records, locked, incomplete, count == 0 ? null : count);
     }
 }

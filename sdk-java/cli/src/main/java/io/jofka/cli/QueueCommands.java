@@ -233,7 +233,10 @@ final class QueueCommands {
         if (count.incomplete() != null) {
             main.warn("records that finished since then may be missing: retention or compaction has passed them");
         }
-        return (count.incomplete() == null ? ExitCode.DONE : ExitCode.PARTLY).number();
+        if (count.records() == 0 && selected.key() != null && selected.state() == null) {
+            main.warn("a key alone selects dead records; add --state delayed to run its delayed ones now");
+        }
+        return exitCode(count);
     }
 
     @Command(description = "Cancel records that wait, or forget dead ones.")
@@ -242,7 +245,12 @@ final class QueueCommands {
                 ? queues().planCancel(jobs.queue, jobs.records(false, false))
                 : queues().cancel(jobs.queue, jobs.records(false, false));
         report(count, jobs.isDryRun ? "Would discard " : "Discarded ");
-        return (count.locked() == null ? ExitCode.DONE : ExitCode.PARTLY).number();
+        return exitCode(count);
+    }
+
+    private static int exitCode(RecordCount count) {
+        boolean isComplete = count.locked() == null && count.incomplete() == null && count.failed() == null;
+        return (isComplete ? ExitCode.DONE : ExitCode.PARTLY).number();
     }
 
     private void report(RecordCount count, String verb) {
@@ -254,6 +262,11 @@ final class QueueCommands {
                 .printMessage(verb
                         + NumberFormat.of(count.records(), "record")
                         + (locked == null ? "." : ", but not " + locked + " that workers have."));
+        Long failed = count.failed();
+        if (failed != null) {
+            main.warn("left " + NumberFormat.of(failed, "record")
+                    + " alone: dying ones, or repeats that have failed. Select them by their state or address");
+        }
     }
 
     @Command(

@@ -96,9 +96,9 @@ class JobsIT {
         TestQueue queue = TestQueue.create(node.api(), "waited", 1, "");
         cli("topic create waited-sized -c retention.bytes=1000000");
         cli("queue create waited waited-sized");
-        List<TestQueue> topics = List.of(queue, new TestQueue(node.api(), "waited-sized"));
+        TestQueue sized = new TestQueue(node.api(), "waited-sized");
         // the deletion of the second topic's records shows that retention knows of the end of both jobs
-        for (TestQueue topic : List.of(topics.get(0), topics.get(1), topics.get(1))) {
+        for (TestQueue topic : List.of(queue, sized, sized)) {
             topic.produce(1, _ -> "{'value':'old','timestampMs':1000}");
             queue.acknowledge(queue.receive(1), "").orFail();
             Await.until(
@@ -106,12 +106,8 @@ class JobsIT {
                     "retention has run",
                     () -> stored("waited-sized").isEmpty());
         }
-        assertThat(
-                queue.post("/redrive?dryRun=true", "{'state':'done','finishedSince':'-1h'}")
-                        .json()
-                        .path("records")
-                        .asInt(),
-                is(1));
+        String replay = "{'state':'done','finishedSince':'-1h'}";
+        assertThat(queue.post("/redrive?dryRun=true", replay).text(), containsString("\"records\":1}"));
         cli("config set --topic waited retention.ms=1");
         Await.until(
                 TestQueue.DEADLINE,

@@ -4,6 +4,7 @@ import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.is;
+import static org.hamcrest.Matchers.not;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.jofka.api.model.QueueSpec;
@@ -213,6 +214,11 @@ class ReplayIT {
                     is("{\"incomplete\":true,\"records\":1}"));
         }
         assertThat(
+                "a deleted job may have been hurried",
+                queue.post("/redrive?dryRun=true", "{'state':'done','dueSince':'2100-01-01'}")
+                        .text(),
+                is("{\"incomplete\":true,\"records\":0}"));
+        assertThat(
                 node.api()
                         .send(
                                 "POST",
@@ -253,9 +259,36 @@ class ReplayIT {
         List.of("reject", "release")
                 .forEach(action -> queue.acknowledge(queue.receive(1), ",'action':'" + action + "'")
                         .orFail());
-        List.of("resent", "scheduled").forEach(state -> cli("queue discard failed --state " + state));
+        assertThat(queue.post("/discard", "{'state':'resent'}").text(), is("{\"failed\":2,\"records\":1}"));
+        cli("queue discard failed --state scheduled");
         assertThat(jobs(queue, 4), contains("dead 1", "delayed 1", "done 1", "cancelled 0"));
         assertThat(cli("queue redrive failed --state retrying"), is("Redrove 1 record.\n"));
+        assertThat("also when it is ready", cli("queue discard failed --state retrying"), is("Discarded 1 record.\n"));
+        cli("queue redrive failed --all");
+        assertThat(cli("queue discard failed --state resent"), is("Discarded 0 records.\n"));
+        assertThat(queue.job(0), is("ready 0"));
+    }
+
+    @Test
+    void aDryRunAndARejectedCancellationDoNotFillTheQueue() {
+        TestQueue queue = TestQueue.create(node.api(), "backlog", 1, "'queue.order':'key'," + SLOW);
+        queue.produce(1_200, i -> "{'key':'k" + i + "'}");
+        String job = "{'records':[{'topic':'backlog','partition':0,'offset':%d}]}";
+        assertThat(queue.post("/discard?dryRun=true", job.formatted(900)).text(), is("{\"records\":1}"));
+        assertThat(queue.post("/discard", job.formatted(1_100)).status(), is(412));
+        assertThat(queue.describe().toString(), not(containsString("blocked")));
+        cli("queue configure backlog queue.order=none");
+    }
+
+    @Test
+    void aRedriveOfAllDeadJobsCountsTheDyingOnes() {
+        cli("topic create dying-letters -c errors.deadletterqueue.group.enable=true");
+        TestQueue queue =
+                TestQueue.create(node.api(), "dying", 1, "'errors.deadletterqueue.topic.name':'dying-letters'");
+        cli("topic delete dying-letters");
+        queue.produce(1);
+        queue.acknowledge(queue.receive(1), ",'action':'reject'").orFail();
+        assertThat(queue.post("/redrive", "{'all':true}").text(), is("{\"failed\":1,\"records\":0}"));
     }
 
     @Test

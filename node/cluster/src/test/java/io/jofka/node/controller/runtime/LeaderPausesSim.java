@@ -199,7 +199,9 @@ class LeaderPausesSim {
                     pauses.stream().filter(pause -> !pause.confirmed().isDone()).toList();
             if (!open.isEmpty()) {
                 Pause pause = open.get(random.nextInt(open.size()));
-                pause.confirmed().complete(!optional.contains(pause.reply()) || random.nextInt(5) > 0);
+                pause.confirmed()
+                        .complete(
+                                optional.stream().noneMatch(reply -> reply == pause.reply()) || random.nextInt(5) > 0);
             }
         }
 

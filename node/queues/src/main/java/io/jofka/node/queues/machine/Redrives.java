@@ -32,7 +32,12 @@ record Redrives(QueueState queue, Redrive request, long nowMs) {
         if (!ranges.stream().allMatch(range -> queue.partitions.containsKey(Ids.of(range.getPartition())))) {
             return Outcome.rejected(Fault.UNKNOWN_TOPIC_OR_PARTITION, "A partition is not one of the queue.");
         }
-        if (!open(ranges)) {
+        if (!ranges.stream().allMatch(this::canOpen)) {
+            return Outcome.rejected(
+                    Fault.PRECONDITION_FAILED,
+                    "Too many records wait before these: the queue would have to keep each of them in memory. Repeat the request when workers have taken more of them.");
+        }
+        if (!request.getDryRun() && !open(ranges)) {
             if (!queue.hasCapacity()) {
                 ranges.forEach(range -> partition(range).openUntil = 0);
             }
@@ -74,6 +79,17 @@ record Redrives(QueueState queue, Redrive request, long nowMs) {
         return Objects.requireNonNull(queue.partitions.get(Ids.of(range.getPartition())));
     }
 
+    /** With order per key, each record before the range needs a run. Finding that out by opening them would fill the queue for nothing. */
+    private boolean canOpen(Range range) {
+        long unopened = range.getFirst() + range.getCount() - partition(range).position - partition(range).skipped;
+        return unopened <= 0 || !queue.settings().orderedByKey() || queue.hasCapacityFor(unopened);
+    }
+
+    /** A dry run opens nothing, so it meets records that wait without a state of their own. */
+    private boolean isUnopened(Range record) {
+        return request.getDryRun() && record.getFirst() >= partition(record).position;
+    }
+
     /** Only records below the position have a state of their own. Returns false while some are not scanned, or have no room. */
     private boolean open(List<Range> ranges) {
         boolean isComplete = true;
@@ -90,6 +106,9 @@ record Redrives(QueueState queue, Redrive request, long nowMs) {
 
     /** Why a listed record rejects the request, or empty. A cancellation can be repeated. */
     private String rejectionReason(Range record) {
+        if (isUnopened(record)) {
+            return "";
+        }
         List<InFlightRange> open = OpenRecords.between(partition(record), record.getFirst(), record.getFirst());
         if (!open.isEmpty()) {
             return open.getFirst().state == State.LOCKED ? " is locked: a worker has it." : "";
@@ -134,6 +153,10 @@ record Redrives(QueueState queue, Redrive request, long nowMs) {
     }
 
     private void apply(Range range, Reply.Builder reply) {
+        if (isUnopened(range)) {
+            reply.setRecords(reply.getRecords() + (request.getResends() ? 0 : range.getCount()));
+            return;
+        }
         if (request.getResends()
                 && OpenRecords.between(partition(range), range.getFirst(), range.getFirst())
                         .isEmpty()) {
@@ -214,6 +237,8 @@ record Redrives(QueueState queue, Redrive request, long nowMs) {
                     run.lock = InFlightRange.Lock.NONE;
                     run.reason = "";
                     run.isCopied = false;
+                    // its last run has failed, so a withdrawal must not make it look done
+                    run.isRepeat = false;
                 }
                 run.state = State.READY;
             });

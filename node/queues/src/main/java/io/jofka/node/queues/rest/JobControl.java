@@ -1,5 +1,7 @@
 package io.jofka.node.queues.rest;
 
+import static io.jofka.node.rest.ProblemException.valueOrThrow;
+
 import io.jofka.api.fault.Fault;
 import io.jofka.api.model.JobStatus;
 import io.jofka.api.model.RecordCount;
@@ -94,6 +96,10 @@ record JobControl(Platform platform, QueueAdmin admin, QueueRef queue) {
                 ? List.of()
                 : change.getAll() ? firstDead() : change.getRecordsList();
         hold(reopened);
+        if (change.getDryRun()) {
+            // the coordinator does not read ahead for a dry run, so this finds the offsets without a record
+            change.getRecordsList().forEach(this::lookUp);
+        }
         if (change.getResends()) {
             change.getRecordsList().forEach(record -> change.addScanned(stored(record)));
         }
@@ -104,7 +110,11 @@ record JobControl(Platform platform, QueueAdmin admin, QueueRef queue) {
             reply = admin.queues().ask(queue.request().setRedrive(change.setFrom(reply.getNext())));
             records += reply.getRecords();
         }
-        return new RecordCount(records);
+        return new RecordCount(records).withFailed(change.getAll() ? dyingCount() : 0);
+    }
+
+    private long dyingCount() {
+        return valueOrThrow(admin.queues().describe(queue).join()).getDying();
     }
 
     /** The first dead record of each partition that has one. */
@@ -138,7 +148,15 @@ record JobControl(Platform platform, QueueAdmin admin, QueueRef queue) {
     }
 
     /** For the records in these states that were stored before the call. */
-    RecordCount change(Redrive change, Set<State> states, UnaryOperator<List<Range>> filter) {
+    RecordCount change(Redrive change, JobQuery query, Set<State> states, UnaryOperator<List<Range>> filter) {
+        RecordCount changed = change(change, states, filter);
+        return change.getWithdraws()
+                ? changed.withFailed(change(change.toBuilder().setDryRun(true).build(), states, query.failedRepeats())
+                        .records())
+                : changed;
+    }
+
+    private RecordCount change(Redrive change, Set<State> states, UnaryOperator<List<Range>> filter) {
         requireSelectable();
         Map<TopicPartition, Long> ends = new LinkedHashMap<>();
         records().partitions().forEach(partition -> ends.put(partition, end(partition)));
@@ -180,7 +198,7 @@ record JobControl(Platform platform, QueueAdmin admin, QueueRef queue) {
         long count = (isDryRun || plan.records() == 0) ? plan.records() : replay.run(plan.firsts());
         boolean isIncomplete =
                 records().partitions().stream().anyMatch(partition -> mayLackRecords(partition, earliestFinishMs));
-        return new RecordCount(count, null, isIncomplete ? Boolean.TRUE : null);
+        return new RecordCount(count, null, isIncomplete ? Boolean.TRUE : null, null);
     }
 
     /** Whether retention or compaction may have removed a record that has finished since this time. */

@@ -88,9 +88,9 @@ record JobQuery(Platform platform, QueueCoordination queues, QueueRef queue, Dea
         return Optional.of(selection.build());
     }
 
-    /** Records that have finished before this time are not selected; 0 if any can be. */
+    /** Records that have finished before this time are not selected; 0 if any can be. A due time is no bound, since jobs can be hurried. */
     long earliestFinishMs() {
-        return Math.max(timeMs("finishedSince", fields.finishedSince(), 0), timeMs("dueSince", fields.dueSince(), 0));
+        return timeMs("finishedSince", fields.finishedSince(), 0);
     }
 
     private boolean hasTimes() {
@@ -110,7 +110,8 @@ record JobQuery(Platform platform, QueueCoordination queues, QueueRef queue, Dea
                         .toList());
         return switch (state) {
             case RESENT -> EnumSet.range(State.READY, State.DEAD);
-            case SCHEDULED, RETRYING -> Set.of(State.DELAYED);
+            case SCHEDULED -> Set.of(State.DELAYED);
+            case RETRYING -> Set.of(State.READY, State.DELAYED);
             default -> Set.of(State.valueOf(state.toUpperCase(Locale.ROOT)));
         };
     }
@@ -127,6 +128,15 @@ record JobQuery(Platform platform, QueueCoordination queues, QueueRef queue, Dea
                 range -> range.getDeliveries() > 0 || !range.getReason().isEmpty();
             default -> _ -> true;
         };
+        return filter(byState);
+    }
+
+    /** The repeats that a withdrawal leaves open. */
+    UnaryOperator<List<Range>> failedRepeats() {
+        return filter(range -> range.getRepeat() && range.getDeliveries() > 0 && range.getState() != State.LOCKED);
+    }
+
+    private UnaryOperator<List<Range>> filter(Predicate<Range> byState) {
         String where =
                 DONE.equals(fields.state()) ? queue.definition().getPush().getWhere() : "";
         UnaryOperator<List<Range>> byContent = (fields.key() == null && !hasTimes() && where.isEmpty())

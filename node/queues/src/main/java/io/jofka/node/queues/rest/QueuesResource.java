@@ -213,7 +213,7 @@ public final class QueuesResource {
         JobControl jobs = new JobControl(platform, admin, queue);
         Supplier<RecordCount> ask = finished.isPresent()
                 ? () -> jobs.resend(finished.get(), query.earliestFinishMs(), filter, dryRun)
-                : () -> isSelection ? jobs.change(change.build(), states, filter) : jobs.change(change);
+                : () -> isSelection ? jobs.change(change.build(), query, states, filter) : jobs.change(change);
         String details = isSelection
                 ? "state=" + Objects.requireNonNullElse(dead.state(), change.getDiscards() ? "any" : "dead") + " byKey="
                         + (dead.key() != null)
