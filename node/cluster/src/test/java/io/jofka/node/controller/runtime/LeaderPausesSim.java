@@ -194,6 +194,7 @@ class LeaderPausesSim {
             return new MetadataCommand.AlterIsr(partition.leader(), incarnation(partition.leader()), List.of(change));
         }
 
+        @SuppressWarnings("ReferenceEquality") // a reply stands for its call
         private void confirmOne() {
             List<Pause> open =
                     pauses.stream().filter(pause -> !pause.confirmed().isDone()).toList();
