@@ -15,7 +15,7 @@ enum ExitCode {
     UNREACHABLE(3, "no node could be reached, or none could handle the request"),
     UNKNOWN(4, "no response was received; the change may have been made"),
     INPUT(5, "a file or record could not be read, or the output could not be written"),
-    PARTLY(6, "only part of the input was stored; the message says how much, and why"),
+    PARTLY(6, "only part of the input was stored, or of the selected jobs changed; the message says how much, and why"),
     TIMED_OUT(7, "the time limit of the command passed before the condition was met"),
     NOT_FOUND(8, "no record was found"),
     INTERRUPTED(130, "interrupted with Ctrl-C"),
