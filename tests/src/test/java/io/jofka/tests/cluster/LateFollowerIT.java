@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** A planned change of the leader is rejected while it would lose a record with {@code acks=1}. */
+/** A planned change of the leader waits, or is rejected, while it would lose a record with {@code acks=1}. */
 class LateFollowerIT {
     @Test
     void aDrainFailsWhileAFollowerLacksAnAcknowledgedRecord() {
@@ -44,6 +44,37 @@ class LateFollowerIT {
                     Duration.ofMinutes(2),
                     "the new leader has the record",
                     () -> api.get("/topics/orders/records?from=earliest").text().contains("early"));
+        }
+    }
+
+    /** The follower needs two round trips for both records, and the pause of the handover is shorter than one. */
+    @Test
+    void aStopWaitsForASlowFollower() {
+        try (TestCluster cluster = TestCluster.embeddedRelayed(
+                "slow-follower",
+                3,
+                options -> options.withLongSessions()
+                        .withProperty("jofka.controller.session", "5m")
+                        .withProperty("jofka.replica.lag-max", "5m")
+                        .withProperty("jofka.replica.handover-timeout", "100ms"))) {
+            Rest api = cluster.node(3).api();
+            cluster.createTopicOn("orders", List.of(1, 2), Map.of());
+            api.post("/topics/orders/records", "{\"records\":[{\"value\":\"first\"}]}")
+                    .orFail();
+            if (cluster.controller() != 3) {
+                api.post("/raft/transfer-leadership", "{\"node\":3}").orFail();
+            }
+            cluster.links().delay(1, 2, Duration.ofMillis(700));
+            for (String value : List.of("early", "last")) {
+                api.post("/topics/orders/records?acks=1", "{\"records\":[{\"value\":\"" + value + "\"}]}")
+                        .orFail();
+            }
+            cluster.node(1).stop();
+            Await.until(
+                    Duration.ofMinutes(2),
+                    "the new leader has both records",
+                    () -> api.get("/topics/orders/records?from=earliest").text().contains("last"));
+            assertThat(cluster.leader(3, "orders", 0), is(2));
         }
     }
 }

@@ -299,7 +299,7 @@ public final class Broker {
                     .partition(leader.partition())
                     .filter(now -> now.isr().size() > 1)
                     .isPresent()) {
-                leader.awaitHighWatermark(leader.earlyAckEnd, deadlineNanos);
+                leader.awaitHighWatermark(leader.earlyAcks().end(), deadlineNanos);
             }
         }
     }

@@ -341,10 +341,7 @@ final class LeaderExecutor {
             return;
         }
         if (response instanceof AppendResponse.Done d && d.lastOffset() >= machine.highWatermark()) {
-            leader.earlyAckEnd = Math.max(leader.earlyAckEnd, d.lastOffset() + 1);
-            if (machine.isSoleInSyncReplica()) {
-                leader.acknowledgedBeforeFlush(d.lastOffset() + 1);
-            }
+            leader.earlyAcks().record(d.lastOffset() + 1, machine.isSoleInSyncReplica());
         }
         append.future.complete(AppendOutcomes.of(
                 response, machine.logStartOffset(), leader.mayHaveLostTail(), context::mayBeStaleLeader));

@@ -46,8 +46,6 @@ public final class LeaderReplica {
     private static final long DELETION_NANOS = 8_000_000_000L;
 
     record Offline(Fault fault, String detail) {}
-    /** The end of the last append that was acknowledged before it was committed. Only the owner writes it. */
-    volatile long earlyAckEnd;
 
     /** Services that all leader replicas of a node share. Thread-safe. */
     interface Context {
@@ -97,11 +95,11 @@ public final class LeaderReplica {
     private final FlatCombiner<LeaderCommand> commands;
     private final FetchWaiters waiters = new FetchWaiters();
     private final FollowerPositions followers = new FollowerPositions();
+    private final EarlyAcks earlyAcks = new EarlyAcks();
     private final AtomicInteger maintenance = new AtomicInteger(MAINTENANCE_NONE);
     private final AtomicReference<LeaderCommand.@Nullable Query<Boolean>> drainQuery = new AtomicReference<>();
     private volatile PartitionSettings settings;
     private volatile PartitionOffsets offsets;
-    private volatile long acknowledgedEnd;
     /** Log end offset when this node became leader. */
     private final long inheritedEnd;
 
@@ -172,6 +170,9 @@ public final class LeaderReplica {
     /** Called before the first use, if the end of the log is unconfirmed. */
     void compareEndWith(PartitionImage image) {
         endUncompared = true;
+        if (image.replicas().size() > 1) {
+            earlyAcks.forbidUntilCommittedBeyond(inheritedEnd);
+        }
         reviewElectable(image);
     }
 
@@ -216,13 +217,8 @@ public final class LeaderReplica {
         }
     }
 
-    /** The end of the records that this leader, as the only in-sync replica, acknowledged before it flushed them. */
-    long acknowledgedEnd() {
-        return acknowledgedEnd;
-    }
-
-    void acknowledgedBeforeFlush(long end) {
-        acknowledgedEnd = Math.max(acknowledgedEnd, end);
+    EarlyAcks earlyAcks() {
+        return earlyAcks;
     }
 
     /** When this node became leader. */
@@ -269,13 +265,11 @@ public final class LeaderReplica {
 
     CompletableFuture<ProduceOutcome> append(
             ByteBuffer batches, List<BatchHeader> headers, ProduceOptions options, long deadlineNanos) {
-        return submit(new LeaderCommand.Append(
-                batches,
-                headers,
-                options.acks() == Acks.ALL ? LeaderEvent.Ack.ALL : LeaderEvent.Ack.LEADER,
-                deadlineNanos,
-                null,
-                options));
+        boolean mustCommit = options.acks() == Acks.LEADER && !earlyAcks.areAllowed(offsets.highWatermark());
+        LeaderEvent.Ack ack = mustCommit || options.acks() == Acks.ALL ? LeaderEvent.Ack.ALL : LeaderEvent.Ack.LEADER;
+        CompletableFuture<ProduceOutcome> outcome =
+                submit(new LeaderCommand.Append(batches, headers, ack, deadlineNanos, null, options));
+        return mustCommit ? outcome.thenApply(EarlyAcks::explain) : outcome;
     }
 
     /** Ends a producer's transaction in this partition; for its transaction coordinator only. */

@@ -122,7 +122,7 @@ record LocalOffsetService(PartitionLookup partitions, LeaderReplica.Context cont
         Map<LeaderReplica, Long> ends = new LinkedHashMap<>();
         for (TopicPartition partition : wanted) {
             if (partitions.find(partition) instanceof PartitionLookup.Found.Here here) {
-                ends.put(here.leader(), here.leader().acknowledgedEnd());
+                ends.put(here.leader(), here.leader().earlyAcks().unflushedEnd());
             }
         }
         long deadlineNanos = context.clock().nanos() + FLUSH_WAIT_NANOS;

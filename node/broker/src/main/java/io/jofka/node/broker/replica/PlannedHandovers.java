@@ -246,7 +246,7 @@ public final class PlannedHandovers implements LeaderPauses {
                     .exceptionally(_ -> leader.offsets().logEndOffset())
                     .join();
             leader.awaitHighWatermark(end, deadlineNanos);
-            if (leader.offsets().highWatermark() < leader.earlyAckEnd) {
+            if (leader.offsets().highWatermark() < leader.earlyAcks().end()) {
                 unreplicated.add(leader.partition());
             }
         });

@@ -29,7 +29,7 @@ class IsolationCheckTest {
     private final TestImages images = new TestImages();
 
     private TopicPartition topic(String name, List<Integer> replicas) {
-        PartitionImage partition = new PartitionImage(0, replicas, replicas, List.of(), SELF, 1, 1);
+        PartitionImage partition = new PartitionImage(0, replicas, replicas, List.of(), SELF, 0, 0);
         return new TopicPartition(images.put(name, new UUID(name.hashCode(), 1), partition, Map.of()), 0);
     }
 

@@ -1,12 +1,15 @@
 package io.jofka.node.broker.replica;
 
 import static org.hamcrest.MatcherAssert.assertThat;
+import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.empty;
 import static org.hamcrest.Matchers.instanceOf;
 import static org.hamcrest.Matchers.is;
+import static org.hamcrest.Matchers.not;
 
 import io.jofka.api.batch.BatchBuilder;
 import io.jofka.api.batch.Compression;
+import io.jofka.api.fault.Fault;
 import io.jofka.node.broker.PartitionOffsets;
 import io.jofka.node.broker.ProduceOutcome;
 import io.jofka.node.broker.ProduceService.Acks;
@@ -153,6 +156,60 @@ final class LostRecordsTest {
         assign(longer, 4, List.of(longer));
         await("node 1 has the records again", () -> offsets(1).highWatermark() == 3);
         assertThat(kit(longer).values(P, 0), is(List.of("a", "b", "c")));
+    }
+
+    /** It would truncate such a record when it resigns to the replica that returns. */
+    @Test
+    void restartedLeaderWithoutEnoughReplicasRejectsAcksOneUntilItHasCommitted() {
+        startAll();
+        commit("a");
+        SimulatedDisk shorter = stop(2);
+        stop(3);
+        assign(1, 2, List.of(1));
+        assertThat(acksOne(1, "b").join(), instanceOf(ProduceOutcome.Appended.class));
+        SimulatedDisk longer = stop(1);
+        assign(2, 3, List.of(2));
+        start(2, shorter);
+        ProduceOutcome.Rejected rejected =
+                (ProduceOutcome.Rejected) acksOne(2, "c").join();
+        assertThat(rejected.fault(), is(Fault.NOT_ENOUGH_REPLICAS));
+        assertThat(rejected.detail(), containsString("acks=1"));
+        start(1, longer);
+        images.put("t", P.topicId(), new PartitionImage(0, NODES, List.of(1, 2), List.of(), 2, 3, 4), configs);
+        await("the leader resigns", () -> proposed.contains(List.of(1)));
+        assign(1, 5, List.of(1, 2));
+        await("the longer log is committed", () -> offsets(1).highWatermark() == 2);
+        assertThat(acksOne(1, "d").join(), instanceOf(ProduceOutcome.Appended.class));
+        await("the new record is committed", () -> offsets(1).highWatermark() == 3);
+        stop(2);
+        assertThat(acksOne(1, "e").join(), instanceOf(ProduceOutcome.Appended.class));
+        assertThat(kit(1).values(P, 0), is(List.of("a", "b", "d")));
+    }
+
+    @Test
+    void restartedLeaderAcknowledgesNothingThatItTruncatesForALongerLog() {
+        configs = Map.of();
+        startAll();
+        commit("a");
+        SimulatedDisk shorter = stop(2);
+        stop(3);
+        assertThat(acksOne(1, "b").join(), instanceOf(ProduceOutcome.Appended.class));
+        SimulatedDisk longer = stop(1);
+        assign(2, 2, List.of(2));
+        start(2, shorter);
+        CompletableFuture<ProduceOutcome> doomed = acksOne(2, "c");
+        await("it is written", () -> offsets(2).logEndOffset() == 2);
+        start(1, longer);
+        images.put("t", P.topicId(), new PartitionImage(0, NODES, List.of(1, 2), List.of(), 2, 2, 3), configs);
+        await("the leader resigns", () -> proposed.contains(List.of(1)));
+        assign(1, 4, List.of(1, 2));
+        await("both have the longer log", () -> offsets(2).highWatermark() == 2);
+        assertThat(kit(1).values(P, 0), is(List.of("a", "b")));
+        assertThat(doomed.join(), not(instanceOf(ProduceOutcome.Appended.class)));
+    }
+
+    private CompletableFuture<ProduceOutcome> acksOne(int node, String value) {
+        return kit(node).send(P, Batches.of(kit(node).now(), value), Acks.LEADER);
     }
 
     @Test
