@@ -3796,7 +3796,7 @@ components:
         valueSizeBytes: {type: integer, format: int32, description: "Size of the complete value"}
         unreadable: {type: string, description: "Why key and value cannot be shown"}
         deliveryCount: {type: integer, format: int32}
-        state: {type: string, description: "ready, locked, delayed, dying or dead"}
+        state: {type: string, description: "ready, locked, delayed, dying or dead; in a list by key also uncommitted, if it is in or behind an open transaction"}
         reason: {type: string, description: "Why the last delivery failed"}
         lockedUntil: {type: string, format: date-time, description: "Of a locked record"}
         deliverAt: {type: string, format: date-time, description: "Of a delayed record"}
@@ -3823,7 +3823,7 @@ components:
         key: {type: string, maxLength: 4096, description: "All with this key instead. Without a state, the dead ones, and for a discard also those that wait"}
         resend: {type: boolean, description: "A redrive also delivers listed records again that are done"}
         includeCancelled: {type: boolean, description: "A resend also takes records that were cancelled"}
-        dueSince: {type: string, description: "Only those that are due at or after this time, in RFC 3339 or such as -1h. A record without a delay is due at its timestamp"}
+        dueSince: {type: string, description: "Only those that are due at or after this time, in RFC 3339 or such as -1h. A record without a delay or schedule is due at its timestamp"}
         dueBefore: {type: string, description: "Only those that are due before this time"}
         finishedSince: {type: string, description: "Only those that were accepted or removed since this time, which should be a whole minute"}
         finishedBefore: {type: string, description: "The end of that period"}
@@ -3884,6 +3884,7 @@ components:
       properties:
         locked: {type: integer, format: int64, description: "Selected records that were left alone, because workers have them"}
         failed: {type: integer, format: int64, description: "Records that were left alone, because they have failed: dying ones by a request for all, and repeats by a withdrawal"}
+        uncommitted: {type: integer, format: int64, description: "Selected records that were left alone, because they are in or behind an open transaction"}
         incomplete: {type: boolean, description: "Present if retention or compaction may have removed records that finished after finishedSince"}
         records: {type: integer, format: int64}
     QueueReset:

@@ -76,11 +76,14 @@ export function ChangeDialog({
           fetch,
         })
       }
-      plan={({ records }) => (
+      plan={({ records, locked, failed, uncommitted }) => (
         <div className={`notice${discards ? ' down' : ''}`}>
           {discards
             ? `The queue forgets ${plural(records, 'record')}. The topic keeps them.`
             : `Workers get ${plural(records, 'record')} ${name === 'Run' ? 'now' : 'again'}.`}
+          {locked ? ` It leaves ${plural(locked, 'record')} that workers have.` : ''}
+          {failed ? ` It leaves ${plural(failed, 'dying record')}.` : ''}
+          {uncommitted ? ` It leaves ${plural(uncommitted, 'record')} in or behind an open transaction.` : ''}
         </div>
       )}
     />

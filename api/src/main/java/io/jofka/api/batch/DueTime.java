@@ -19,9 +19,14 @@ public final class DueTime {
 
     /** Reads the last such header; 0 if there is none or it is not a number. */
     public static long of(LogRecord record) {
+        return of(record, HEADER);
+    }
+
+    /** Reads a time in the same format from another header. */
+    public static long of(LogRecord record, String name) {
         for (int i = record.headers().size() - 1; i >= 0; i--) {
             RecordHeader header = record.headers().get(i);
-            if (header.name().equals(HEADER)) {
+            if (header.name().equals(name)) {
                 ByteBuffer text = header.value();
                 return text == null ? 0 : parse(text);
             }

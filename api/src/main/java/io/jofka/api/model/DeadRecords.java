@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param key without a state, it selects the dead records, and for a discard also those that wait
  * @param resend whether a redrive also delivers listed records again that are done
  * @param includeCancelled whether a resend also takes records that were cancelled
- * @param dueSince a time such as {@code 2026-01-01T00:00:00Z} or {@code -1h}. A record without a delay is due at its timestamp
+ * @param dueSince a time such as {@code 2026-01-01T00:00:00Z} or {@code -1h}. A record without a delay or schedule is due at its timestamp
  * @param dueBefore the end of that period, which is not included
  * @param finishedSince selects by the minute in which records were accepted or removed
  * @param finishedBefore the end of that period

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param reason why its last delivery failed
  * @param since when it entered its state, unless it is locked or delayed
- * @param state {@code ready}, {@code locked}, {@code delayed}, {@code dying} or {@code dead}
+ * @param state {@code ready}, {@code locked}, {@code delayed}, {@code dying} or {@code dead}; in a list by key also {@code uncommitted}
  */
 public record QueueRecord(
         String topic,

@@ -9,14 +9,16 @@ import org.jspecify.annotations.Nullable;
  * @param incomplete true if retention or compaction may have removed records that finished after the start of the selected period
  * @param failed records that were left alone, because they have failed: dying ones by a request for all dead records, and repeats
  *     by a withdrawal; null if there are none
+ * @param uncommitted selected records that were left alone, because they are in or behind an open transaction; null if there are none
  */
 public record RecordCount(
         long records,
         @Nullable Long locked,
         @Nullable Boolean incomplete,
-        @Nullable Long failed) {
+        @Nullable Long failed,
+        @Nullable Long uncommitted) {
     public RecordCount(long records, @Nullable Long locked) {
-        this(records, locked, null, null);
+        this(records, locked, null, null, null);
     }
 
     public RecordCount(long records) {
@@ -24,6 +26,10 @@ public record RecordCount(
     }
 
     public RecordCount withFailed(long count) {
-        return new RecordCount(records, locked, incomplete, count == 0 ? null : count);
+        return new RecordCount(records, locked, incomplete, count == 0 ? null : count, uncommitted);
+    }
+
+    public RecordCount withUncommitted(long count) {
+        return new RecordCount(records, locked, incomplete, failed, count == 0 ? null : count);
     }
 }

@@ -233,8 +233,9 @@ final class QueueCommands {
         if (count.incomplete() != null) {
             main.warn("records that finished since then may be missing: retention or compaction has passed them");
         }
-        if (count.records() == 0 && selected.key() != null && selected.state() == null) {
-            main.warn("a key alone selects dead records; add --state delayed to run its delayed ones now");
+        if (count.records() == 0 && selected.records() == null && selected.state() == null) {
+            main.warn(
+                    "without --state, only dead records are selected; --state delayed or retrying runs waiting ones now");
         }
         return exitCode(count);
     }
@@ -249,7 +250,10 @@ final class QueueCommands {
     }
 
     private static int exitCode(RecordCount count) {
-        boolean isComplete = count.locked() == null && count.incomplete() == null && count.failed() == null;
+        boolean isComplete = count.locked() == null
+                && count.incomplete() == null
+                && count.failed() == null
+                && count.uncommitted() == null;
         return (isComplete ? ExitCode.DONE : ExitCode.PARTLY).number();
     }
 
@@ -266,6 +270,11 @@ final class QueueCommands {
         if (failed != null) {
             main.warn("left " + NumberFormat.of(failed, "record")
                     + " alone: dying ones, or repeats that have failed. Select them by their state or address");
+        }
+        Long uncommitted = count.uncommitted();
+        if (uncommitted != null) {
+            main.warn("left " + NumberFormat.of(uncommitted, "record")
+                    + " alone in or behind an open transaction. Repeat the command when that has ended");
         }
     }
 

@@ -5,6 +5,7 @@ import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.is;
 
 import io.jofka.tests.harness.Await;
+import io.jofka.tests.harness.NodeOptions;
 import io.jofka.tests.harness.Rest;
 import io.jofka.tests.harness.TestCluster;
 import java.time.Duration;
@@ -75,6 +76,20 @@ class LateFollowerIT {
                     "the new leader has both records",
                     () -> api.get("/topics/orders/records?from=earliest").text().contains("last"));
             assertThat(cluster.leader(3, "orders", 0), is(2));
+        }
+    }
+
+    @Test
+    void theLastReplicaThatStopsWarnsOfRecordsThatOnlyItHas() {
+        try (TestCluster cluster = TestCluster.embedded("last-replica", 3, NodeOptions::withLongSessions)) {
+            cluster.createTopicOn("orders", List.of(1, 2), Map.of("min.insync.replicas", "2"));
+            cluster.node(2).stop();
+            cluster.node(1)
+                    .api()
+                    .post("/topics/orders/records?acks=1", "{\"records\":[{\"value\":\"early\"}]}")
+                    .orFail();
+            cluster.node(1).stop();
+            assertThat(cluster.node(1).awaitLog("Only this node"), containsString("acks=1 of 1 partition"));
         }
     }
 }

@@ -227,7 +227,7 @@ class PushIT {
     void aNodeThatStopsFinishesItsRequests() throws IOException {
         try (TestNode first = TestNode.start(Receiver.allowed(NodeOptions.fresh("push-stop")));
                 Receiver receiver = new Receiver(post ->
-                        posts.add(post) && Await.within(Duration.ofSeconds(2), () -> !first.alive()) ? 500 : 200)) {
+                        posts.add(post) && Await.within(Duration.ofSeconds(7), () -> !first.alive()) ? 500 : 200)) {
             TestQueue queue = TestQueue.create(first.api(), "stopped", 1, "");
             queue.put("/push", "{'url':'" + receiver.url() + "'}").orFail();
             queue.produce(1);

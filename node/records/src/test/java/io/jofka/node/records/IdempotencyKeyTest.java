@@ -138,6 +138,19 @@ class IdempotencyKeyTest {
         }
     }
 
+    @Test
+    void aRetryThatMayHaveStoredRecordsHasAnUnknownOutcomeIfTheKeysFail() {
+        String body = "{\"records\":[{\"value\":1,\"partition\":1},{\"value\":2,\"partition\":3}]}";
+        List.of(1, 3).forEach(p -> server.log.fail(server.partition("t", p), Fault.STORAGE_OFFLINE, "It is offline."));
+        assertThat(post(server, "k9", body).statusCode(), is(503));
+        server.log.heal(server.partition("t", 1));
+        server.log.onAppend(server.partition("t", 1), () -> failKeys(true));
+        assertThat(post(server, "k9", body).statusCode(), is(504));
+        failKeys(false);
+        server.log.heal(server.partition("t", 3));
+        assertThat(stored(server), is(1L));
+    }
+
     private void failKeys(boolean fails) {
         shards().forEach(shard -> {
             if (fails) {

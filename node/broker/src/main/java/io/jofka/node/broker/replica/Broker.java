@@ -304,6 +304,19 @@ public final class Broker {
         }
     }
 
+    /** The number of partitions with records that this leader has acknowledged with {@code acks=1}, and that its possible successors lack. */
+    public long partitionsWithUnreplicatedAcks() {
+        return leaders.open().stream()
+                .filter(leader ->
+                        leader.offsets().highWatermark() < leader.earlyAcks().end()
+                                && images.current()
+                                        .partition(leader.partition())
+                                        .filter(now -> now.isr().size() == 1
+                                                && !now.eligible().isEmpty())
+                                        .isPresent())
+                .count();
+    }
+
     public PartitionDamage damage() {
         return damage;
     }

@@ -115,8 +115,7 @@ record ConfigDecisions(MetadataLimits limits, EffectiveConfigs defaults) {
         for (MetadataRecord record : records) {
             replay.replay(record, ++index, image.term());
         }
-        List<MetadataRecord> changes =
-                new LeaderSelection(replay.image(), Map.of()).reviewEligible(limits.maxChanges());
+        List<MetadataRecord> changes = new LeaderSelection(replay.image(), Map.of()).reviewMinIsr(limits.maxChanges());
         if (changes.size() == limits.maxChanges()) {
             return new Decision<>(changes, outcomes, true);
         }

@@ -156,11 +156,12 @@ final class LeaderSelection {
     }
 
     /**
-     * After a change of settings, drops eligible replicas that may now miss committed records, up to {@code max}
-     * changes.
+     * After a change of {@code min.insync.replicas}, completes the moves that no longer have to wait, and drops eligible
+     * replicas that may now miss committed records, up to {@code max} changes.
      */
-    List<MetadataRecord> reviewEligible(int max) {
-        return changeAll(partition -> !partition.eligible().isEmpty(), max, this::clearStaleEligible);
+    List<MetadataRecord> reviewMinIsr(int max) {
+        return changeAll(
+                partition -> !partition.eligible().isEmpty() || partition.isMoving(), max, this::completeReassignment);
     }
 
     private List<MetadataRecord> changeAll(

@@ -10,7 +10,10 @@ import static org.hamcrest.Matchers.is;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
+import io.jofka.node.metadata.MetadataCommand.AlterConfigs;
 import io.jofka.node.metadata.MetadataCommand.AlterIsr;
+import io.jofka.node.metadata.MetadataCommand.ConfigChange;
+import io.jofka.node.metadata.MetadataCommand.ConfigOp;
 import io.jofka.node.metadata.MetadataCommand.DecommissionNode;
 import io.jofka.node.metadata.MetadataCommand.ElectLeaders;
 import io.jofka.node.metadata.MetadataCommand.FenceNode;
@@ -200,5 +203,16 @@ final class MoveDecisionsTest {
                 .replicas());
         inSync(1, 2, 4);
         assertThat(partition(0).replicas(), contains(4, 1));
+    }
+
+    @Test
+    void aMoveEndsWhenALowerMinimumNoLongerNeedsItsOldReplica() {
+        create(List.of(1, 2, 3), Map.of("min.insync.replicas", "2"));
+        fence(3);
+        move(List.of(1, 3));
+        ConfigOp lower = new ConfigOp(ConfigOp.Kind.SET, "min.insync.replicas", "1");
+        ConfigChange change = new ConfigChange(true, "t", List.of(lower), Optional.empty());
+        MachineFixture.accepted(kit.run(new AlterConfigs(List.of(change))).getFirst());
+        assertThat(partition(0).replicas(), contains(1, 3));
     }
 }

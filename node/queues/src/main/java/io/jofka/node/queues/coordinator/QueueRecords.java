@@ -2,6 +2,7 @@ package io.jofka.node.queues.coordinator;
 
 import io.jofka.api.fault.Fault;
 import io.jofka.node.broker.FetchService;
+import io.jofka.node.broker.FetchService.Isolation;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.queues.machine.Ids;
 import io.jofka.node.queues.machine.QueueSettings;
@@ -13,6 +14,7 @@ import io.jofka.node.queues.proto.Reply;
 import io.jofka.node.queues.proto.Scan;
 import io.jofka.node.queues.proto.ScanPosition;
 import io.jofka.node.queues.proto.State;
+import io.jofka.node.records.read.OffsetSpec;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.server.Platform;
 import java.util.Collections;
@@ -81,20 +83,44 @@ public record QueueRecords(Platform platform, QueueCoordination queues, QueueRef
 
     /** The next records of the log, as if the queue had not taken them. */
     public Page unscanned(TopicPartition partition, long from, boolean waitsForStore) {
-        return scan(partition, from, waitsForStore, false);
+        return scan(partition, from, waitsForStore, false, readsCommitted());
     }
 
     /** Like {@link #unscanned}, with the hashes of the keys if the queue orders by them. */
     public Page withKeys(TopicPartition partition, long from) {
-        return scan(partition, from, true, true);
+        return scan(partition, from, true, true, readsCommitted());
     }
 
-    private Page scan(TopicPartition partition, long from, boolean waitsForStore, boolean withKeys) {
+    /** The offsets from the first open transaction to the end of the partition, which the queue cannot take yet. */
+    public record Uncommitted(long first, long end) {}
+
+    public Uncommitted uncommitted(TopicPartition partition) {
+        // in this order, so that records which arrive in between do not look uncommitted
+        long end = end(partition, Isolation.READ_UNCOMMITTED);
+        long first = readsCommitted() ? end(partition, Isolation.READ_COMMITTED) : end;
+        return new Uncommitted(first, end);
+    }
+
+    private long end(TopicPartition partition, Isolation isolation) {
+        return new OffsetSpec.FromEnd(0).resolveClamped(platform.partitions().offsets(), partition, isolation);
+    }
+
+    /** The next records of the log, whatever becomes of their transactions. */
+    public Page includingUncommitted(TopicPartition partition, long from) {
+        return scan(partition, from, true, false, false);
+    }
+
+    private boolean readsCommitted() {
+        return queues.catalog().settings(queue.name()).readCommitted();
+    }
+
+    private Page scan(
+            TopicPartition partition, long from, boolean waitsForStore, boolean withKeys, boolean readsCommitted) {
         QueueSettings settings = queues.catalog().settings(queue.name());
         FetchService log = platform.partitions().fetch();
         PartitionScan found = new LogScanner(waitsForStore ? log::fetchLoaded : log::fetch, platform.images())
                 .scan(Scan.newBuilder()
-                        .setReadCommitted(settings.readCommitted())
+                        .setReadCommitted(readsCommitted)
                         .setDelays(settings.honorsDueTimes())
                         .setKeys(withKeys && settings.orderedByKey())
                         .addPositions(ScanPosition.newBuilder()

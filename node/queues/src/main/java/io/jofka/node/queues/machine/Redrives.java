@@ -216,10 +216,10 @@ record Redrives(QueueState queue, Redrive request, long nowMs) {
             // its earlier ending holds again
             queue.open.remove(run);
         } else if (request.getDiscards()) {
-            queue.finish(
-                    run,
-                    (run.isUnfinished() || request.getCancelsDead()) ? Ending.Cause.CANCELLED : Ending.Cause.DISCARDED,
-                    nowMs);
+            if (run.isRepeat) {
+                queue.open.change(run, () -> run.reason = "The job was done before. Only its repeat was removed.");
+            }
+            queue.finish(run, request.getAll() ? Ending.Cause.DISCARDED : Ending.Cause.CANCELLED, nowMs);
         } else if (run.state != State.READY || expedites) {
             if (expedites && run.keyHash != 0) {
                 for (InFlightRange earlier = run.partition.byKey.lower(run);

@@ -32,7 +32,9 @@ public final class PushWorkers implements AutoCloseable {
     private static final int ATTEMPTS = 100;
 
     private static final int ALL_ATTEMPTS = 20_000;
-    private static final int CLOSE_SECONDS = 5;
+
+    /** Longer than the default timeout of a request. */
+    private static final int CLOSE_SECONDS = 20;
 
     /** A large record takes several slots, which limits the memory of all requests. */
     private static final int SLOT_BYTES = 16 << 10;

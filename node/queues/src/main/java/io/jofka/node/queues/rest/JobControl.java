@@ -83,13 +83,14 @@ record JobControl(Platform platform, QueueAdmin admin, QueueRef queue) {
     }
 
     /** For all dead records, or those that are listed. */
-    RecordCount change(Redrive.Builder change) {
+    RecordCount change(Redrive.Builder change, UnaryOperator<List<Range>> pushFilter) {
         Map<TopicPartition, Long> ends = new HashMap<>();
         for (int i = 0; i < change.getRecordsCount(); i++) {
             if (change.getRecords(i).getOffset()
                     >= ends.computeIfAbsent(Ids.of(change.getRecords(i).getPartition()), this::end)) {
                 throw BodyFields.invalid(
-                        "/records/" + i + "/offset", "The partition has no committed record at this offset yet.");
+                        "/records/" + i + "/offset",
+                        "The partition has no record at this offset yet, or it is in or behind an open transaction.");
             }
         }
         List<Offset> reopened = change.getDiscards() || change.getDryRun()
@@ -101,7 +102,16 @@ record JobControl(Platform platform, QueueAdmin admin, QueueRef queue) {
             change.getRecordsList().forEach(this::lookUp);
         }
         if (change.getResends()) {
-            change.getRecordsList().forEach(record -> change.addScanned(stored(record)));
+            for (int i = 0; i < change.getRecordsCount(); i++) {
+                Range scanned = stored(change.getRecords(i));
+                if (pushFilter
+                        .apply(List.of(scanned.toBuilder().setCount(1).build()))
+                        .isEmpty()) {
+                    throw BodyFields.invalid(
+                            "/records/" + i, "The filter of the push excludes this record, so it would not be posted.");
+                }
+                change.addScanned(scanned);
+            }
         }
         Reply reply = admin.queues().ask(queue.request().setRedrive(change));
         long records = reply.getRecords();
@@ -158,11 +168,17 @@ record JobControl(Platform platform, QueueAdmin admin, QueueRef queue) {
 
     private RecordCount change(Redrive change, Set<State> states, UnaryOperator<List<Range>> filter) {
         requireSelectable();
-        Map<TopicPartition, Long> ends = new LinkedHashMap<>();
-        records().partitions().forEach(partition -> ends.put(partition, end(partition)));
+        Map<TopicPartition, QueueRecords.Uncommitted> tails = new LinkedHashMap<>();
+        records()
+                .partitions()
+                .forEach(partition -> tails.put(partition, records().uncommitted(partition)));
+        long uncommitted = tails.entrySet().stream()
+                .mapToLong(tail -> count(tail.getKey(), tail.getValue(), states, filter))
+                .sum();
         Reply.Builder total = Reply.newBuilder();
         try {
-            ends.forEach((partition, end) -> {
+            tails.forEach((partition, tail) -> {
+                long end = tail.first();
                 for (long next = 0; next < end; ) {
                     QueueRecords.Page page = records().page(partition, states, next, PAGE);
                     List<Range> selected = filter.apply(page.ranges().stream()
@@ -179,7 +195,29 @@ record JobControl(Platform platform, QueueAdmin admin, QueueRef queue) {
         } catch (ProblemException failure) {
             throw afterChanges(failure, change.getDryRun() ? 0 : total.getRecords());
         }
-        return new RecordCount(total.getRecords(), total.getLocked() == 0 ? null : total.getLocked());
+        return new RecordCount(total.getRecords(), total.getLocked() == 0 ? null : total.getLocked())
+                .withUncommitted(uncommitted);
+    }
+
+    private long count(
+            TopicPartition partition,
+            QueueRecords.Uncommitted tail,
+            Set<State> states,
+            UnaryOperator<List<Range>> filter) {
+        long count = 0;
+        boolean selectsWaiting = states.contains(State.READY) || states.contains(State.DELAYED);
+        for (long next = tail.first(); selectsWaiting && next < tail.end(); ) {
+            QueueRecords.Page page = records().includingUncommitted(partition, next);
+            count += filter
+                    .apply(page.before(tail.end()).stream()
+                            .filter(range -> states.contains(range.getState()))
+                            .toList())
+                    .stream()
+                    .mapToLong(Range::getCount)
+                    .sum();
+            next = page.isLast() ? tail.end() : page.next();
+        }
+        return count;
     }
 
     static ProblemException afterChanges(ProblemException failure, long changed) {
@@ -198,7 +236,7 @@ record JobControl(Platform platform, QueueAdmin admin, QueueRef queue) {
         long count = (isDryRun || plan.records() == 0) ? plan.records() : replay.run(plan.firsts());
         boolean isIncomplete =
                 records().partitions().stream().anyMatch(partition -> mayLackRecords(partition, earliestFinishMs));
-        return new RecordCount(count, null, isIncomplete ? Boolean.TRUE : null, null);
+        return new RecordCount(count, null, isIncomplete ? Boolean.TRUE : null, null, null);
     }
 
     /** Whether retention or compaction may have removed a record that has finished since this time. */
@@ -247,10 +285,11 @@ record JobControl(Platform platform, QueueAdmin admin, QueueRef queue) {
         return records().withKeys(Ids.of(record.getPartition()), record.getOffset()).ranges().stream()
                 .findFirst()
                 .filter(range -> range.getFirst() == record.getOffset())
-                .orElseThrow(() -> new ProblemException(
-                        Fault.NOT_FOUND,
-                        "Offset " + record.getOffset()
-                                + " has no record for the queue: it is not written or committed, or was deleted."));
+                .orElseThrow(
+                        () -> new ProblemException(
+                                Fault.NOT_FOUND,
+                                "Offset " + record.getOffset()
+                                        + " has no record for the queue: it is not written, is in or behind an open transaction, or was aborted or deleted."));
     }
 
     private void requireSelectable() {

@@ -10,6 +10,7 @@ import io.jofka.node.common.TopicPartition;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.queues.coordinator.QueueCoordination;
 import io.jofka.node.queues.coordinator.QueueRef;
+import io.jofka.node.queues.coordinator.ScheduledRecords;
 import io.jofka.node.queues.proto.Ending;
 import io.jofka.node.queues.proto.Range;
 import io.jofka.node.queues.proto.Resend;
@@ -111,7 +112,8 @@ record JobQuery(Platform platform, QueueCoordination queues, QueueRef queue, Dea
         return switch (state) {
             case RESENT -> EnumSet.range(State.READY, State.DEAD);
             case SCHEDULED -> Set.of(State.DELAYED);
-            case RETRYING -> Set.of(State.READY, State.DELAYED);
+            case RETRYING ->
+                discards ? Set.of(State.READY, State.LOCKED, State.DELAYED) : Set.of(State.READY, State.DELAYED);
             default -> Set.of(State.valueOf(state.toUpperCase(Locale.ROOT)));
         };
     }
@@ -125,7 +127,8 @@ record JobQuery(Platform platform, QueueCoordination queues, QueueRef queue, Dea
             case SCHEDULED ->
                 range -> range.getDeliveries() == 0 && range.getReason().isEmpty();
             case RETRYING ->
-                range -> range.getDeliveries() > 0 || !range.getReason().isEmpty();
+                range -> range.getDeliveries() > (range.getState() == State.LOCKED ? 1 : 0)
+                        || !range.getReason().isEmpty();
             default -> _ -> true;
         };
         return filter(byState);
@@ -145,6 +148,14 @@ record JobQuery(Platform platform, QueueCoordination queues, QueueRef queue, Dea
                         queues.reader().cursor(),
                         where.isEmpty() ? condition() : condition().and(passing(PushFilter.of(where))));
         return ranges -> byContent.apply(ranges.stream().filter(byState).toList());
+    }
+
+    /** Keeps the records that the push of the queue, if any, would post. */
+    UnaryOperator<List<Range>> pushFilter() {
+        String where = queue.definition().getPush().getWhere();
+        return where.isEmpty()
+                ? UnaryOperator.identity()
+                : new RangeFilter(queues.reader().cursor(), passing(PushFilter.of(where)));
     }
 
     /** The queue stores a record that its push has excluded like one that is done. */
@@ -172,7 +183,9 @@ record JobQuery(Platform platform, QueueCoordination queues, QueueRef queue, Dea
         }
         boolean honorsDueTimes = queues.catalog().settings(queue.name()).honorsDueTimes();
         BiPredicate<TopicPartition, LogRecord> isInPeriod = (_, record) -> {
-            long dueMs = Math.max(record.timestampMs(), honorsDueTimes ? DueTime.of(record) : 0);
+            long scheduledMs = DueTime.of(record, ScheduledRecords.DUE_TIME_HEADER);
+            long dueMs = Math.max(
+                    scheduledMs > 0 ? scheduledMs : record.timestampMs(), honorsDueTimes ? DueTime.of(record) : 0);
             return dueMs >= sinceMs && dueMs < beforeMs;
         };
         String key = fields.key();

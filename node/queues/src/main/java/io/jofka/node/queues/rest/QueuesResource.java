@@ -204,16 +204,17 @@ public final class QueuesResource {
         if (change.getIncludesCancelled() && !change.getResends()) {
             throw BodyFields.invalid("/includeCancelled", "Only a resend of listed records takes this.");
         }
-        change.setWithdraws(change.getDiscards() && query.selectsResent())
-                .setExpedites(dead.key() != null)
-                .setCancelsDead(dead.key() != null || dead.records() != null);
+        change.setWithdraws(change.getDiscards() && query.selectsResent()).setExpedites(dead.key() != null);
         Optional<Resend> finished = query.finished().filter(_ -> !change.getDiscards());
         Set<State> states = finished.isPresent() ? Set.of() : query.openStates(change.getDiscards());
         UnaryOperator<List<Range>> filter = query.filter(change.getDiscards());
+        UnaryOperator<List<Range>> pushFilter = change.getResends() ? query.pushFilter() : UnaryOperator.identity();
         JobControl jobs = new JobControl(platform, admin, queue);
         Supplier<RecordCount> ask = finished.isPresent()
                 ? () -> jobs.resend(finished.get(), query.earliestFinishMs(), filter, dryRun)
-                : () -> isSelection ? jobs.change(change.build(), query, states, filter) : jobs.change(change);
+                : () -> isSelection
+                        ? jobs.change(change.build(), query, states, filter)
+                        : jobs.change(change, pushFilter);
         String details = isSelection
                 ? "state=" + Objects.requireNonNullElse(dead.state(), change.getDiscards() ? "any" : "dead") + " byKey="
                         + (dead.key() != null)

@@ -75,7 +75,9 @@ public record RecordListing(Platform platform, QueueCoordination queues) {
     }
 
     /** @param token present if the search has stopped before it had enough */
-    private record Found(List<Range> ranges, Optional<String> token) {}
+    private record Found(List<Listed> ranges, Optional<String> token) {}
+
+    private record Listed(Range range, String state) {}
 
     private static Found find(
             QueueRecords records,
@@ -83,18 +85,32 @@ public record RecordListing(Platform platform, QueueCoordination queues) {
             Optional<Offset> from,
             UnaryOperator<List<Range>> filter,
             int limit) {
-        List<Range> found = new ArrayList<>();
+        List<Listed> found = new ArrayList<>();
         int readsLeft = MAX_READS;
         for (TopicPartition partition : records.partitions()) {
             int order = from.map(first -> Ids.ORDER.compare(partition, Ids.of(first.getPartition())))
                     .orElse(1);
+            if (order < 0) {
+                continue;
+            }
+            // only a list of all states has records that the queue cannot take yet
+            QueueRecords.Uncommitted tail = states.size() > 1
+                    ? records.uncommitted(partition)
+                    : new QueueRecords.Uncommitted(Long.MAX_VALUE, Long.MAX_VALUE);
             long next = order == 0 ? from.orElseThrow().getOffset() : 0;
-            for (boolean isLast = order < 0; !isLast; ) {
-                QueueRecords.Page page = records.page(partition, states, next, Paging.MAX_LIMIT + 1);
-                found.addAll(filter.apply(page.ranges()));
-                next = page.next();
-                isLast = page.isLast();
-                if (found.stream().mapToLong(Range::getCount).sum() > limit || (!isLast && --readsLeft == 0)) {
+            while (next < tail.end()) {
+                boolean isCommitted = next < tail.first();
+                long end = isCommitted ? tail.first() : tail.end();
+                QueueRecords.Page page = isCommitted
+                        ? records.page(partition, states, next, Paging.MAX_LIMIT + 1)
+                        : records.includingUncommitted(partition, next);
+                for (Range range : filter.apply(page.before(end))) {
+                    found.add(new Listed(
+                            range, isCommitted ? range.getState().name().toLowerCase(Locale.ROOT) : "uncommitted"));
+                }
+                next = page.isLast() ? end : Math.min(end, page.next());
+                if (found.stream().mapToLong(one -> one.range.getCount()).sum() > limit
+                        || (!page.isLast() && --readsLeft == 0)) {
                     return new Found(found, Optional.of(token(partition, next)));
                 }
             }
@@ -103,10 +119,11 @@ public record RecordListing(Platform platform, QueueCoordination queues) {
     }
 
     /** Returns the token of the next page, if there is one. */
-    private Optional<String> write(QueueRef queue, List<Range> ranges, int limit, RecordArray records) {
+    private Optional<String> write(QueueRef queue, List<Listed> ranges, int limit, RecordArray records) {
         QueueReader.Cursor cursor = queues.reader().cursor();
         int left = limit;
-        for (Range range : ranges) {
+        for (Listed listed : ranges) {
+            Range range = listed.range;
             TopicPartition partition = Ids.of(range.getPartition());
             String topic = platform.images()
                     .current()
@@ -116,7 +133,7 @@ public record RecordListing(Platform platform, QueueCoordination queues) {
             for (long offset = range.getFirst();
                     offset <= Undelivered.last(range) && queue.topics().contains(topic);
                     offset++) {
-                if (left-- == 0 || !write(topic, range, offset, cursor.read(partition, range, offset), records)) {
+                if (left-- == 0 || !write(topic, listed, offset, cursor.read(partition, range, offset), records)) {
                     return Optional.of(token(partition, offset));
                 }
             }
@@ -124,7 +141,9 @@ public record RecordListing(Platform platform, QueueCoordination queues) {
         return Optional.empty();
     }
 
-    private static boolean write(String topic, Range range, long offset, QueueReader.Found found, RecordArray records) {
+    private static boolean write(
+            String topic, Listed listed, long offset, QueueReader.Found found, RecordArray records) {
+        Range range = listed.range;
         String unreadable = switch (found) {
             case QueueReader.Found.Present _ -> "";
             case QueueReader.Found.Removed _ -> "Compaction has removed the record.";
@@ -153,7 +172,7 @@ public record RecordListing(Platform platform, QueueCoordination queues) {
         if (!unreadable.isEmpty()) {
             out.ascii(",\"unreadable\":").string(unreadable);
         }
-        out.ascii(",\"state\":").string(range.getState().name().toLowerCase(Locale.ROOT));
+        out.ascii(",\"state\":").string(listed.state);
         out.raw('}');
         return true;
     }

@@ -176,8 +176,11 @@ public record IdempotentProduce(
                     replay(call, records, done);
                     return;
                 }
-                if (overtaken.orElse(null) instanceof KeyedRequest.Rejected(Fault fault, String detail)) {
-                    throw new ProblemException(fault, detail);
+                if (overtaken.orElse(null) instanceof KeyedRequest.Rejected) {
+                    // this attempt or another one may have stored records, whatever the partitions have answered
+                    throw new ProblemException(
+                            Fault.OUTCOME_UNKNOWN,
+                            "The records may be stored, but the idempotency keys are unavailable. Repeat the request with the same key.");
                 }
             }
             responder.send(call, records, outcomes);

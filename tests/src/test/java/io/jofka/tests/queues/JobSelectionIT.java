@@ -1,0 +1,147 @@
+package io.jofka.tests.queues;
+
+import static org.hamcrest.MatcherAssert.assertThat;
+import static org.hamcrest.Matchers.contains;
+import static org.hamcrest.Matchers.containsString;
+import static org.hamcrest.Matchers.is;
+
+import io.jofka.cli.EmbeddedCli;
+import io.jofka.sdk.JofkaClient;
+import io.jofka.sdk.ProducerRecord;
+import io.jofka.sdk.Transaction;
+import io.jofka.sdk.Transactions;
+import io.jofka.tests.harness.Await;
+import io.jofka.tests.harness.NodeOptions;
+import io.jofka.tests.harness.TestNode;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A selection of jobs takes all that its user means, or says which it has left. */
+class JobSelectionIT {
+    private static final String SLOW = "'queue.backoff.ms':'1d','share.record.lock.duration.ms':600000";
+
+    @SuppressWarnings("NullAway.Init")
+    private static TestNode node;
+
+    @SuppressWarnings("NullAway.Init")
+    @TempDir
+    private static Path folder;
+
+    @BeforeAll
+    static void start() {
+        node = TestNode.start(
+                Receiver.allowed(NodeOptions.fresh("selection")).withProperty("jofka.groups.partitions", "1"));
+    }
+
+    @AfterAll
+    static void stop() {
+        node.close();
+    }
+
+    private static EmbeddedCli.Outcome cli(String line) {
+        return new EmbeddedCli(node.rest(), folder).run(line);
+    }
+
+    @Test
+    void jobsBehindAnOpenTransactionAreListedAndFailACancellation() {
+        TestQueue queue = TestQueue.create(node.api(), "behind", 1, SLOW);
+        queue.produce(1, _ -> "{'key':'c7'}");
+        try (JofkaClient client = JofkaClient.connect(node.rest().toString());
+                Transactions<String, String> transactions = client.transactions("other")) {
+            Transaction<String, String> open = transactions.begin();
+            CompletableFuture<Boolean> isStored = new CompletableFuture<>();
+            open.send(
+                    new ProducerRecord<>("behind", null, "other"), (_, failure) -> isStored.complete(failure == null));
+            assertThat(isStored.join(), is(true));
+            queue.produce(2, i -> "{'key':'c" + (7 + i) + "'}");
+            assertThat(
+                    TestQueue.records(node.api().get("/queues/behind/records?key=c7")).stream()
+                            .map(job ->
+                                    job.path("offset") + " " + job.path("state").asText())
+                            .toList(),
+                    contains("0 ready", "2 uncommitted"));
+            assertThat(queue.post("/discard", "{'key':'c7'}").text(), is("{\"records\":1,\"uncommitted\":1}"));
+            assertThat(cli("queue discard behind --key c9").ok(), is("Discarded 0 records.\n"));
+            assertThat(
+                    cli("queue discard behind --key c7"),
+                    is(
+                            new EmbeddedCli.Outcome(
+                                    6,
+                                    "Discarded 0 records.\n",
+                                    "jofka: left 1 record alone in or behind an open transaction. Repeat the command when that has ended\n")));
+            open.commit();
+        }
+        queue.awaitCount("ready", 3);
+        assertThat(cli("queue discard behind --key c7").ok(), is("Discarded 1 record.\n"));
+    }
+
+    @Test
+    void aCancellationOfRetriesCountsThoseThatAreRunning() {
+        TestQueue queue = TestQueue.create(node.api(), "running", 1, SLOW);
+        queue.produce(2);
+        queue.acknowledge(queue.receive(1), ",'action':'release'").orFail();
+        assertThat(cli("queue redrive running --all").toString(), containsString("--state delayed or retrying"));
+        cli("queue redrive running --state retrying").ok();
+        assertThat(queue.receive(2).size(), is(2));
+        assertThat(queue.post("/discard", "{'state':'retrying'}").text(), is("{\"locked\":1,\"records\":0}"));
+    }
+
+    @Test
+    void aJobWhoseRepeatIsCancelledSaysThatItWasDone() {
+        TestQueue queue = TestQueue.create(node.api(), "sent", 1, SLOW);
+        queue.produce(1, _ -> "{'key':'k'}");
+        queue.acknowledge(queue.receive(1), "").orFail();
+        assertThat(cli("queue redrive sent --state done --key k").ok(), is("Redrove 1 record.\n"));
+        assertThat(cli("queue discard sent --key k").ok(), is("Discarded 1 record.\n"));
+        assertThat(cli("queue job sent sent:0:0").ok(), containsString("The job was done before"));
+    }
+
+    @Test
+    void aResetLeavesOutAllThatASelectionHasRemoved() {
+        TestQueue queue = TestQueue.create(node.api(), "removed", 1, SLOW);
+        queue.produce(2);
+        queue.acknowledge(queue.receive(1), ",'action':'reject'").orFail();
+        queue.awaitCount("dead", 1);
+        assertThat(cli("queue discard removed --due-since=-1h").ok(), is("Discarded 2 records.\n"));
+        cli("queue reset removed --to earliest").ok();
+        assertThat(List.of(queue.job(0), queue.job(1)), contains("cancelled 1", "cancelled 0"));
+    }
+
+    @Test
+    void aJobOfAScheduleIsDueAtItsTimeAlsoIfItWasProducedLate() {
+        TestQueue queue = TestQueue.create(node.api(), "late", 1, SLOW);
+        queue.put("/schedules/report", "{'cron':'@yearly','since':'2020-06-01T00:00:00Z'}")
+                .orFail();
+        for (int year = 2021; year <= 2023; year++) {
+            queue.acknowledge(queue.receive(1), "").orFail();
+        }
+        assertThat(
+                cli("queue redrive late --state done --due-since 2021-12-01 --due-before 2022-02-01")
+                        .ok(),
+                is("Redrove 1 record.\n"));
+        assertThat(List.of(queue.job(0), queue.job(1), queue.job(2)), contains("done 1", "ready 0", "done 1"));
+    }
+
+    @Test
+    void aRecordThatThePushExcludesCannotBeResent() throws IOException {
+        TestQueue queue = TestQueue.create(node.api(), "filtered", 1, "");
+        try (Receiver receiver = new Receiver(_ -> 200)) {
+            queue.put("/push", "{'url':'" + receiver.url() + "','where':'value.total > 100'}")
+                    .orFail();
+            queue.produce(2, i -> "{'value':{'total':" + (100 + i) + "}}");
+            Await.until(
+                    TestQueue.DEADLINE,
+                    "the second is posted",
+                    () -> queue.job(1).equals("done 1"));
+            String resend = "{'resend':true,'records':[{'topic':'filtered','partition':0,'offset':%d}]}";
+            assertThat(queue.post("/redrive", resend.formatted(0)).text(), containsString("excludes this record"));
+            assertThat(queue.post("/redrive", resend.formatted(1)).text(), is("{\"records\":1}"));
+        }
+    }
+}
