@@ -334,7 +334,7 @@ final class FollowerReplica {
                 || common >= now.logEndOffset()
                 || isInsideBatch(now, common)) {
             truncateIfSafe(now, common);
-        } else if (own.epoch() == leaders.epoch() || ownEnd >= now.logEndOffset()) {
+        } else if (own.epoch() == leaders.epoch()) {
             long readableEnd = readableEnd(now, Math.max(common, highWatermark()));
             if (readableEnd < now.logEndOffset()) {
                 // as the leader, it could send these records to no follower
@@ -348,7 +348,7 @@ final class FollowerReplica {
                 now.advanceStart(Math.min(leaderStart, common));
             }
         } else {
-            // the logs diverge earlier, which the next request finds out
+            // the logs may diverge earlier, which the next request finds out; an empty last epoch is only removed
             truncateIfSafe(now, ownEnd);
         }
     }
