@@ -3885,6 +3885,7 @@ components:
         locked: {type: integer, format: int64, description: "Selected records that were left alone, because workers have them"}
         failed: {type: integer, format: int64, description: "Records that were left alone, because they have failed: dying ones by a request for all, and repeats by a withdrawal"}
         uncommitted: {type: integer, format: int64, description: "Selected records that were left alone, because they are in or behind an open transaction"}
+        waiting: {type: integer, format: int64, description: "Ready and delayed records that a redrive by key or due time has left alone, because it names no state"}
         incomplete: {type: boolean, description: "Present if retention or compaction may have removed records that finished after finishedSince"}
         records: {type: integer, format: int64}
     QueueReset:

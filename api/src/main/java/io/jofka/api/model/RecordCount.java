@@ -10,15 +10,17 @@ import org.jspecify.annotations.Nullable;
  * @param failed records that were left alone, because they have failed: dying ones by a request for all dead records, and repeats
  *     by a withdrawal; null if there are none
  * @param uncommitted selected records that were left alone, because they are in or behind an open transaction; null if there are none
+ * @param waiting ready and delayed records that a redrive by key or due time has left alone, because it names no state; null if there are none
  */
 public record RecordCount(
         long records,
         @Nullable Long locked,
         @Nullable Boolean incomplete,
         @Nullable Long failed,
-        @Nullable Long uncommitted) {
+        @Nullable Long uncommitted,
+        @Nullable Long waiting) {
     public RecordCount(long records, @Nullable Long locked) {
-        this(records, locked, null, null, null);
+        this(records, locked, null, null, null, null);
     }
 
     public RecordCount(long records) {
@@ -26,10 +28,14 @@ public record RecordCount(
     }
 
     public RecordCount withFailed(long count) {
-        return new RecordCount(records, locked, incomplete, count == 0 ? null : count, uncommitted);
+        return new RecordCount(records, locked, incomplete, count == 0 ? null : count, uncommitted, waiting);
     }
 
     public RecordCount withUncommitted(long count) {
-        return new RecordCount(records, locked, incomplete, failed, count == 0 ? null : count);
+        return new RecordCount(records, locked, incomplete, failed, count == 0 ? null : count, waiting);
+    }
+
+    public RecordCount withWaiting(long count) {
+        return new RecordCount(records, locked, incomplete, failed, uncommitted, count == 0 ? null : count);
     }
 }

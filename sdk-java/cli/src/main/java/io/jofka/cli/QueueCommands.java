@@ -233,7 +233,11 @@ final class QueueCommands {
         if (count.incomplete() != null) {
             main.warn("records that finished since then may be missing: retention or compaction has passed them");
         }
-        if (count.records() == 0 && selected.records() == null && selected.state() == null) {
+        Long waiting = count.waiting();
+        if (waiting != null) {
+            main.warn("left " + NumberFormat.of(waiting, "waiting record")
+                    + " alone: without --state, only dead ones are selected; --state delayed or ready runs them now");
+        } else if (count.records() == 0 && selected.records() == null && selected.state() == null) {
             main.warn(
                     "without --state, only dead records are selected; --state delayed or retrying runs waiting ones now");
         }

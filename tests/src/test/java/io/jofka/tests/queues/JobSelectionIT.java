@@ -144,4 +144,16 @@ class JobSelectionIT {
             assertThat(queue.post("/redrive", resend.formatted(1)).text(), is("{\"records\":1}"));
         }
     }
+
+    @Test
+    void aRedriveByKeyCountsTheWaitingJobsThatItLeaves() {
+        TestQueue queue = TestQueue.create(node.api(), "mixed", 1, SLOW);
+        queue.produce(1, _ -> "{'key':'c'}");
+        queue.acknowledge(queue.receive(1), ",'action':'reject'").orFail();
+        queue.awaitCount("dead", 1);
+        queue.produce(4, i -> "{'key':'" + (i < 2 ? "c" : "other") + "','delayMs':" + i % 2 * 3_600_000 + "}");
+        assertThat(cli("queue redrive mixed --key c --dry-run").toString(), containsString("left 2 waiting records"));
+        assertThat(queue.post("/redrive", "{'key':'c'}").text(), is("{\"records\":1,\"waiting\":2}"));
+        assertThat(queue.post("/redrive", "{'key':'c','state':'delayed'}").text(), is("{\"records\":1}"));
+    }
 }

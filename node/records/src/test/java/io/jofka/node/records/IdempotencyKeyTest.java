@@ -362,4 +362,16 @@ class IdempotencyKeyTest {
                         .statusCode(),
                 is(400));
     }
+
+    @Test
+    void aRetryAtAnUnavailablePartitionDoesNotClaimThatNothingIsStored() {
+        String body = "{\"records\":[{\"value\":1,\"partition\":0}]}";
+        server.log.loseResponses(server.partition("t", 0), 1);
+        assertThat(post(server, "lost", body).statusCode(), is(504));
+        server.log.fail(server.partition("t", 0), Fault.NOT_ENOUGH_REPLICAS, "Too few replicas are in sync.");
+        assertThat(post(server, "lost", body).statusCode(), is(504));
+        server.log.heal(server.partition("t", 0));
+        assertThat(post(server, "lost", body).statusCode(), is(200));
+        assertThat(stored(server), is(1L));
+    }
 }

@@ -7,10 +7,14 @@ import io.helidon.webserver.http.RoutingRequest;
 import io.helidon.webserver.http.RoutingResponse;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.common.Clock;
+import java.io.FilterInputStream;
+import java.io.IOException;
+import java.io.InputStream;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.UnaryOperator;
 
 /**
  * Lets writes finish before the web server stops, and rejects later ones. The web server alone would close connections whose requests it
@@ -19,6 +23,10 @@ import java.util.concurrent.locks.LockSupport;
 public final class ShutdownFilter implements Filter {
     private static final System.Logger LOG = System.getLogger(ShutdownFilter.class.getName());
     private static final long DRAIN_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    /** A body that ends later is rejected, since its request might be stored and then lose its connection. */
+    private static final long UPLOAD_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(4);
+
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
     /** A busy client sends its next request within this time, and then gets 503 instead of a broken connection. */
@@ -31,6 +39,8 @@ public final class ShutdownFilter implements Filter {
     private final Clock clock;
     private final AtomicInteger runningWrites = new AtomicInteger();
     private volatile long lastWriteNanos;
+    private final UnaryOperator<InputStream> uploads = Upload::new;
+    private volatile long drainStartNanos;
     private volatile boolean isDraining;
 
     public ShutdownFilter(ProblemWriter problems, Clock clock) {
@@ -54,6 +64,7 @@ public final class ShutdownFilter implements Filter {
             return;
         }
         try {
+            request.streamFilter(uploads);
             chain.proceed();
         } finally {
             lastWriteNanos = clock.nanos();
@@ -73,7 +84,8 @@ public final class ShutdownFilter implements Filter {
 
     /** Rejects writes from now on, and blocks until the running ones are answered or have had their time. */
     public void drain() {
-        long deadlineNanos = clock.nanos() + DRAIN_TIMEOUT_NANOS;
+        drainStartNanos = clock.nanos();
+        long deadlineNanos = drainStartNanos + DRAIN_TIMEOUT_NANOS;
         isDraining = true;
         while ((runningWrites.get() > 0 || clock.nanos() - lastWriteNanos < LINGER_NANOS)
                 && deadlineNanos - clock.nanos() > 0) {
@@ -84,6 +96,30 @@ public final class ShutdownFilter implements Filter {
                     System.Logger.Level.WARNING,
                     "The node stops although REST requests are still running: {0}",
                     runningWrites.get());
+        }
+    }
+
+    /** A request body that fails when the drain has too little time left to answer. */
+    private final class Upload extends FilterInputStream {
+        Upload(InputStream body) {
+            super(body);
+        }
+
+        @Override
+        public int read() throws IOException {
+            return checked(in.read());
+        }
+
+        @Override
+        public int read(byte[] target, int from, int size) throws IOException {
+            return checked(in.read(target, from, size));
+        }
+
+        private int checked(int result) {
+            if (isDraining && clock.nanos() - drainStartNanos > UPLOAD_TIMEOUT_NANOS) {
+                throw new ProblemException(Problem.of(Fault.SHUTTING_DOWN), true);
+            }
+            return result;
         }
     }
 }

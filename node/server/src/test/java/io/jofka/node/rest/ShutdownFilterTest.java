@@ -7,10 +7,14 @@ import static org.hamcrest.Matchers.is;
 import io.helidon.webserver.WebServer;
 import io.jofka.node.common.SecureRandomSource;
 import io.jofka.node.sim.SimulatedClock;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
@@ -30,6 +34,15 @@ class ShutdownFilterTest {
             .port(0)
             .routing(routing -> routing.addFilter(filter)
                     .any("/quick", (_, response) -> response.send("quick"))
+                    .error(
+                            ProblemException.class,
+                            (_, response, rejection) ->
+                                    response.send(rejection.problem().fault().name()))
+                    .post("/upload", (request, response) -> {
+                        entered.release();
+                        response.send(
+                                "stored " + request.content().inputStream().readAllBytes().length);
+                    })
                     .post("/slow/{name}", (_, response) -> {
                         entered.release();
                         release.await();
@@ -64,6 +77,28 @@ class ShutdownFilterTest {
         assertThat(running.join().body(), is("stored"));
         clock.advanceMs(5_000);
         drained.join();
+    }
+
+    @Test
+    void aBodyThatEndsTooLateForAnAnswerIsRejected() throws IOException, InterruptedException {
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), server.port())) {
+            socket.getOutputStream()
+                    .write("POST /upload HTTP/1.1\r\nHost: x\r\nContent-Length: 2\r\n\r\na"
+                            .getBytes(StandardCharsets.US_ASCII));
+            entered.acquire();
+            CompletableFuture<Void> drained = CompletableFuture.runAsync(filter::drain, Thread::startVirtualThread);
+            while (send("POST", "/quick").join().statusCode() == 200) {
+                Thread.onSpinWait();
+            }
+            clock.advanceMs(4_500);
+            socket.getOutputStream().write('b');
+            socket.shutdownOutput();
+            assertThat(
+                    new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII),
+                    containsString("SHUTTING_DOWN"));
+            clock.advanceMs(5_000);
+            drained.join();
+        }
     }
 
     @Test

@@ -23,6 +23,9 @@ final class CompletionHistory {
     /** Unfinished and expired records of the topics that the queue no longer has. */
     long expiredInRemovedTopics;
 
+    /** When a worker last got a record under a slow {@link RateLimit}; 0 if never. */
+    long lastDeliveryMs;
+
     private final QueueState queue;
     private final Map<Integer, Ending> bySlot = new HashMap<>();
     private final Set<Integer> changed = new TreeSet<>();
@@ -49,6 +52,7 @@ final class CompletionHistory {
     void replay(int slot, @Nullable StoredValue value) {
         if (slot == 0) {
             expiredInRemovedTopics = value == null ? 0 : value.getPosition().getExpired();
+            lastDeliveryMs = value == null ? 0 : value.getPosition().getLastDeliveryMs();
         } else {
             put(slot, value == null ? null : value.getPosition().getEnding());
         }
@@ -140,14 +144,24 @@ final class CompletionHistory {
         }
     }
 
+    void setLastDeliveryMs(long timeMs) {
+        if (timeMs != lastDeliveryMs) {
+            lastDeliveryMs = timeMs;
+            changed.add(0);
+        }
+    }
+
     /** Adds the records that store the changes since the last call. */
     void store(List<QueueRecord> into) {
         for (int slot : changed) {
-            Position.Builder value = Position.newBuilder().setExpired(slot == 0 ? expiredInRemovedTopics : 0);
+            Position.Builder value = Position.newBuilder();
+            if (slot == 0) {
+                value.setExpired(expiredInRemovedTopics).setLastDeliveryMs(lastDeliveryMs);
+            }
             Optional.ofNullable(bySlot.get(slot)).ifPresent(value::setEnding);
             into.add(new QueueRecord(
                     key(queue.id, slot),
-                    value.hasEnding() || value.getExpired() > 0
+                    value.hasEnding() || value.getExpired() > 0 || value.getLastDeliveryMs() > 0
                             ? StoredValue.newBuilder().setPosition(value).build()
                             : null));
         }

@@ -53,7 +53,7 @@ final class QueueDecisions<T> {
         Acknowledgements acks = new Acknowledgements(queue, now.wallMs());
         QueueAdminRequests admin = new QueueAdminRequests(queue, now.wallMs());
         Reply.Builder reply = Reply.newBuilder();
-        queue.rate.refill(queue.settings().limits(), now.ms());
+        queue.refillRate(now);
         if (request.getExchange().getCloses()) {
             receivers.cancel(
                     request.getExchange().getHolder(), request.getExchange().getNode(), replies);
@@ -145,11 +145,14 @@ final class QueueDecisions<T> {
         }
         copyDead(acks, ticks, actions);
         queue.roundRobin.forEach(partition -> Acquisition.openDeferredRecords(queue, partition, now.wallMs()));
-        queue.rate.refill(queue.settings().limits(), now.ms());
+        queue.refillRate(now);
         receivers.serve(now, replies);
         String name = queue.defined().name();
         int limited = queue.rate.report();
         if (limited > 0) {
+            if (queue.rate.isSlow()) {
+                queue.history.setLastDeliveryMs(now.wallMs());
+            }
             actions.add(new QueueAction.Confirm(name, queue.id, limited));
         }
         long scheduleMs = queue.schedules.advance(

@@ -9,6 +9,7 @@ import io.jofka.node.queues.proto.Start;
 import io.jofka.node.queues.proto.State;
 import io.jofka.node.queues.proto.StoredKey;
 import io.jofka.node.queues.proto.StoredValue;
+import io.jofka.node.shard.ClockReading;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -210,6 +211,10 @@ final class QueueState {
         open.remove(run);
     }
 
+    void refillRate(ClockReading now) {
+        rate.refill(settings().limits(), now, history.lastDeliveryMs);
+    }
+
     /** How many more records its limits of rate and concurrency allow now. */
     int deliveriesLeft() {
         int concurrency = settings().limits().concurrency();
@@ -233,6 +238,7 @@ final class QueueState {
         members.removeAll();
         schedules.removeIf(_ -> true);
         history.setExpiredInRemovedTopics(0);
+        history.setLastDeliveryMs(0);
     }
 
     /** The position of the partition has to be stored. */

@@ -1,7 +1,12 @@
 package io.jofka.node.queues.machine;
 
+import io.jofka.node.shard.ClockReading;
+
 /** A token bucket for the deliveries of a queue. Tokens return only after their locks are committed, so that a slow commit ends in no larger burst. */
 final class RateLimit {
+    /** If a token takes longer, a new coordinator needs the time of the last delivery: restarts would otherwise stop the queue. */
+    private static final int SLOW_TOKEN_MS = 1_000;
+
     private QueueSettings.Limits limits = new QueueSettings.Limits(0, 0, 1);
     private double tokens = 1;
     private long refilledMs = Long.MIN_VALUE;
@@ -13,16 +18,25 @@ final class RateLimit {
         tokens = 0;
     }
 
-    /** @param nowMs monotonic */
-    void refill(QueueSettings.Limits current, long nowMs) {
-        limits = current;
-        if (limits.rate() > 0 && refilledMs != Long.MIN_VALUE) {
-            add((double) (nowMs - refilledMs) * limits.rate() / limits.periodMs());
-        }
-        refilledMs = nowMs;
+    /** Whether the queue has to store the time of each delivery. */
+    boolean isSlow() {
+        return limits.rate() > 0 && limits.periodMs() > (long) limits.rate() * SLOW_TOKEN_MS;
     }
 
-    private void add(double more) {
+    /** @param lastDeliveryMs the stored time, by the wall clock; 0 if there is none */
+    void refill(QueueSettings.Limits current, ClockReading now, long lastDeliveryMs) {
+        limits = current;
+        if (limits.rate() > 0 && refilledMs != Long.MIN_VALUE) {
+            add(now.ms() - refilledMs);
+        } else if (isSlow()) {
+            add(Math.clamp(now.wallMs() - lastDeliveryMs, 0, Math.ceilDiv(limits.periodMs(), limits.rate())));
+            tokens = Math.min(1, tokens);
+        }
+        refilledMs = now.ms();
+    }
+
+    private void add(long elapsedMs) {
+        double more = (double) elapsedMs * limits.rate() / limits.periodMs();
         tokens = Math.max(0, Math.min(limits.burst() - uncommitted, tokens + more));
     }
 

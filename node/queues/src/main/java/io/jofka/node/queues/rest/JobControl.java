@@ -159,7 +159,12 @@ record JobControl(Platform platform, QueueAdmin admin, QueueRef queue) {
 
     /** For the records in these states that were stored before the call. */
     RecordCount change(Redrive change, JobQuery query, Set<State> states, UnaryOperator<List<Range>> filter) {
-        RecordCount changed = change(change, states, filter);
+        // counted first, since the dead records wait too after their redrive
+        long waiting = change.getDiscards() || query.hasState()
+                ? 0
+                : change(change.toBuilder().setDryRun(true).build(), Set.of(State.READY, State.DELAYED), filter)
+                        .records();
+        RecordCount changed = change(change, states, filter).withWaiting(waiting);
         return change.getWithdraws()
                 ? changed.withFailed(change(change.toBuilder().setDryRun(true).build(), states, query.failedRepeats())
                         .records())
@@ -236,7 +241,7 @@ record JobControl(Platform platform, QueueAdmin admin, QueueRef queue) {
         long count = (isDryRun || plan.records() == 0) ? plan.records() : replay.run(plan.firsts());
         boolean isIncomplete =
                 records().partitions().stream().anyMatch(partition -> mayLackRecords(partition, earliestFinishMs));
-        return new RecordCount(count, null, isIncomplete ? Boolean.TRUE : null, null, null);
+        return new RecordCount(count, null, isIncomplete ? Boolean.TRUE : null, null, null, null);
     }
 
     /** Whether retention or compaction may have removed a record that has finished since this time. */

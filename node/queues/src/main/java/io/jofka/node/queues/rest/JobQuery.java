@@ -46,6 +46,10 @@ record JobQuery(Platform platform, QueueCoordination queues, QueueRef queue, Dea
         return fields.state() != null || fields.key() != null || hasTimes();
     }
 
+    boolean hasState() {
+        return fields.state() != null;
+    }
+
     boolean selectsResent() {
         return RESENT.equals(fields.state());
     }

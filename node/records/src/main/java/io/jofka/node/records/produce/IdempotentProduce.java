@@ -75,13 +75,13 @@ public record IdempotentProduce(
             return read;
         });
         switch (begin(call, body, scoped, now)) {
-            case KeyedRequest.Fresh(Ticket ticket) -> append(call, records, ticket);
+            case KeyedRequest.Fresh(Ticket ticket) -> append(call, records, ticket, false);
             case KeyedRequest.Resumed(Ticket ticket) -> {
                 boolean read = false;
                 try {
                     BatchCollector rebuilt = rebuildBatches(call, key, source, ticket.entry());
                     read = true;
-                    append(call, rebuilt, ticket);
+                    append(call, rebuilt, ticket, true);
                 } finally {
                     if (!read) {
                         idempotency.release(ticket);
@@ -158,7 +158,7 @@ public record IdempotentProduce(
         return records;
     }
 
-    private void append(ProduceCall call, BatchCollector records, Ticket ticket) {
+    private void append(ProduceCall call, BatchCollector records, Ticket ticket, boolean isRetry) {
         boolean ended = false;
         try {
             records.setProducer(
@@ -183,12 +183,26 @@ public record IdempotentProduce(
                             "The records may be stored, but the idempotency keys are unavailable. Repeat the request with the same key.");
                 }
             }
-            responder.send(call, records, outcomes);
+            responder.send(
+                    call,
+                    records,
+                    isRetry ? outcomes.stream().map(IdempotentProduce::ofRetry).toList() : outcomes);
         } finally {
             if (!ended) {
                 idempotency.release(ticket);
             }
         }
+    }
+
+    /** A partition that is unavailable cannot tell whether an earlier attempt has stored the records. */
+    private static ProduceOutcome ofRetry(ProduceOutcome outcome) {
+        return outcome instanceof ProduceOutcome.Rejected rejected
+                        && rejected.fault().retriable()
+                ? new ProduceOutcome.Unknown(
+                        Fault.OUTCOME_UNKNOWN,
+                        rejected.detail()
+                                + " An earlier attempt may have stored the records. Repeat the request with the same key.")
+                : outcome;
     }
 
     /** One result per partition that stored its records. */

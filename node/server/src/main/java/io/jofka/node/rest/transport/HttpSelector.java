@@ -15,6 +15,7 @@ import io.helidon.webserver.spi.ServerConnectionSelector;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Serves every connection that does not start with the HTTP/2 preface. It uses the web server's HTTP/1.1
@@ -117,8 +118,12 @@ final class HttpSelector implements ServerConnectionSelector {
         /** Content codings are case-insensitive, and a list header may span several lines (RFC 9110 8.4.1, 5.3). */
         private static void normalise(WritableHeaders<?> request) {
             if (request.contains(HeaderNames.CONTENT_ENCODING)) {
-                String coding = request.get(HeaderNames.CONTENT_ENCODING).get();
-                request.set(HeaderValues.create(HeaderNames.CONTENT_ENCODING, coding.toLowerCase(Locale.ROOT)));
+                String codings = request.get(HeaderNames.CONTENT_ENCODING).allValues().stream()
+                        .map(coding -> coding.toLowerCase(Locale.ROOT))
+                        .filter(coding -> !coding.equals("identity"))
+                        .collect(Collectors.joining(", "));
+                request.set(
+                        HeaderValues.create(HeaderNames.CONTENT_ENCODING, codings.isEmpty() ? "identity" : codings));
             }
             if (request.contains(HeaderNames.IF_MATCH)) {
                 String tags =

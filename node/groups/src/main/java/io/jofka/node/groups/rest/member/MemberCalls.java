@@ -31,6 +31,7 @@ import io.jofka.node.rest.PartitionNames;
 import io.jofka.node.rest.Problem;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.shard.PartitionSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -242,7 +243,67 @@ record MemberCalls(GroupCalls groups, MetadataImages images, StartPositions star
         Map<TopicPartition, OffsetSpec> earlierStarts = session.reset() == OffsetResetPolicy.LATEST
                 ? new SubscriptionStarts(this, session).earlierStarts(missing)
                 : Map.of();
-        return starts.find(session, missing.minus(found.unstable()), found.positions(), earlierStarts);
+        List<Unavailable> unavailable =
+                starts.find(session, missing.minus(found.unstable()), found.positions(), earlierStarts);
+        commitStarts(session, missing);
+        return unavailable;
+    }
+
+    /** Commits the starts that {@code latest} has just found. A restarted member would find later ones, and skip records. */
+    private void commitStarts(MemberSession session, PartitionSet initialized) {
+        List<NewOffset> offsets = session.uncommitted().stream()
+                .filter(offset -> initialized.contains(offset.partition()))
+                .filter(offset -> images.current()
+                        .topic(offset.partition().topicId())
+                        .filter(topic ->
+                                CallerAccess.current().permits(AclOperation.READ, ResourceType.TOPIC, topic.name()))
+                        .isPresent())
+                .toList();
+        if (!offsets.isEmpty()) {
+            var _ = commit(session, offsets, true);
+        }
+    }
+
+    /** How many of these offsets the committed offsets of the group have not reached. */
+    long countUncommitted(MemberId memberId, List<NewOffset> offsets) {
+        if (offsets.isEmpty()) {
+            return 0;
+        }
+        List<TopicPartition> partitions =
+                offsets.stream().map(NewOffset::partition).toList();
+        Map<TopicPartition, Long> committed = new HashMap<>();
+        groups.ask(new FetchOffsets(memberId.group(), Optional.empty(), -1, Optional.of(partitions)))
+                .positions()
+                .forEach(one ->
+                        committed.put(one.offset().partition(), one.offset().offset()));
+        return offsets.stream()
+                .filter(offset -> committed.getOrDefault(offset.partition(), -1L) < offset.offset())
+                .count();
+    }
+
+    /**
+     * The heartbeat after a commit. The member's stream may have moved on to a new epoch, which does not fail a commit whose offsets
+     * are all stored.
+     */
+    List<Unavailable> keepAliveAfterCommit(MemberSession session, List<NewOffset> offsets) {
+        try {
+            return keepAlive(session, 0);
+        } catch (ProblemException rejection) {
+            Problem problem = rejection.problem();
+            if (problem.fault() != Fault.FENCED_MEMBER_EPOCH || offsets.isEmpty()) {
+                throw rejection;
+            }
+            long uncommitted = countUncommitted(session.memberId(), offsets);
+            if (uncommitted > 0) {
+                throw fenced(
+                        session.memberId(),
+                        " Only " + (offsets.size() - uncommitted) + " of " + offsets.size()
+                                + " offsets are committed.");
+            }
+            session.assigned(
+                    member(session.memberId()).map(MemberDescription::assigned).orElse(PartitionSet.NONE));
+            return List.of();
+        }
     }
 
     private void awaitTopics(PartitionSet partitions) {
@@ -272,7 +333,7 @@ record MemberCalls(GroupCalls groups, MetadataImages images, StartPositions star
     private ProblemException rejection(MemberId memberId, Fault fault, String detail) {
         return switch (fault) {
             case UNKNOWN_MEMBER_ID, ILLEGAL_GENERATION, GROUP_ID_NOT_FOUND -> unknown(memberId);
-            case FENCED_MEMBER_EPOCH, STALE_MEMBER_EPOCH -> fenced(memberId);
+            case FENCED_MEMBER_EPOCH, STALE_MEMBER_EPOCH -> fenced(memberId, "");
             default -> new ProblemException(fault, GroupCalls.withFullStop(detail));
         };
     }
@@ -284,12 +345,12 @@ record MemberCalls(GroupCalls groups, MetadataImages images, StartPositions star
                         + "'; it may have left or expired. Use PUT to join.");
     }
 
-    private ProblemException fenced(MemberId memberId) {
+    private ProblemException fenced(MemberId memberId, String more) {
         return member(memberId)
                 .map(member -> new ProblemException(Problem.of(
                                 Fault.FENCED_MEMBER_EPOCH,
                                 "The member epoch of the cursor is older than " + member.epoch()
-                                        + "; use PUT to get a current cursor.")
+                                        + "; use PUT to get a current cursor." + more)
                         .extra(Map.of(
                                 "memberEpoch",
                                 member.epoch(),

@@ -12,8 +12,8 @@ import java.util.Optional;
 
 /** Commits offsets that a member names explicitly. Thread-safe. */
 record MemberCommits(MemberCalls calls, MetadataImages images) {
-    /** Throws a problem that locates each offset that was not committed; the others are committed. */
-    void commit(MemberSession session, List<OffsetAt> offsets) {
+    /** Throws a problem that locates each offset that was not committed; the others are committed. Returns them. */
+    List<NewOffset> commit(MemberSession session, List<OffsetAt> offsets) {
         List<NewOffset> requested = new ArrayList<>(offsets.size());
         List<Integer> indexes = new ArrayList<>();
         for (int i = 0; i < offsets.size(); i++) {
@@ -34,5 +34,6 @@ record MemberCommits(MemberCalls calls, MetadataImages images) {
         }
         session.committed(done);
         CommittedOffsets.report(all, "offsets were not committed");
+        return done;
     }
 }

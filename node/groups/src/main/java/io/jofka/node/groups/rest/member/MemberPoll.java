@@ -26,7 +26,7 @@ record MemberPoll(
 
     void serve(ServerRequest request, ServerResponse response, MemberSession session, Poll poll) {
         if (!poll.offsets().isEmpty()) {
-            commits.commit(session, poll.offsets());
+            var _ = commits.commit(session, poll.offsets());
         } else if (poll.ack()) {
             calls.commit(session);
         }
@@ -37,7 +37,8 @@ record MemberPoll(
                 ? poll.options()
                 : poll.options().withWait(0);
         JsonPageResponse answer = new JsonPageResponse(context, response, poll.format(), true);
-        MemberReader.Page page = reader.read(session, withoutPosition, options, answer);
+        MemberReader.Page page =
+                reader.read(session, withoutPosition, options, answer, () -> calls.syncAssignment(session));
         JsonOut out = answer.members().raw(',');
         writer.writeMembership(out, session);
         out.ascii(",\"atEnd\":").ascii(Boolean.toString(page.atEnd()));

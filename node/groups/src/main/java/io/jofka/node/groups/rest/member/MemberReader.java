@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /**
  * Reads the next records from the partitions of a member. While there are none, it waits for new records and for a new
@@ -44,8 +45,15 @@ record MemberReader(MultiPartitionReader reader, MemberCalls calls, Interruptibl
      * Reads at most one page of records. Returns without records if the member's partitions change. {@code
      * withoutPosition} are partitions that currently have no position. Throws a problem if none of the member's
      * partitions can be read.
+     *
+     * @param rebalance takes a new assignment, and returns the partitions without a position
      */
-    Page read(MemberSession session, List<Unavailable> withoutPosition, ReadOptions options, RecordSink sink) {
+    Page read(
+            MemberSession session,
+            List<Unavailable> withoutPosition,
+            ReadOptions options,
+            RecordSink sink,
+            Supplier<List<Unavailable>> rebalance) {
         long deadline = clock.nanos() + TimeUnit.MILLISECONDS.toNanos(options.waitMs());
         List<Unavailable> missing = withoutPosition;
         boolean changed = false;
@@ -74,7 +82,7 @@ record MemberReader(MultiPartitionReader reader, MemberCalls calls, Interruptibl
             listens = !heartbeat.isDone();
             if (heartbeat.isDone() && calls.applyHeartbeat(session, heartbeat.join())) {
                 PartitionSet oldAssignment = session.assigned();
-                missing = calls.syncAssignment(session);
+                missing = rebalance.get();
                 changed = !session.assigned().equals(oldAssignment);
                 listens = true;
             } else if (session.withoutPosition().size() > missing.size()) {

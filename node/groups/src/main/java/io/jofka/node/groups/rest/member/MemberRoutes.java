@@ -15,6 +15,7 @@ import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.groups.message.GroupRequest.Client;
 import io.jofka.node.groups.message.GroupRequest.LeaveGroup;
 import io.jofka.node.groups.message.GroupRequest.LeavingMember;
+import io.jofka.node.groups.message.GroupRequest.NewOffset;
 import io.jofka.node.groups.rest.GroupCalls;
 import io.jofka.node.groups.rest.member.MemberPoll.Poll;
 import io.jofka.node.records.read.MultiPartitionReader;
@@ -140,12 +141,14 @@ public final class MemberRoutes {
         List<OffsetAt> offsets = offsets(body.offsets());
         MemberSession session = session(memberId, body.cursor());
         admission.requests().admit(() -> {
+            List<NewOffset> sent;
             if (offsets.isEmpty()) {
+                sent = session.uncommitted();
                 calls.commit(session);
             } else {
-                commits.commit(session, offsets);
+                sent = commits.commit(session, offsets);
             }
-            membership(request, response, session, calls.keepAlive(session, 0));
+            membership(request, response, session, calls.keepAliveAfterCommit(session, sent));
         });
     }
 

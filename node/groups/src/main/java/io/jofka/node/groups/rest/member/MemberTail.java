@@ -3,6 +3,7 @@ package io.jofka.node.groups.rest.member;
 import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
 import io.jofka.node.common.TopicPartition;
+import io.jofka.node.groups.message.GroupRequest.NewOffset;
 import io.jofka.node.records.read.EventWriter;
 import io.jofka.node.records.read.LiveTail;
 import io.jofka.node.records.read.MultiPartitionReader.Unavailable;
@@ -17,6 +18,7 @@ import io.jofka.node.rest.stream.SseEncoder;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * Serves {@code GET .../records}: the records that a member would poll, as server-sent events. The open stream is the
@@ -25,6 +27,11 @@ import java.util.concurrent.TimeUnit;
 record MemberTail(DataContext context, MemberCalls calls, MemberReader reader, MemberWriter writer) {
     /** Interval at which a stream with a constant flow of records checks its assignment. */
     private static final long BEAT_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    /** How long a stream keeps revoked partitions whose records its client has not committed. */
+    private static final long HANDOVER_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+    private static final long HANDOVER_POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     void serve(
             ServerRequest request,
@@ -67,15 +74,19 @@ record MemberTail(DataContext context, MemberCalls calls, MemberReader reader, M
         List<Unavailable> withoutPosition = first;
         Set<TopicPartition> reported = Set.of();
         assignment(session, events);
-        while (!context.streams().isClosed() && !Thread.currentThread().isInterrupted()) {
+        while (isOpen()) {
             var before = session.assigned();
             if (context.clock().nanos() - lastBeatNanos > BEAT_NANOS) {
-                withoutPosition = calls.syncAssignment(session);
+                withoutPosition = rebalance(session, events);
                 lastBeatNanos = context.clock().nanos();
             }
             events.setPositionCount(session.partitions().size());
-            MemberReader.Page page =
-                    reader.read(session, withoutPosition, LiveTail.pageOptions(options, waitMs), events);
+            MemberReader.Page page = reader.read(
+                    session,
+                    withoutPosition,
+                    LiveTail.pageOptions(options, waitMs),
+                    events,
+                    () -> rebalance(session, events));
             if (!session.assigned().equals(before)) {
                 assignment(session, events);
             }
@@ -91,6 +102,40 @@ record MemberTail(DataContext context, MemberCalls calls, MemberReader reader, M
                 return;
             }
         }
+    }
+
+    /** Takes the current assignment. Revoked partitions are released when the client has committed their records, or its time is up. */
+    private List<Unavailable> rebalance(MemberSession session, EventWriter events) {
+        List<Unavailable> withoutPosition = calls.keepAlive(session, 0);
+        while (!session.partitions().minus(session.assigned()).isEmpty()) {
+            if (!isRevokedCommitted(session)) {
+                assignment(session, events);
+                events.flush();
+                awaitCommit(session);
+            }
+            session.dropRevoked();
+            withoutPosition = calls.keepAlive(session, 0);
+        }
+        return withoutPosition;
+    }
+
+    private void awaitCommit(MemberSession session) {
+        long deadline = context.clock().nanos() + HANDOVER_NANOS;
+        while (deadline - context.clock().nanos() > 0 && isOpen() && !isRevokedCommitted(session)) {
+            LockSupport.parkNanos(HANDOVER_POLL_NANOS);
+            var _ = calls.keepAlive(session, 0);
+        }
+    }
+
+    private boolean isRevokedCommitted(MemberSession session) {
+        List<NewOffset> revoked = session.uncommitted().stream()
+                .filter(offset -> !session.assigned().contains(offset.partition()))
+                .toList();
+        return calls.countUncommitted(session.memberId(), revoked) == 0;
+    }
+
+    private boolean isOpen() {
+        return !context.streams().isClosed() && !Thread.currentThread().isInterrupted();
     }
 
     private void assignment(MemberSession session, EventWriter events) {

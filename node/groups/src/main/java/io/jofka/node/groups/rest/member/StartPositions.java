@@ -69,8 +69,6 @@ record StartPositions(MetadataImages images, OffsetService offsets) {
                             Fault.LEADER_NOT_AVAILABLE,
                             "Partition " + partition.partition() + " of topic '" + topic + "' has no leader.");
                 }
-                // Committed with the next poll, so that no record is skipped if the member fails before it receives the
-                // first one.
                 long start = latest.resolve(offsets, partition, Isolation.READ_COMMITTED);
                 session.put(topic, partition, CommitPosition.AHEAD, start);
             }

@@ -197,4 +197,14 @@ class MemberPositionsTest {
         member.join(from("stream", "earliest"));
         assertThat(valuesOf(member.poll()), contains("b"));
     }
+
+    @Test
+    void theStartAtTheEndHoldsWithoutAnyCommitOfTheMember() {
+        RestMember member = member("manual", "old");
+        member.join(from("manual", "latest"));
+        assertThat(server.delete(member.address).statusCode(), is(204));
+        put("manual", "new");
+        member.join(from("manual", "latest"));
+        assertThat(valuesOf(member.ask("poll", "\"ack\":\"none\"")), contains("new"));
+    }
 }

@@ -15,7 +15,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.groups.message.GroupRequest.CommitOffsets;
 import io.jofka.node.groups.message.GroupRequest.ConsumerHeartbeat;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.net.Socket;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -194,6 +199,51 @@ class MembersTest {
         one.poll();
         assertThat(partitions(two.joinTopic("beat").path("assignment")), hasSize(1));
         assertThat("it was committed", valuesOf(two.poll()), empty());
+    }
+
+    @Test
+    void aStreamKeepsARevokedPartitionUntilItsRecordsAreCommitted() throws IOException {
+        RestMember one = member("handover", 2, "one");
+        put("handover", 0, "a");
+        put("handover", 1, "b");
+        one.joinTopic("handover");
+        try (Socket socket = server.connect(
+                "GET /api/v1" + one.address + "/records HTTP/1.1",
+                "Accept: text/event-stream",
+                "Last-Event-ID: " + one.cursor)) {
+            BufferedReader events =
+                    new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8));
+            for (int records = 0; records < 2; ) {
+                String line = events.readLine();
+                one.cursor = line.startsWith("id: ") ? line.substring("id: ".length()) : one.cursor;
+                records += line.equals("event: record") ? 1 : 0;
+            }
+            String lastId = one.cursor;
+            RestMember two = member("handover", 2, "two");
+            two.joinTopicNow("handover");
+            assertThat(events.lines().anyMatch(line -> line.contains("\"revoked\"")), is(true));
+            one.ask("commit", "");
+            assertThat(partitions(two.joinTopic("handover", 20_000).path("assignment")), hasSize(1));
+            assertThat(valuesOf(two.poll()), empty());
+
+            one.cursor = lastId;
+            assertThat(
+                    "a repeat of the commit", partitions(one.ask("commit", "").path("assignment")), hasSize(1));
+        }
+    }
+
+    @Test
+    void aCommitThatComesTooLateSaysWhatItHasStored() {
+        RestMember one = member("late", 2, "one");
+        put("late", 0, "a");
+        put("late", 1, "b");
+        one.joinTopic("late");
+        one.ask("poll", "\"ack\":\"none\"");
+        String old = one.cursor;
+        member("late", 2, "two").joinTopicNow("late");
+        one.ask("poll", "\"ack\":\"none\"");
+        one.cursor = old;
+        assertThat(one.call("commit", "").body(), containsString("Only 1 of 2 offsets are committed."));
     }
 
     @Test

@@ -147,7 +147,7 @@ public final class GzipDecoding implements ContentEncoding {
                 GZIPInputStream open = gzip;
                 if (open == null) {
                     // Created on first use, because the constructor reads from the source.
-                    open = new GZIPInputStream(source, BUFFER_BYTES);
+                    open = new CompleteGzipStream(source);
                     gzip = open;
                 }
                 int count = open.read(target, from, size);
@@ -168,6 +168,34 @@ public final class GzipDecoding implements ContentEncoding {
         @Override
         public void close() throws IOException {
             source.close();
+        }
+    }
+
+    /** Fails where the JDK's stream would ignore the rest of the body: after a member, if no valid header follows. */
+    private static final class CompleteGzipStream extends GZIPInputStream {
+        private static final int TRAILER_BYTES = 8;
+
+        private final Counting source;
+        private long filledCount;
+
+        CompleteGzipStream(Counting source) throws IOException {
+            super(source, BUFFER_BYTES);
+            this.source = source;
+        }
+
+        @Override
+        protected void fill() throws IOException {
+            super.fill();
+            filledCount = source.count;
+        }
+
+        @Override
+        public int read(byte[] target, int from, int size) throws IOException {
+            int count = super.read(target, from, size);
+            if (count < 0 && inf.getRemaining() + source.count - filledCount > TRAILER_BYTES) {
+                throw new ZipException("bytes after the last member");
+            }
+            return count;
         }
     }
 

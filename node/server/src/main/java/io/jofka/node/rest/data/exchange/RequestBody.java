@@ -1,5 +1,6 @@
 package io.jofka.node.rest.data.exchange;
 
+import io.helidon.common.buffers.DataReader;
 import io.helidon.http.HeaderNames;
 import io.helidon.http.HttpException;
 import io.helidon.http.RequestException;
@@ -169,6 +170,9 @@ public final class RequestBody implements AutoCloseable {
             throw new ProblemException(Problem.of(bad.fault(), bad.detail()), true);
         } catch (RequestException | HttpException e) {
             throw rejection(e, maxBytes);
+        } catch (DataReader.InsufficientDataAvailableException cut) {
+            throw new ProblemException(
+                    Problem.of(Fault.MALFORMED_REQUEST, "The connection ended before the end of the body."), true);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
