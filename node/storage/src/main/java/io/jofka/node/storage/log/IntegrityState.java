@@ -72,9 +72,21 @@ final class IntegrityState {
         return new Stored(
                 Math.min(highWatermark(), log.journal.durablePoint().offset()),
                 log.aborted.durableEntries(),
-                scrubOffset,
+                storedScrubOffset(),
                 scrubbedMs,
                 endConfirmed);
+    }
+
+    /** A log forgets its damage when it is closed, as at each change of its leader. The scrubber then has to find it again. */
+    private long storedScrubOffset() {
+        List<Segment> damaged = damagedSegments();
+        if (damaged.isEmpty()) {
+            return scrubOffset;
+        }
+        Segment first = damaged.getFirst();
+        List<DamagedRange> ranges = ranges(first);
+        long offset = ranges.isEmpty() ? first.baseOffset() : ranges.getFirst().fromOffset();
+        return scrubOffset < 0 ? offset : Math.min(scrubOffset, offset);
     }
 
     long highWatermark() {

@@ -6,8 +6,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is known to be wrong with the file of one segment. It is kept in memory only: every read checks its bytes, so
- * after a restart the next read finds the damage again. Thread-safe.
+ * What is known to be wrong with the file of one segment. It is kept in memory only: when the log is opened
+ * again, the scrubber continues at the damage, and every read checks its bytes. Thread-safe.
  */
 final class SegmentDamage {
     /** Bytes between two valid batches, and the offsets between those batches; each range includes its start but not its end. */

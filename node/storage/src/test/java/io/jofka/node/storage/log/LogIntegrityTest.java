@@ -433,6 +433,27 @@ class LogIntegrityTest {
         assertThat(read, is(log.sizeBytes()));
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void damageIsFoundAgainAfterTheLogIsReopened(boolean restarts) {
+        Log log = LogKit.log(directory, LogKit.SMALL);
+        LogKit.append(log, 0, 1, "first");
+        LogKit.append(log, 0, 1, "second");
+        kit.disk.flipBit(LogKit.segment(0), log.sizeBytes() - 1, 0);
+        LogKit.append(log, 0, 1, "third");
+        scrub(log);
+        log.close();
+        if (restarts) {
+            directory.close();
+            directory = kit.open();
+        }
+        LogIntegrity reopened = LogKit.log(directory, LogKit.SMALL).integrity();
+        while (reopened.isScrubbing()) {
+            var _ = reopened.scrub(1 << 20);
+        }
+        assertThat(reopened.damage(), hasSize(1));
+    }
+
     @Test
     void recordsLeaveTheReserveFree() {
         Log log = LogKit.log(directory, LogKit.SMALL);
