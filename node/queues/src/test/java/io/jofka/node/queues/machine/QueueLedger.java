@@ -134,9 +134,18 @@ final class QueueLedger {
                 && !(isReset(step, address) && before.getRange().getResentMs() != 0);
         if (ends && before != null && acks(step, address, before, Ack.Action.ACCEPT) && !isRejectedAtClose(step)) {
             acceptedMs.put(address, step.wallMs);
-        } else if (ends || wasNew) {
+        } else if (ends || wasNew || isRedrivenAfterFailure(before, open.get(address))) {
             acceptedMs.remove(address);
         }
+    }
+
+    /** Its last run has failed, so it no longer counts as done if a reset removes it. */
+    private static boolean isRedrivenAfterFailure(@Nullable OpenRun before, @Nullable OpenRun after) {
+        Set<State> failed = Set.of(State.DYING, State.DEAD);
+        return before != null
+                && after != null
+                && failed.contains(before.getRange().getState())
+                && !failed.contains(after.getRange().getState());
     }
 
     /** A member that leaves can end a record by the release of its last attempt, although its accept has failed. */

@@ -33,7 +33,8 @@ class QueueSim {
 
     @Test
     void everyJobIsDoneDeadCancelledOrWaiting() {
-        Seeds.of(150, 4401, 8947, 15_375).forEach(seed -> new JobHistory(seed, JobHistory.Bug.NONE).run());
+        Seeds.of(150, 4401, 8947, 10_291, 15_375, 19_294)
+                .forEach(seed -> new JobHistory(seed, JobHistory.Bug.NONE).run());
     }
 
     @ParameterizedTest
