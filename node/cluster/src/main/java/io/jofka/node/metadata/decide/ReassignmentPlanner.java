@@ -119,13 +119,11 @@ public final class ReassignmentPlanner {
                             .map(to -> name + " is being copied to node " + to + ", which is not running"));
                     continue;
                 }
-                Optional<List<Integer>> next = plan.without(
-                        target,
-                        id -> id == node
-                                || (lost.test(id)
-                                        && (allLeave
-                                                || partition.adding().contains(id)
-                                                || (partition.isMoving() && awaited.contains(id)))));
+                Predicate<Integer> mustLeave = id -> id == node
+                        || (lost.test(id) && (allLeave || partition.adding().contains(id)));
+                Predicate<Integer> blocksMove = lost.and(id -> partition.isMoving() && awaited.contains(id));
+                Optional<List<Integer>> next = plan.without(target, mustLeave.or(blocksMove))
+                        .or(() -> plan.without(target, mustLeave).filter(nodes -> !nodes.equals(target)));
                 if (next.isEmpty()) {
                     stuck++;
                     first = first.or(() -> Optional.of(name));

@@ -11,6 +11,6 @@ import org.junit.jupiter.api.Test;
 final class ClusterSim {
     @Test
     void leadersHaveEverythingThatWasCommittedWhateverHappens() {
-        Seeds.of(500).forEach(seed -> new SimCluster(new Random(seed)).run());
+        Seeds.of(500, 1_984_629_020).forEach(seed -> new SimCluster(new Random(seed)).run());
     }
 }
