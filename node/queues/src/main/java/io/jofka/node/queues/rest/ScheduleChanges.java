@@ -11,14 +11,12 @@ import io.jofka.api.model.ScheduleInfo;
 import io.jofka.api.model.ScheduleSpec;
 import io.jofka.node.access.AclOperation;
 import io.jofka.node.access.ResourceType;
-import io.jofka.node.common.TimeText;
 import io.jofka.node.queues.coordinator.CronTimes;
 import io.jofka.node.queues.coordinator.QueueAdmin;
 import io.jofka.node.queues.coordinator.QueueRef;
 import io.jofka.node.queues.coordinator.RunAsIdentity;
 import io.jofka.node.queues.machine.Ids;
 import io.jofka.node.queues.proto.Definition;
-import io.jofka.node.queues.proto.DeletedSchedule;
 import io.jofka.node.queues.proto.Schedule;
 import io.jofka.node.queues.proto.ScheduleStatus;
 import io.jofka.node.records.produce.SingleRecord;
@@ -34,7 +32,6 @@ import jakarta.json.bind.Jsonb;
 import jakarta.json.bind.JsonbBuilder;
 import jakarta.json.bind.JsonbConfig;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.time.OffsetDateTime;
 import java.time.ZoneId;
@@ -185,26 +182,19 @@ record ScheduleChanges(Platform platform, QueueAdmin admin) {
         }
     }
 
-    /**
-     * Adds or replaces a schedule. It keeps its id, and so the last time that has fired. With the same cron expression and zone, its
-     * missed times stay due.
-     */
+    /** Adds or replaces a schedule. With the same cron expression and zone, its missed times stay due. */
     private void add(Definition.Builder queue, Schedule wanted, boolean hasOwnStart) {
         Schedule.Builder next = wanted.toBuilder().setId(queue.getRevision() * Ids.MAX_SCHEDULES);
-        Optional<Schedule> replaced = remove(queue, wanted.getName());
-        if (replaced.isEmpty() && hasOwnStart) {
-            rejectRepeatedTimes(queue, wanted);
-        }
-        replaced.ifPresent(old -> {
+        remove(queue, wanted.getName()).ifPresent(old -> {
             if (!old.getTopic().equals(wanted.getTopic())) {
                 throw BodyFields.invalid("/topic", "A schedule keeps its topic. For another one, delete it first.");
             }
             boolean keepsTimes =
                     old.getCron().equals(wanted.getCron()) && old.getZone().equals(wanted.getZone());
             long nowMs = platform.clock().wallMs();
-            next.setId(old.getId());
+            // one that has begun never goes back, so a repeated request repeats no record
             if (!hasOwnStart || Math.max(old.getSinceMs(), wanted.getSinceMs()) <= nowMs) {
-                next.setSinceMs(keepsTimes ? Math.min(nowMs, old.getSinceMs()) : nowMs);
+                next.setId(old.getId()).setSinceMs(keepsTimes ? Math.min(nowMs, old.getSinceMs()) : nowMs);
             }
         });
         queue.addSchedules(next);
@@ -218,34 +208,6 @@ record ScheduleChanges(Platform platform, QueueAdmin admin) {
                     "A queue can have at most " + MAX_SCHEDULES + " schedules with " + MAX_BYTES
                             + " bytes, in which each record counts twice.");
         }
-    }
-
-    /** The coordinator forgets the last time of a deleted schedule, so its successor must not begin before the deletion. */
-    private static void rejectRepeatedTimes(Definition.Builder queue, Schedule wanted) {
-        long firstMs = new CronTimes(wanted.getCron(), ZoneId.of(wanted.getZone())).applyAsLong(wanted.getSinceMs());
-        for (DeletedSchedule deleted : queue.getDeletedSchedulesList()) {
-            if (deleted.getNameHash() == nameHash(wanted.getName()) && firstMs <= deleted.getTimeMs()) {
-                throw BodyFields.invalid(
-                        "/since",
-                        "A schedule with this name was deleted at " + TimeText.of(deleted.getTimeMs())
-                                + ", and its times would run again. Set 'since' to that time or leave it out. To repeat them, choose another name.");
-            }
-        }
-    }
-
-    private void rememberDeletion(Definition.Builder queue, String name) {
-        List<DeletedSchedule> others = queue.getDeletedSchedulesList().stream()
-                .filter(one -> one.getNameHash() != nameHash(name))
-                .toList();
-        queue.clearDeletedSchedules()
-                .addAllDeletedSchedules(others.subList(Math.max(0, others.size() + 1 - MAX_SCHEDULES), others.size()))
-                .addDeletedSchedules(DeletedSchedule.newBuilder()
-                        .setNameHash(nameHash(name))
-                        .setTimeMs(platform.clock().wallMs()));
-    }
-
-    private static int nameHash(String name) {
-        return Murmur2.hash(name.getBytes(StandardCharsets.UTF_8));
     }
 
     private static Optional<Schedule> remove(Definition.Builder queue, String name) {
@@ -268,7 +230,6 @@ record ScheduleChanges(Platform platform, QueueAdmin admin) {
                                         Fault.NOT_FOUND,
                                         "The queue has no schedule '" + Parameters.abbreviate(name) + "'.");
                             }
-                            rememberDeletion(next, name);
                         }))
                 .join()));
     }
