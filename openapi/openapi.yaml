@@ -1112,6 +1112,7 @@ paths:
       tags: [Queues]
       summary: Produce a record at the times of a cron expression
       description: "Creates or replaces a schedule. It runs with the rights of the caller, who must be allowed to write to the topic."
+      parameters: [{name: rewind, in: query, description: "Forget which times have fired, so that all times after `since` fire again", schema: {type: boolean, default: false}}]
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/ScheduleSpec'}}}}
       responses:
         '200': {description: The schedule, content: {application/json: {schema: {$ref: '#/components/schemas/ScheduleInfo'}}}}
@@ -3857,7 +3858,7 @@ components:
       properties:
         cron: {type: string, maxLength: 500, description: "Five fields, or six with the seconds first"}
         timeZone: {type: string, description: "Defaults to UTC"}
-        since: {type: string, description: "In RFC 3339. The times after it fire. Defaults to now. A schedule that has begun takes only a future time"}
+        since: {type: string, description: "In RFC 3339. The times after it fire. Defaults to now. A future time pauses the schedule. No time fires twice without `rewind`"}
         missed: {type: string, description: "Which of the times of an outage get a record: all (default) or latest"}
         topic: {type: string, description: "Required if the queue has several"}
         key: {type: string}

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param missed {@code all} by default, or {@code latest} to produce only one record for the times of an outage
  * @param topic required if the queue has several
  * @param value text, or other JSON as maps and lists
- * @param since in RFC 3339: the times after it fire; now by default. A schedule that has begun takes only a future one
+ * @param since in RFC 3339: the times after it fire; now by default. A future one pauses the schedule
  */
 public record ScheduleSpec(
         String cron,

@@ -166,6 +166,11 @@ public final class QueueAdmin {
         return calls.sendIdempotent(ScheduleInfo.class, "PUT", path("/queues/{}/schedules/{}", queue, name), spec);
     }
 
+    /** Replaces a schedule and forgets which times have fired, so all times after its {@code since} fire again. */
+    public ScheduleInfo rewindSchedule(String queue, String name, ScheduleSpec spec) {
+        return calls.change(ScheduleInfo.class, "PUT", path("/queues/{}/schedules/{}?rewind=true", queue, name), spec);
+    }
+
     public void deleteSchedule(String queue, String name) {
         calls.change("DELETE", path("/queues/{}/schedules/{}", queue, name), null);
     }

@@ -180,7 +180,7 @@ record QueueRestore(Admin admin, Manifest.SavedQueue queue, Optional<QueueInfo> 
                     continue;
                 }
                 if (isAsSaved(one)) {
-                    restore(one, PARKED_UNTIL, notes);
+                    rewindAndPause(one, notes);
                 } else {
                     notes.add("Schedule " + one.name() + " of queue " + queue.name()
                             + " was set after the backup, so its lost records are not produced again.");
@@ -327,26 +327,36 @@ record QueueRestore(Admin admin, Manifest.SavedQueue queue, Optional<QueueInfo> 
                 null);
     }
 
-    private void restore(ScheduleInfo saved, String since, List<String> notes) {
-        ScheduleSpec spec = saved.spec();
+    private void rewindAndPause(ScheduleInfo schedule, List<String> notes) {
         try {
-            admin.queues()
-                    .setSchedule(
-                            queue.name(),
-                            saved.name(),
-                            new ScheduleSpec(
-                                    spec.cron(),
-                                    spec.timeZone(),
-                                    spec.missed(),
-                                    spec.topic(),
-                                    spec.key(),
-                                    spec.value(),
-                                    spec.headers(),
-                                    since));
+            admin.queues().rewindSchedule(queue.name(), schedule.name(), withSince(schedule.spec(), PARKED_UNTIL));
         } catch (ProblemException e) {
-            notes.add(
-                    DetailsRestore.omission("The times of schedule " + saved.name() + " of queue " + queue.name(), e));
+            notes.add(omission(schedule, e));
         }
+    }
+
+    private void restore(ScheduleInfo saved, String since, List<String> notes) {
+        try {
+            admin.queues().setSchedule(queue.name(), saved.name(), withSince(saved.spec(), since));
+        } catch (ProblemException e) {
+            notes.add(omission(saved, e));
+        }
+    }
+
+    private String omission(ScheduleInfo schedule, ProblemException cause) {
+        return DetailsRestore.omission("The times of schedule " + schedule.name() + " of queue " + queue.name(), cause);
+    }
+
+    private static ScheduleSpec withSince(ScheduleSpec spec, String since) {
+        return new ScheduleSpec(
+                spec.cron(),
+                spec.timeZone(),
+                spec.missed(),
+                spec.topic(),
+                spec.key(),
+                spec.value(),
+                spec.headers(),
+                since);
     }
 
     private static Manifest.SavedPush withoutSecrets(Push push) {

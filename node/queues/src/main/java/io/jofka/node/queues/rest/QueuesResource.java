@@ -377,8 +377,11 @@ public final class QueuesResource {
     @Path("/{queue}/schedules/{schedule}")
     @Consumes(MediaType.APPLICATION_JSON)
     public ScheduleInfo setSchedule(
-            @PathParam("queue") String name, @PathParam("schedule") String schedule, ScheduleSpec spec) {
-        return new ScheduleChanges(platform, admin).put(queues.catalog().get(name), schedule, spec);
+            @PathParam("queue") String name,
+            @PathParam("schedule") String schedule,
+            @QueryParam("rewind") @DefaultValue("false") boolean rewind,
+            ScheduleSpec spec) {
+        return new ScheduleChanges(platform, admin).put(queues.catalog().get(name), schedule, spec, rewind);
     }
 
     @DELETE

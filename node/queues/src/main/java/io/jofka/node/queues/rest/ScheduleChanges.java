@@ -11,12 +11,14 @@ import io.jofka.api.model.ScheduleInfo;
 import io.jofka.api.model.ScheduleSpec;
 import io.jofka.node.access.AclOperation;
 import io.jofka.node.access.ResourceType;
+import io.jofka.node.common.TimeText;
 import io.jofka.node.queues.coordinator.CronTimes;
 import io.jofka.node.queues.coordinator.QueueAdmin;
 import io.jofka.node.queues.coordinator.QueueRef;
 import io.jofka.node.queues.coordinator.RunAsIdentity;
 import io.jofka.node.queues.machine.Ids;
 import io.jofka.node.queues.proto.Definition;
+import io.jofka.node.queues.proto.DeletedSchedule;
 import io.jofka.node.queues.proto.Schedule;
 import io.jofka.node.queues.proto.ScheduleStatus;
 import io.jofka.node.records.produce.SingleRecord;
@@ -32,6 +34,7 @@ import jakarta.json.bind.Jsonb;
 import jakarta.json.bind.JsonbBuilder;
 import jakarta.json.bind.JsonbConfig;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.time.OffsetDateTime;
 import java.time.ZoneId;
@@ -71,19 +74,24 @@ record ScheduleChanges(Platform platform, QueueAdmin admin) {
                 .toList();
     }
 
-    ScheduleInfo put(QueueRef queue, String name, ScheduleSpec given) {
+    ScheduleInfo put(QueueRef queue, String name, ScheduleSpec given, boolean rewind) {
         if (!name.matches("[\\w-][\\w.:-]{0,248}")) {
             throw new ProblemException(
                     Fault.INVALID_PARAMETER,
                     "The name of a schedule has 1 to 249 letters, digits, '_', '-', '.' and ':', and begins with neither of the last two.");
+        }
+        if (rewind && given.since() == null) {
+            throw BodyFields.invalid(
+                    "/since", "To rewind a schedule, set 'since' to the time after which it fires again.");
         }
         Schedule wanted = parseSchedule(queue, name, given);
         admin.requireUpgradedNodes();
         QueueRef changed = valueOrThrow(admin.audited(
                         "setSchedule",
                         queue.name(),
-                        "schedule=" + name,
-                        () -> admin.change(queue.name(), false, next -> add(next, wanted, given.since() != null)))
+                        "schedule=" + name + (rewind ? " rewind=true" : ""),
+                        () -> admin.change(
+                                queue.name(), false, next -> add(next, wanted, given.since() != null, rewind)))
                 .join());
         return list(changed).stream()
                 .filter(one -> one.name().equals(name))
@@ -182,21 +190,29 @@ record ScheduleChanges(Platform platform, QueueAdmin admin) {
         }
     }
 
-    /** Adds or replaces a schedule. With the same cron expression and zone, its missed times stay due. */
-    private void add(Definition.Builder queue, Schedule wanted, boolean hasOwnStart) {
+    /**
+     * Adds or replaces a schedule. Unless it is rewound, it keeps its id, and so the last time that has fired. With the same cron
+     * expression and zone, its missed times stay due.
+     */
+    private void add(Definition.Builder queue, Schedule wanted, boolean hasOwnStart, boolean rewind) {
         Schedule.Builder next = wanted.toBuilder().setId(queue.getRevision() * Ids.MAX_SCHEDULES);
-        remove(queue, wanted.getName()).ifPresent(old -> {
-            if (!old.getTopic().equals(wanted.getTopic())) {
-                throw BodyFields.invalid("/topic", "A schedule keeps its topic. For another one, delete it first.");
-            }
+        Schedule old = remove(queue, wanted.getName()).orElse(null);
+        if (old != null && !old.getTopic().equals(wanted.getTopic())) {
+            throw BodyFields.invalid("/topic", "A schedule keeps its topic. For another one, delete it first.");
+        }
+        long nowMs = platform.clock().wallMs();
+        if (rewind) {
+            forgetDeletion(queue, wanted.getName());
+        } else if (old != null) {
+            next.setId(old.getId());
+        }
+        if (!rewind && old != null && (!hasOwnStart || Math.max(old.getSinceMs(), wanted.getSinceMs()) <= nowMs)) {
             boolean keepsTimes =
                     old.getCron().equals(wanted.getCron()) && old.getZone().equals(wanted.getZone());
-            long nowMs = platform.clock().wallMs();
-            // one that has begun never goes back, so a repeated request repeats no record
-            if (!hasOwnStart || Math.max(old.getSinceMs(), wanted.getSinceMs()) <= nowMs) {
-                next.setId(old.getId()).setSinceMs(keepsTimes ? Math.min(nowMs, old.getSinceMs()) : nowMs);
-            }
-        });
+            next.setSinceMs(keepsTimes ? Math.min(nowMs, old.getSinceMs()) : nowMs);
+        } else if (hasOwnStart) {
+            rejectRepeatedTimes(queue, wanted);
+        }
         queue.addSchedules(next);
         if (queue.getSchedulesCount() > MAX_SCHEDULES
                 || queue.getSchedulesList().stream()
@@ -208,6 +224,40 @@ record ScheduleChanges(Platform platform, QueueAdmin admin) {
                     "A queue can have at most " + MAX_SCHEDULES + " schedules with " + MAX_BYTES
                             + " bytes, in which each record counts twice.");
         }
+    }
+
+    /** The coordinator forgets the last time of a deleted schedule, so its successor must not begin before the deletion. */
+    private static void rejectRepeatedTimes(Definition.Builder queue, Schedule wanted) {
+        long firstMs = new CronTimes(wanted.getCron(), ZoneId.of(wanted.getZone())).applyAsLong(wanted.getSinceMs());
+        for (DeletedSchedule deleted : queue.getDeletedSchedulesList()) {
+            if (deleted.getNameHash() == nameHash(wanted.getName()) && firstMs <= deleted.getTimeMs()) {
+                throw BodyFields.invalid(
+                        "/since",
+                        "A schedule with this name was deleted at " + TimeText.of(deleted.getTimeMs())
+                                + ", and its times would run again. Set 'since' to that time or leave it out. To repeat them, add ?rewind=true.");
+            }
+        }
+    }
+
+    private void rememberDeletion(Definition.Builder queue, String name) {
+        forgetDeletion(queue, name);
+        if (queue.getDeletedSchedulesCount() >= MAX_SCHEDULES) {
+            queue.removeDeletedSchedules(0);
+        }
+        queue.addDeletedSchedules(DeletedSchedule.newBuilder()
+                .setNameHash(nameHash(name))
+                .setTimeMs(platform.clock().wallMs()));
+    }
+
+    private static void forgetDeletion(Definition.Builder queue, String name) {
+        List<DeletedSchedule> others = queue.getDeletedSchedulesList().stream()
+                .filter(one -> one.getNameHash() != nameHash(name))
+                .toList();
+        queue.clearDeletedSchedules().addAllDeletedSchedules(others);
+    }
+
+    private static int nameHash(String name) {
+        return Murmur2.hash(name.getBytes(StandardCharsets.UTF_8));
     }
 
     private static Optional<Schedule> remove(Definition.Builder queue, String name) {
@@ -230,6 +280,7 @@ record ScheduleChanges(Platform platform, QueueAdmin admin) {
                                         Fault.NOT_FOUND,
                                         "The queue has no schedule '" + Parameters.abbreviate(name) + "'.");
                             }
+                            rememberDeletion(next, name);
                         }))
                 .join()));
     }
