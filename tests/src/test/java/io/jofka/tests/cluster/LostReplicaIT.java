@@ -16,6 +16,7 @@ import io.jofka.sdk.error.ProblemException;
 import io.jofka.tests.harness.Await;
 import io.jofka.tests.harness.Rest;
 import io.jofka.tests.harness.TestCluster;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -81,6 +82,42 @@ class LostReplicaIT {
                     cli.run("consume scratch --group late --from latest --end --format value")
                             .ok(),
                     is("c\nd\ne\n"));
+        }
+    }
+
+    @Test
+    void aGroupThatStartsDuringAnOutageGetsTheLaterRecordsWhateverTheirTimestamps(@TempDir Path folder) {
+        try (TestCluster cluster = TestCluster.embedded("late-group", 3)) {
+            cluster.awaitOnline();
+            cluster.createTopicOn("orders", List.of(3), Map.of());
+            Rest api = cluster.node(1).api();
+            EmbeddedCli cli = new EmbeddedCli(cluster.node(1).rest(), folder);
+            cli.feed("before\n", "produce orders").ok();
+            cluster.node(3).stop();
+            Await.until(
+                    DEADLINE,
+                    "no leader",
+                    () -> !api.get("/topics/orders/partitions/0").json().has("leader"));
+            Await.served(
+                    "a first subscription",
+                    () -> api.put(
+                            "/groups/late/members/m", "{\"topics\":[\"orders\"],\"autoOffsetReset\":\"latest\"}"));
+            Await.served("its end", () -> api.delete("/groups/late/members/m"));
+            cluster.start(3);
+            cluster.awaitOnline();
+            byte[] backDated = ("{\"records\":[{\"value\":\"after\",\"timestampMs\":"
+                            + (System.currentTimeMillis() - 3_600_000) + "}]}")
+                    .getBytes(StandardCharsets.UTF_8);
+            Await.served(
+                    "a later record",
+                    () -> api.post(
+                            "/topics/orders/records",
+                            backDated,
+                            Map.of("Content-Type", "application/json", "Idempotency-Key", "after")));
+            assertThat(
+                    cli.run("consume orders --group late --from latest --end --format value")
+                            .ok(),
+                    is("after\n"));
         }
     }
 

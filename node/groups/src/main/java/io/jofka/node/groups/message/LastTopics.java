@@ -2,6 +2,7 @@ package io.jofka.node.groups.message;
 
 import io.jofka.node.common.TopicPartition;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -42,6 +43,10 @@ public final class LastTopics {
     /** The entry for these names. */
     public static SubscriptionStart entry(Stream<String> topics) {
         return new SubscriptionStart(
-                NAME, 0, 0, 0, topics.distinct().sorted().limit(MAX_TOPICS).collect(Collectors.joining(" ")));
+                NAME,
+                0,
+                0,
+                Map.of(),
+                topics.distinct().sorted().limit(MAX_TOPICS).collect(Collectors.joining(" ")));
     }
 }

@@ -19,6 +19,7 @@ import io.jofka.node.groups.message.GroupResponse;
 import io.jofka.node.groups.message.LastTopics;
 import io.jofka.node.groups.message.SubscriptionStart;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -116,8 +117,8 @@ final class OffsetExpiryTest {
     @Test
     void theStartOfASubscriptionIsHiddenAndLastsAsLongAsIt() {
         member.join();
-        NewOffset subscribed = new SubscriptionStart("orders", 7, 2, 0, "").stored();
-        NewOffset abandoned = new SubscriptionStart("gone", 7, 0, 0, "").stored();
+        NewOffset subscribed = new SubscriptionStart("orders", 7, 2, Map.of(), "").stored();
+        NewOffset abandoned = new SubscriptionStart("gone", 7, 0, Map.of(), "").stored();
         FetchOffsets both = new FetchOffsets(
                 "g", Optional.empty(), -1, Optional.of(List.of(subscribed.partition(), abandoned.partition())));
         commit("m", member.epoch, subscribed, abandoned);

@@ -19,6 +19,8 @@ import java.util.regex.Pattern;
 
 /** Where a client wants to start reading. */
 public sealed interface OffsetSpec {
+    int BEFORE_ALL_EPOCHS = -1;
+
     Pattern BLANK_OFFSET = Pattern.compile("(?<=T[0-9:.]{5,30}) ([0-9]{2}:?[0-9]{2})$");
 
     Pattern RELATIVE_TIME = Pattern.compile("-[0-9][0-9.]{0,20}[a-z]{1,7}");
@@ -153,6 +155,14 @@ public sealed interface OffsetSpec {
         }
         PartitionOffsets now = currentOffsets(offsets, partition);
         return Math.clamp(offset, now.logStartOffset(), Position.end(now, isolation));
+    }
+
+    /** The first record that a leader of a later epoch has appended. */
+    static OffsetSpec afterEpoch(OffsetService offsets, TopicPartition partition, int epoch) {
+        long end = epoch == BEFORE_ALL_EPOCHS
+                ? -1
+                : Lookups.getOrThrow(offsets.endOffsetFor(partition, epoch, -1)).endOffset();
+        return end < 0 ? new Earliest() : new At(end);
     }
 
     /**

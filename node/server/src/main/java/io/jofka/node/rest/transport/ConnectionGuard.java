@@ -16,6 +16,7 @@ import java.nio.channels.SocketChannel;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -47,6 +48,7 @@ public final class ConnectionGuard implements Filter {
     private final long quietNanos;
     private final int minBodyRate;
     private final Map<SocketAddress, WatchedConnection> connections = new ConcurrentHashMap<>();
+    private final Set<Http2Body> waitingBodies = ConcurrentHashMap.newKeySet();
 
     public ConnectionGuard(TransportConfig config, Clock clock, MemoryBudget budget) {
         this.memory = budget.account(MemoryBudget.Part.REST_CONNECTIONS);
@@ -127,12 +129,15 @@ public final class ConnectionGuard implements Filter {
     @Override
     public void filter(FilterChain chain, RoutingRequest request, RoutingResponse response) {
         WatchedConnection connection = of(request.remotePeer().address());
-        if (connection == null) {
+        if (!request.prologue().protocolVersion().equals("1.1")) {
+            if (connection != null) {
+                connection.enter(State.OTHER);
+            }
+            request.streamFilter(body -> new Http2Body(body, connection, clock, waitingBodies));
             chain.proceed();
             return;
         }
-        if (!request.prologue().protocolVersion().equals("1.1")) {
-            connection.enter(State.OTHER);
+        if (connection == null) {
             chain.proceed();
             return;
         }
@@ -171,9 +176,10 @@ public final class ConnectionGuard implements Filter {
                         || mediaTypes.get().contains("ndjson"));
     }
 
-    /** Closes overdue connections and forgets closed ones. */
+    /** Closes overdue connections, forgets closed ones, and ends the HTTP/2 requests whose bodies have stopped. */
     public void sweep() {
         long now = clock.nanos();
+        waitingBodies.forEach(body -> body.abortIfStalled(now, readNanos));
         connections.forEach((remote, connection) -> {
             if (!connection.channel.isOpen()) {
                 forget(remote, connection);

@@ -36,6 +36,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
@@ -44,6 +45,8 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Every limit of the listener, at a small value, on a server that is configured as the node's is. The test moves the
@@ -63,6 +66,7 @@ class LimitsTest {
 
     private final ConnectionGuard guard = new ConnectionGuard(SMALL, clock, MemoryBudget.ofHeap());
     private final Semaphore admitted = new Semaphore(0);
+    private final Semaphore ended = new Semaphore(0);
     private final CountDownLatch release = new CountDownLatch(1);
 
     @SuppressWarnings("NullAway.Init")
@@ -88,6 +92,7 @@ class LimitsTest {
                 .get("/large", (request, response) -> response.send(new byte[LARGE]))
                 .get("/stream", this::stream)
                 .get("/backup", this::workForHours)
+                .post("/upload", this::upload)
                 .post("/echo", (request, response) -> {
                     admitted.release();
                     response.send(request.content().as(byte[].class));
@@ -114,6 +119,15 @@ class LimitsTest {
         admitted.release();
         release.await();
         response.send("released");
+    }
+
+    private void upload(ServerRequest request, ServerResponse response) throws IOException {
+        admitted.release();
+        try {
+            response.send(request.content().inputStream().readAllBytes());
+        } finally {
+            ended.release();
+        }
     }
 
     private void pass(long ms) {
@@ -252,6 +266,28 @@ class LimitsTest {
             }
             write(socket, "GET /hello HTTP/1.1\r\nHost: ");
             passTimeUntilClosed(socket, SHORT_STEP_MS, "");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aBodyThatStopsEndsItsRequestOverHttp2(boolean disconnects) throws Exception {
+        try (Socket socket = connect()) {
+            write(socket, "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n");
+            String settings = "000000040000000000";
+            // POST http://a/upload with content-length: 9, and then one byte
+            String headers = "000012010400000001" + "8386" + "04072f75706c6f6164" + "010161" + "0f0d0139";
+            socket.getOutputStream().write(HexFormat.of().parseHex(settings + headers + "00000100000000000178"));
+            admitted.acquire();
+            if (disconnects) {
+                socket.shutdownOutput();
+            }
+            boolean hasEnded = false;
+            for (int step = 0; step < 3_000 && !hasEnded; step++) {
+                pass(disconnects ? 0 : SHORT_STEP_MS);
+                hasEnded = ended.tryAcquire(20, TimeUnit.MILLISECONDS);
+            }
+            assertThat(hasEnded, is(true));
         }
     }
 

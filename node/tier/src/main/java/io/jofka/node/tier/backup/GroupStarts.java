@@ -1,6 +1,7 @@
 package io.jofka.node.tier.backup;
 
 import io.jofka.node.broker.FetchService;
+import io.jofka.node.broker.OffsetService;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.groups.machine.TopicPattern;
 import io.jofka.node.groups.message.GroupRequest;
@@ -71,14 +72,14 @@ final class GroupStarts {
         if (start.isBefore(part.topic().createdIndex(), part.id().partition())) {
             return OptionalLong.of(part.offsets().logStartOffset());
         }
-        return start.sinceMs() == 0
-                ? OptionalLong.empty()
-                : OptionalLong.of(Math.min(
-                        part.offsets().lastStableOffset(),
-                        new OffsetSpec.AtTime(start.sinceMs())
-                                .resolve(
-                                        cluster.platform().partitions().offsets(),
-                                        part.id(),
-                                        FetchService.Isolation.READ_COMMITTED)));
+        Integer epoch = start.leaderless().get(part.id().partition());
+        if (epoch == null) {
+            return OptionalLong.empty();
+        }
+        OffsetService offsets = cluster.platform().partitions().offsets();
+        return OptionalLong.of(Math.min(
+                part.offsets().lastStableOffset(),
+                OffsetSpec.afterEpoch(offsets, part.id(), epoch)
+                        .resolveClamped(offsets, part.id(), FetchService.Isolation.READ_COMMITTED)));
     }
 }

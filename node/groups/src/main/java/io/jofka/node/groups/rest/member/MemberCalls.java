@@ -25,7 +25,6 @@ import io.jofka.node.groups.rest.GroupCalls;
 import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.records.read.MultiPartitionReader.Unavailable;
-import io.jofka.node.records.read.OffsetSpec;
 import io.jofka.node.rest.CallerAccess;
 import io.jofka.node.rest.PartitionNames;
 import io.jofka.node.rest.Problem;
@@ -240,7 +239,7 @@ record MemberCalls(GroupCalls groups, MetadataImages images, StartPositions star
             LockSupport.parkNanos(PENDING_PAUSE_NANOS);
             found = ask(memberId, request);
         }
-        Map<TopicPartition, OffsetSpec> earlierStarts = session.reset() == OffsetResetPolicy.LATEST
+        Map<TopicPartition, Integer> earlierStarts = session.reset() == OffsetResetPolicy.LATEST
                 ? new SubscriptionStarts(this, session).earlierStarts(missing)
                 : Map.of();
         List<Unavailable> unavailable =

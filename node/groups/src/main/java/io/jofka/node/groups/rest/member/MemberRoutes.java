@@ -179,7 +179,7 @@ public final class MemberRoutes {
         ReadOptions options = ReadOptions.of(parameters, limits);
         RecordFormat format = RecordFormat.of(parameters, true);
         MemberSession session = session(memberId, cursor, resumed ? "" : "?cursor");
-        admission.tails().admit(() -> tails.serve(request, response, session, options, format));
+        admission.tails().admit(() -> tails.serve(request, response, session, options, format, resumed));
     }
 
     private <T extends Record> T body(ServerRequest request, Class<T> type) {

@@ -22,7 +22,7 @@ import java.util.concurrent.locks.LockSupport;
 
 /**
  * Serves {@code GET .../records}: the records that a member would poll, as server-sent events. The open stream is the
- * member's heartbeat. It commits only the positions of the cursor with which it was opened. Thread-safe.
+ * member's heartbeat. It commits only the positions of the {@code cursor} parameter. Thread-safe.
  */
 record MemberTail(DataContext context, MemberCalls calls, MemberReader reader, MemberWriter writer) {
     /** Interval at which a stream with a constant flow of records checks its assignment. */
@@ -33,18 +33,22 @@ record MemberTail(DataContext context, MemberCalls calls, MemberReader reader, M
 
     private static final long HANDOVER_POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
+    /** @param isResumed whether the cursor is a {@code Last-Event-ID}, which names what the client has received but may not have processed */
     void serve(
             ServerRequest request,
             ServerResponse response,
             MemberSession session,
             ReadOptions options,
-            RecordFormat format) {
+            RecordFormat format,
+            boolean isResumed) {
         if (HeadRequest.is(request)) {
             // HEAD returns no records, so nothing is committed.
             SseEncoder.headers(response).send();
             return;
         }
-        calls.commit(session);
+        if (!isResumed) {
+            calls.commit(session);
+        }
         List<Unavailable> withoutPosition = calls.syncAssignment(session);
         SseEncoder.headers(response);
         try (GuardedStream stream = context.streams().open(request, response)) {

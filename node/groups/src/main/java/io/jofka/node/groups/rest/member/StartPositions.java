@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the start position of partitions in which a member has none: the committed offset, or else the member's reset
@@ -28,7 +29,7 @@ record StartPositions(MetadataImages images, OffsetService offsets) {
             MemberSession session,
             Iterable<TopicPartition> partitions,
             List<CommittedOffset> committed,
-            Map<TopicPartition, OffsetSpec> earlierStarts) {
+            Map<TopicPartition, Integer> earlierStarts) {
         Map<TopicPartition, Long> offsetsByPartition = new HashMap<>();
         committed.forEach(entry -> offsetsByPartition.put(
                 entry.offset().partition(), entry.offset().offset()));
@@ -44,11 +45,7 @@ record StartPositions(MetadataImages images, OffsetService offsets) {
                 continue;
             }
             try {
-                byResetPolicy(
-                        session,
-                        topic.get(),
-                        partition,
-                        earlierStarts.getOrDefault(partition, new OffsetSpec.FromEnd(0)));
+                byResetPolicy(session, topic.get(), partition, earlierStarts.get(partition));
             } catch (ProblemException rejection) {
                 unavailable.add(new Unavailable(new Position(topic.get(), partition, 0), rejection.problem()));
             }
@@ -56,7 +53,8 @@ record StartPositions(MetadataImages images, OffsetService offsets) {
         return unavailable;
     }
 
-    private void byResetPolicy(MemberSession session, String topic, TopicPartition partition, OffsetSpec latest) {
+    private void byResetPolicy(
+            MemberSession session, String topic, TopicPartition partition, @Nullable Integer afterEpoch) {
         switch (session.reset()) {
             case EARLIEST -> session.put(topic, partition, CommitPosition.FRESH, 0);
             case LATEST -> {
@@ -69,7 +67,10 @@ record StartPositions(MetadataImages images, OffsetService offsets) {
                             Fault.LEADER_NOT_AVAILABLE,
                             "Partition " + partition.partition() + " of topic '" + topic + "' has no leader.");
                 }
-                long start = latest.resolve(offsets, partition, Isolation.READ_COMMITTED);
+                OffsetSpec latest = afterEpoch == null
+                        ? new OffsetSpec.FromEnd(0)
+                        : OffsetSpec.afterEpoch(offsets, partition, afterEpoch);
+                long start = latest.resolveClamped(offsets, partition, Isolation.READ_COMMITTED);
                 session.put(topic, partition, CommitPosition.AHEAD, start);
             }
             case NONE ->

@@ -1,5 +1,6 @@
 package io.jofka.node.groups.rest.member;
 
+import io.jofka.api.fault.Fault;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.groups.machine.TopicPattern;
 import io.jofka.node.groups.message.GroupRequest.FetchOffsets;
@@ -8,6 +9,7 @@ import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.PartitionImage;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.records.read.OffsetSpec;
+import io.jofka.node.rest.ProblemException;
 import io.jofka.node.shard.PartitionSet;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -20,6 +22,9 @@ import java.util.stream.Stream;
 /** Stores and reads the {@link SubscriptionStart}s of a member's group, so that {@code latest} applies only once to each name. Blocks. */
 record SubscriptionStarts(MemberCalls calls, MemberSession session) {
     private static final int CATCH_UP_MS = 1_000;
+
+    /** So many epochs fit into the metadata of an offset. */
+    private static final int MAX_LEADERLESS = 200;
 
     /** Also covers topics that do not exist yet. */
     void noteSubscription(Collection<String> topics, String pattern) {
@@ -36,7 +41,7 @@ record SubscriptionStarts(MemberCalls calls, MemberSession session) {
         if (isNewPattern) {
             added.put(
                     SubscriptionStart.PATTERN,
-                    new SubscriptionStart(SubscriptionStart.PATTERN, image.index(), 0, 0, pattern));
+                    new SubscriptionStart(SubscriptionStart.PATTERN, image.index(), 0, Map.of(), pattern));
         }
         write(List.copyOf(added.values()));
     }
@@ -55,17 +60,26 @@ record SubscriptionStarts(MemberCalls calls, MemberSession session) {
         List<PartitionImage> partitions = image.topic(topic)
                 .<List<PartitionImage>>map(TopicImage::partitions)
                 .orElse(List.of());
-        boolean lacksLeader = partitions.stream().anyMatch(partition -> partition.leader() < 0);
-        return new SubscriptionStart(
-                topic,
-                metadataIndex,
-                partitions.size(),
-                lacksLeader ? calls.clock().wallMs() : 0,
-                "");
+        Map<Integer, Integer> leaderless = new HashMap<>();
+        for (int number = 0; number < partitions.size(); number++) {
+            if (partitions.get(number).leader() < 0) {
+                leaderless.put(number, partitions.get(number).leaderEpoch());
+            }
+        }
+        if (leaderless.size() > MAX_LEADERLESS) {
+            throw new ProblemException(
+                    Fault.LEADER_NOT_AVAILABLE,
+                    "A group cannot start at the end of topic '" + topic + "' while more than " + MAX_LEADERLESS
+                            + " of its partitions have no leader.");
+        }
+        return new SubscriptionStart(topic, metadataIndex, partitions.size(), leaderless, "");
     }
 
-    /** Where partitions without a committed offset start, unless at their end. Also notes the topics that a pattern has found. */
-    Map<TopicPartition, OffsetSpec> earlierStarts(PartitionSet partitions) {
+    /**
+     * For the partitions that do not start at their current end: the leader epoch after which they start, or {@link OffsetSpec#BEFORE_ALL_EPOCHS}. Also notes
+     * the topics that a pattern has found.
+     */
+    Map<TopicPartition, Integer> earlierStarts(PartitionSet partitions) {
         ClusterImage image = calls.images().current();
         Map<TopicPartition, TopicImage> topics = new HashMap<>();
         partitions.forEach(one -> image.topic(one.topicId()).ifPresent(topic -> topics.put(one, topic)));
@@ -74,16 +88,16 @@ record SubscriptionStarts(MemberCalls calls, MemberSession session) {
         SubscriptionStart ofPattern = known.get(SubscriptionStart.PATTERN);
         long sinceIndex = ofPattern == null ? image.index() : ofPattern.metadataIndex();
         List<SubscriptionStart> added = new ArrayList<>();
-        Map<TopicPartition, OffsetSpec> starts = new HashMap<>();
+        Map<TopicPartition, Integer> starts = new HashMap<>();
         topics.forEach((partition, topic) -> {
             SubscriptionStart start = known.computeIfAbsent(topic.name(), name -> {
                 added.add(now(image, name, sinceIndex));
                 return added.getLast();
             });
             if (start.isBefore(topic.createdIndex(), partition.partition())) {
-                starts.put(partition, new OffsetSpec.Earliest());
-            } else if (start.sinceMs() > 0) {
-                starts.put(partition, new OffsetSpec.AtTime(start.sinceMs()));
+                starts.put(partition, OffsetSpec.BEFORE_ALL_EPOCHS);
+            } else if (start.leaderless().containsKey(partition.partition())) {
+                starts.put(partition, start.leaderless().get(partition.partition()));
             }
         });
         write(added);

@@ -202,6 +202,24 @@ class MembersTest {
     }
 
     @Test
+    void aStreamThatIsResumedCommitsNothing() throws IOException {
+        RestMember one = member("resumed", 1, "one");
+        put("resumed", 0, "a");
+        one.joinTopic("resumed");
+        assertThat(valuesOf(one.poll()), contains("a"));
+        try (Socket socket = server.connect(
+                "GET /api/v1" + one.address + "/records HTTP/1.1",
+                "Accept: text/event-stream",
+                "Last-Event-ID: " + one.cursor)) {
+            BufferedReader events =
+                    new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8));
+            assertThat(events.lines().anyMatch("event: assignment"::equals), is(true));
+        }
+        one.joinTopic("resumed");
+        assertThat(valuesOf(one.poll()), contains("a"));
+    }
+
+    @Test
     void aStreamKeepsARevokedPartitionUntilItsRecordsAreCommitted() throws IOException {
         RestMember one = member("handover", 2, "one");
         put("handover", 0, "a");
