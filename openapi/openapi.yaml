@@ -866,7 +866,7 @@ paths:
       tags: [Groups]
       summary: Stream the records of a member
       description: |
-        The id of each event is the cursor after it. As with a poll, the position of the initial cursor is committed.
+        The id of each event is the cursor after it. As with a poll, the position of `cursor` is committed; that of `Last-Event-ID` is not.
         While the stream is open, commit with the id of the last event that you have processed. The events are those of
         `readTopic`, plus `assignment` when the partitions of the member change.
 
@@ -1112,8 +1112,17 @@ paths:
       tags: [Queues]
       summary: Produce a record at the times of a cron expression
       description: "Creates or replaces a schedule. It runs with the rights of the caller, who must be allowed to write to the topic."
-      parameters: [{name: rewind, in: query, description: "Forget which times have fired, so that all times after `since` fire again", schema: {type: boolean, default: false}}]
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/ScheduleSpec'}}}}
+      responses:
+        '200': {description: The schedule, content: {application/json: {schema: {$ref: '#/components/schemas/ScheduleInfo'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+    patch:
+      operationId: updateSchedule
+      x-right: alter-configs group, inside
+      tags: [Queues]
+      summary: Pause, resume or rewind a schedule
+      description: "To resume or rewind it, the caller must be allowed to write to its topic."
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/SchedulePatch'}}}}
       responses:
         '200': {description: The schedule, content: {application/json: {schema: {$ref: '#/components/schemas/ScheduleInfo'}}}}
         default: {$ref: '#/components/responses/Problem'}
@@ -3858,13 +3867,20 @@ components:
       properties:
         cron: {type: string, maxLength: 500, description: "Five fields, or six with the seconds first"}
         timeZone: {type: string, description: "Defaults to UTC"}
-        since: {type: string, description: "In RFC 3339. The times after it fire. Defaults to now. A future time pauses the schedule. No time fires twice without `rewind`"}
+        since: {type: string, description: "In RFC 3339. The times after it fire. Defaults to now. A schedule that has begun keeps its start"}
+        paused: {type: boolean, description: "Without it, a schedule stays paused or running"}
         missed: {type: string, description: "Which of the times of an outage get a record: all (default) or latest"}
         topic: {type: string, description: "Required if the queue has several"}
         key: {type: string}
         value: {description: A string or other JSON}
         headers: {$ref: '#/components/schemas/StringValues'}
       example: {cron: '30 2 * * *', timeZone: Europe/Berlin, value: digest}
+    SchedulePatch:
+      type: object
+      properties:
+        paused: {type: boolean, description: "The times of a pause are skipped"}
+        rewindTo: {type: string, description: "A past time in RFC 3339. The times after it fire again"}
+      example: {paused: true}
     ScheduleInfo:
       type: object
       required: [name, spec]

@@ -19,14 +19,14 @@ import org.jspecify.annotations.Nullable;
 public record DeadRecords(
         @Nullable Boolean all,
         @Nullable List<RecordAddress> records,
-        @Nullable String state,
-        @Nullable String key,
+        @RejectsNull @Nullable String state,
+        @RejectsNull @Nullable String key,
         @Nullable Boolean resend,
         @Nullable Boolean includeCancelled,
-        @Nullable String dueSince,
-        @Nullable String dueBefore,
-        @Nullable String finishedSince,
-        @Nullable String finishedBefore) {
+        @RejectsNull @Nullable String dueSince,
+        @RejectsNull @Nullable String dueBefore,
+        @RejectsNull @Nullable String finishedSince,
+        @RejectsNull @Nullable String finishedBefore) {
     public DeadRecords(@Nullable Boolean all, @Nullable List<RecordAddress> records) {
         this(all, records, null, null, null, null, null, null, null, null);
     }

@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
  * @param missed {@code all} by default, or {@code latest} to produce only one record for the times of an outage
  * @param topic required if the queue has several
  * @param value text, or other JSON as maps and lists
- * @param since in RFC 3339: the times after it fire; now by default. A future one pauses the schedule
+ * @param since in RFC 3339: the times after it fire; now by default. A schedule that has begun keeps its start
+ * @param paused without it, a schedule stays paused or running
  */
 public record ScheduleSpec(
         String cron,
@@ -21,8 +22,9 @@ public record ScheduleSpec(
         @Nullable String key,
         @Nullable Object value,
         @Nullable Map<String, String> headers,
-        @Nullable String since) {
+        @Nullable String since,
+        @Nullable Boolean paused) {
     public static ScheduleSpec of(String cron, String timeZone, Object value) {
-        return new ScheduleSpec(cron, timeZone, null, null, null, value, null, null);
+        return new ScheduleSpec(cron, timeZone, null, null, null, value, null, null, null);
     }
 }

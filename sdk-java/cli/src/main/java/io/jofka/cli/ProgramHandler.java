@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -104,6 +105,7 @@ final class ProgramHandler implements Job.Handler<byte[], byte[]> {
                                         || key.indexOf(NOT_TEXT) >= 0
                                 ? null
                                 : key);
+        builder.environment().compute("JOFKA_SCHEDULED_AT", (name, inherited) -> scheduledAt(record));
         try {
             Process process = builder.start();
             Thread.startVirtualThread(() -> feed(process, record.value()));
@@ -112,6 +114,14 @@ final class ProgramHandler implements Job.Handler<byte[], byte[]> {
             startFailure = failure;
             job.giveBack();
         }
+    }
+
+    /** The due time of a schedule's record, in RFC 3339. */
+    private static @Nullable String scheduledAt(ConsumerRecord<byte[], byte[]> record) {
+        String ms = record.header("jofka-scheduled-at");
+        return ms != null && ms.matches("\\d{1,15}")
+                ? Instant.ofEpochMilli(Long.parseLong(ms)).toString()
+                : null;
     }
 
     /** Throws if the program could not be started for a job, or its record could not be read. */

@@ -393,7 +393,7 @@ final class QueueCommands {
             description = "Run a program for each record, with the value on its standard input.",
             footer =
                     "%nExit code 0 accepts the record, 65 rejects it, and any other releases it. The program gets JOFKA_TOPIC,"
-                            + " JOFKA_PARTITION, JOFKA_OFFSET, JOFKA_DELIVERY_COUNT and, if the key is text, JOFKA_KEY. Put -- before it.")
+                            + " JOFKA_PARTITION, JOFKA_OFFSET, JOFKA_DELIVERY_COUNT, JOFKA_KEY if the key is text, and from a schedule JOFKA_SCHEDULED_AT. Put -- before it.")
     void work(
             @Parameters(index = "0", paramLabel = QUEUE) String queue,
             @Parameters(index = "1..*", paramLabel = "PROGRAM", arity = "1..*") List<String> program,

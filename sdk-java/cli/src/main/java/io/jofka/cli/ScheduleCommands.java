@@ -3,6 +3,7 @@ package io.jofka.cli;
 import static io.jofka.cli.Column.text;
 
 import io.jofka.api.model.ScheduleInfo;
+import io.jofka.api.model.SchedulePatch;
 import io.jofka.api.model.ScheduleSpec;
 import io.jofka.sdk.error.DataException;
 import io.jofka.sdk.json.Json;
@@ -57,7 +58,7 @@ final class ScheduleCommands {
         boolean isJson;
     }
 
-    @Command(description = "Create or replace a schedule.")
+    @Command(description = "Create or replace a schedule. One that is paused stays paused.")
     void set(
             @Parameters(index = "0", paramLabel = "QUEUE") String queue,
             @Parameters(index = "1", paramLabel = "NAME") String name,
@@ -81,6 +82,7 @@ final class ScheduleCommands {
                                 options.key,
                                 options.isJson ? object(value) : value,
                                 options.headers,
+                                null,
                                 null))));
     }
 
@@ -97,6 +99,20 @@ final class ScheduleCommands {
         show(main.admin().queues().schedules(queue));
     }
 
+    @Command(description = "Skip the times of a schedule until it is resumed.")
+    void pause(@Parameters(paramLabel = "QUEUE") String queue, @Parameters(paramLabel = "NAME") String name) {
+        update(queue, name, new SchedulePatch(true, null));
+    }
+
+    @Command(description = "Continue a paused schedule with its next time.")
+    void resume(@Parameters(paramLabel = "QUEUE") String queue, @Parameters(paramLabel = "NAME") String name) {
+        update(queue, name, new SchedulePatch(false, null));
+    }
+
+    private void update(String queue, String name, SchedulePatch patch) {
+        show(List.of(main.admin().queues().updateSchedule(queue, name, patch)));
+    }
+
     private void show(List<ScheduleInfo> schedules) {
         main.out()
                 .list(
@@ -105,7 +121,11 @@ final class ScheduleCommands {
                         text("CRON", one -> one.spec().cron()),
                         text("ZONE", one -> one.spec().timeZone()),
                         text("LAST", one -> Objects.toString(one.lastTime(), null)),
-                        text("NEXT", one -> Objects.toString(one.nextTime(), null)),
+                        text(
+                                "NEXT",
+                                one -> Boolean.TRUE.equals(one.spec().paused())
+                                        ? "paused"
+                                        : Objects.toString(one.nextTime(), null)),
                         text("ERROR", ScheduleInfo::error));
     }
 

@@ -18,6 +18,7 @@ import io.jofka.api.model.RecordAddress;
 import io.jofka.api.model.RecordCount;
 import io.jofka.api.model.ScheduleInfo;
 import io.jofka.api.model.ScheduleList;
+import io.jofka.api.model.SchedulePatch;
 import io.jofka.api.model.ScheduleSpec;
 import java.util.ArrayList;
 import java.util.List;
@@ -166,9 +167,9 @@ public final class QueueAdmin {
         return calls.sendIdempotent(ScheduleInfo.class, "PUT", path("/queues/{}/schedules/{}", queue, name), spec);
     }
 
-    /** Replaces a schedule and forgets which times have fired, so all times after its {@code since} fire again. */
-    public ScheduleInfo rewindSchedule(String queue, String name, ScheduleSpec spec) {
-        return calls.change(ScheduleInfo.class, "PUT", path("/queues/{}/schedules/{}?rewind=true", queue, name), spec);
+    /** Pauses, resumes or rewinds a schedule. */
+    public ScheduleInfo updateSchedule(String queue, String name, SchedulePatch patch) {
+        return calls.change(ScheduleInfo.class, "PATCH", path("/queues/{}/schedules/{}", queue, name), patch);
     }
 
     public void deleteSchedule(String queue, String name) {

@@ -177,6 +177,7 @@ final class Examples {
         send("listPushAttempts", "queue=pushed", "");
         send("getJob", "offset=0", "");
         send("setSchedule", "schedule=digest", "{'cron':'30 2 * * *','value':{'a':1}}");
+        send("updateSchedule", "schedule=digest", "{'paused':true}");
         send("listSchedules", "", "");
         send("deleteSchedule", "schedule=digest", "");
         send("deleteQueuePush", "queue=pushed", "");

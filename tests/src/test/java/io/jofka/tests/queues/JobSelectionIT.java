@@ -156,4 +156,14 @@ class JobSelectionIT {
         assertThat(queue.post("/redrive", "{'key':'c'}").text(), is("{\"records\":1,\"waiting\":2}"));
         assertThat(queue.post("/redrive", "{'key':'c','state':'delayed'}").text(), is("{\"records\":1}"));
     }
+
+    @Test
+    void aSelectorThatIsNullIsRejected() {
+        TestQueue queue = TestQueue.create(node.api(), "null-key", 1, "");
+        queue.produce(1, _ -> "{'key':'ann','delayMs':3600000}");
+        assertThat(
+                queue.post("/discard", "{'key':null,'state':'scheduled'}").text(),
+                containsString("'key' must not be null"));
+        queue.awaitCount("delayed", 1);
+    }
 }

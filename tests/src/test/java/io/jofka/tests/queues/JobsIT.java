@@ -278,7 +278,7 @@ class JobsIT {
                         .toString()
                         .replace('"', '\''),
                 is(
-                        "{'cron':'@daily','headers':{'a':'b'},'key':'k','missed':'latest','timeZone':'Asia/Tokyo','topic':'typed','value':{}}"));
+                        "{'cron':'@daily','headers':{'a':'b'},'key':'k','missed':'latest','paused':false,'timeZone':'Asia/Tokyo','topic':'typed','value':{}}"));
         assertThat(cli("schedule list typed"), containsString("T15:00:00Z"));
         Files.writeString(folder.resolve("secret"), "whsec_" + "abcd".repeat(8) + "\r\n");
         Files.writeString(folder.resolve("headers"), "\uFEFFAuthorization: Bearer a:b\r\n\r\n");

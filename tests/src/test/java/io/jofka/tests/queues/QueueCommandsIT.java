@@ -12,6 +12,8 @@ import io.jofka.tests.cli.Shell;
 import io.jofka.tests.harness.NodeOptions;
 import io.jofka.tests.harness.TestNode;
 import java.nio.file.Path;
+import java.time.Year;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
@@ -151,5 +153,18 @@ class QueueCommandsIT {
                 shell.run("jofka restore saved --prefix copy. 2>&1").out(),
                 containsString("has the name of a consumer group"));
         assertThat(node.api().get("/topics/copy.clash").status(), is(404));
+    }
+
+    @Test
+    void theProgramOfAScheduledJobGetsItsDueTime(@TempDir Path folder) {
+        Shell shell = new Shell(node, folder);
+        TestQueue queue = TestQueue.create(node.api(), "closing", 1, "");
+        queue.put("/schedules/year", "{'cron':'@yearly','since':'2024-06-01T00:00:00Z'}")
+                .orFail();
+        queue.awaitCount("ready", Year.now(ZoneOffset.UTC).getValue() - 2024);
+        assertThat(
+                shell.run("jofka queue work closing --end -- printenv JOFKA_SCHEDULED_AT")
+                        .orFail(),
+                containsString("2025-01-01T00:00:00Z"));
     }
 }

@@ -4,10 +4,12 @@ import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.is;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.jofka.tests.harness.NodeOptions;
 import io.jofka.tests.harness.TestNode;
 import java.time.Year;
 import java.time.ZoneOffset;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** A queue remembers when its schedules have fired, and when its rate limit has allowed a delivery. */
@@ -33,13 +35,24 @@ class QueueTimesIT {
             assertThat(
                     queue.put("/schedules/close", "{'cron':'@yearly','since':'2900-06-01T00:00:00Z'}")
                             .text(),
-                    containsString("2901-01-01"));
+                    containsString("set 'paused'"));
+            queue.patch("/schedules/close", "{'paused':true}").orFail();
+            JsonNode replaced = queue.put("/schedules/close", YEARLY).json();
+            assertThat(replaced.at("/spec/paused").asBoolean(), is(true));
+            assertThat(replaced.has("nextTime"), is(false));
             assertThat(
-                    queue.put("/schedules/close", YEARLY)
+                    queue.patch("/schedules/close", "{'paused':false}")
                             .json()
                             .path("nextTime")
                             .asText(),
                     is(next));
+
+            for (String invalid : List.of("{}", "{'rewindTo':'2900-01-01T00:00:00Z'}", "{'rewindTo':'yesterday'}")) {
+                assertThat(invalid, queue.patch("/schedules/close", invalid).status(), is(422));
+            }
+            queue.patch("/schedules/close", "{'rewindTo':'2001-01-01T00:00:00Z'}")
+                    .orFail();
+            queue.awaitCount("ready", 2L * (Year.now(ZoneOffset.UTC).getValue() - 2020));
 
             node.api().delete("/queues/billing/schedules/close").orFail();
             assertThat(queue.put("/schedules/close", YEARLY).text(), containsString("its times would run again"));
@@ -52,13 +65,6 @@ class QueueTimesIT {
                             .path("nextTime")
                             .asText(),
                     is(next));
-
-            assertThat(
-                    queue.put("/schedules/close?rewind=true", "{'cron':'@yearly'}")
-                            .text(),
-                    containsString("set 'since'"));
-            queue.put("/schedules/close?rewind=true", YEARLY).orFail();
-            queue.awaitCount("ready", 2 * (Year.now(ZoneOffset.UTC).getValue() - 2020));
         }
     }
 

@@ -31,6 +31,10 @@ public record TestQueue(Rest api, String name) {
         return api.put("/queues/" + name + path, body.replace('\'', '"'));
     }
 
+    Rest.Answer patch(String path, String body) {
+        return api.patch("/queues/" + name + path, body.replace('\'', '"'));
+    }
+
     Rest.Answer post(String path, String body) {
         return api.post("/queues/" + name + path, body.replace('\'', '"'));
     }

@@ -121,15 +121,18 @@ public final class ClusterRestore {
                 .map(queue -> QueueRestore.check(admin, queue, prefix, written, errors))
                 .toList();
         for (QueueInfo other : existingQueues()) {
-            if (!other.paused()
-                    && other.topics().stream().anyMatch(written::contains)
+            if (other.topics().stream().anyMatch(written::contains)
                     && queues.stream()
                             .map(QueueRestore::queue)
                             .noneMatch(saved -> saved.name().equals(other.name())
                                     && !saved.offsets().isEmpty())) {
-                errors.add(
-                        "Queue " + other.name()
-                                + " gets no saved state, and would deliver all restored records. Pause it, or add --no-groups if it should.");
+                String fault =
+                        "Queue " + other.name() + " gets no saved state, and would deliver all restored records. ";
+                if (other.paused()) {
+                    notes.add(fault + "Reset it before you run 'jofka queue resume'.");
+                } else {
+                    errors.add(fault + "Pause it, or add --no-groups if it should.");
+                }
             }
         }
         return queues;
@@ -167,13 +170,13 @@ public final class ClusterRestore {
     private void finish(List<TopicRestore> topics, List<QueueRestore> queues, DetailsRestore details)
             throws IOException {
         details.restoreGaps(written(topics));
-        queues.forEach(queue -> queue.restoreOffsets(notes));
+        String savedAt = details.files().manifest().createdAt();
+        queues.forEach(queue -> queue.restoreOffsets(savedAt, notes));
         long pinned = topics.stream().filter(TopicRestore::finish).count();
         if (pinned > 0) {
             notes.add("The defaults of this cluster, such as retention, differ from those of the backup. " + pinned
                     + (pinned == 1 ? " topic keeps its" : " topics keep their") + " old values.");
         }
-        String savedAt = details.files().manifest().createdAt();
         queues.forEach(queue -> queue.finish(savedAt, notes));
     }
 

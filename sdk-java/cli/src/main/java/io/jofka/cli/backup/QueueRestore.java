@@ -9,20 +9,20 @@ import io.jofka.api.model.QueueReset;
 import io.jofka.api.model.QueueSpec;
 import io.jofka.api.model.RecordAddress;
 import io.jofka.api.model.ScheduleInfo;
+import io.jofka.api.model.SchedulePatch;
 import io.jofka.api.model.ScheduleSpec;
 import io.jofka.sdk.admin.Admin;
 import io.jofka.sdk.error.ProblemException;
 import java.net.URI;
 import java.time.OffsetDateTime;
-import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -36,7 +36,6 @@ record QueueRestore(Admin admin, Manifest.SavedQueue queue, Optional<QueueInfo> 
     private static final String DEAD_LETTER_TOPIC = "errors.deadletterqueue.topic.name";
     private static final String REPEATS = " Jobs that were finished or cancelled after the backup are open again.";
     private static final int MAX_OFFSETS = 1_000;
-    private static final String PARKED_UNTIL = "2999-01-01T00:00:00Z";
     /** Earlier versions reject these keys, so they are saved only with other values. */
     private static final Map<String, String> LATER_DEFAULTS = Map.of(
             "queue.hold.records",
@@ -164,7 +163,7 @@ record QueueRestore(Admin admin, Manifest.SavedQueue queue, Optional<QueueInfo> 
     }
 
     /** Call before the topics are finished: after that, a repeated restore could not tell that it has created them, and retention could delete jobs. */
-    void restoreOffsets(List<String> notes) {
+    void restoreOffsets(String savedAt, List<String> notes) {
         if (existing.isEmpty()) {
             Map<String, @Nullable Object> paused = new HashMap<>(queue.configs());
             paused.remove(DEAD_LETTER_TOPIC);
@@ -175,20 +174,51 @@ record QueueRestore(Admin admin, Manifest.SavedQueue queue, Optional<QueueInfo> 
         }
         if (existing.isPresent() && !queue.offsets().isEmpty()) {
             setOffsets(existing.get().topics(), new HashMap<>());
-            for (ScheduleInfo one : survivingSchedules(notes)) {
-                if (beginsAfter(one, OffsetDateTime.now(ZoneOffset.UTC))) {
-                    continue;
-                }
-                if (isAsSaved(one)) {
-                    rewindAndPause(one, notes);
-                } else {
-                    notes.add("Schedule " + one.name() + " of queue " + queue.name()
-                            + " was set after the backup, so its lost records are not produced again.");
-                }
-            }
+            rewindSchedules(savedAt, notes);
             notes.add("Queue " + queue.name() + " has the saved offsets of the restored topics, and is still paused."
                     + REPEATS);
+        } else if (existing.isPresent()) {
+            notes.add(
+                    "Queue " + queue.name()
+                            + " exists and keeps its jobs and schedules as they are now, because no records of its topics are restored.");
         }
+    }
+
+    /** The restored topics lack the records of later times. */
+    private void rewindSchedules(String savedAt, List<String> notes) {
+        List<ScheduleInfo> surviving = survivingSchedules(notes);
+        for (ScheduleInfo one : surviving) {
+            try {
+                admin.queues().updateSchedule(queue.name(), one.name(), new SchedulePatch(null, savedAt));
+            } catch (ProblemException e) {
+                notes.add(omission(one.name(), e));
+            }
+            if (savedSchedules().noneMatch(saved -> hasSameTimes(saved, one))) {
+                notes.add("Schedule " + one.name() + " of queue " + queue.name()
+                        + " was set after the backup, so only its times since then are produced again.");
+            }
+        }
+        savedSchedules()
+                .filter(saved -> !isOfNewTopic(saved)
+                        && surviving.stream().noneMatch(one -> one.name().equals(saved.name())))
+                .forEach(one -> notes.add("Schedule " + one.name() + " of queue " + queue.name()
+                        + " was deleted after the backup, and is not restored."));
+    }
+
+    private static boolean hasSameTimes(ScheduleInfo one, ScheduleInfo other) {
+        return one.name().equals(other.name())
+                && one.spec().cron().equals(other.spec().cron())
+                && Objects.equals(one.spec().timeZone(), other.spec().timeZone());
+    }
+
+    private Stream<ScheduleInfo> savedSchedules() {
+        return Stream.ofNullable(queue.schedules()).flatMap(List::stream);
+    }
+
+    /** Whether the restore adds the topic of the schedule to the queue. */
+    private boolean isOfNewTopic(ScheduleInfo schedule) {
+        return existing.filter(now -> now.topics().contains(schedule.spec().topic()))
+                .isEmpty();
     }
 
     /** Returns the schedules of an existing queue that write to restored topics. */
@@ -207,31 +237,14 @@ record QueueRestore(Admin admin, Manifest.SavedQueue queue, Optional<QueueInfo> 
         }
     }
 
-    private boolean isAsSaved(ScheduleInfo schedule) {
-        Function<ScheduleInfo, String> times =
-                one -> one.name() + " " + one.spec().topic() + " " + one.spec().cron() + " "
-                        + one.spec().timeZone();
-        return Stream.ofNullable(queue.schedules())
-                .flatMap(List::stream)
-                .map(times)
-                .anyMatch(times.apply(schedule)::equals);
-    }
-
     /** Schedules are set last, since their topics are typed only now. */
     void finish(String savedAt, List<String> notes) {
+        savedSchedules().filter(this::isOfNewTopic).forEach(one -> restore(one, savedAt, notes));
         if (existing.isPresent()) {
-            survivingSchedules(new ArrayList<>()).stream()
-                    .filter(this::isAsSaved)
-                    .filter(one ->
-                            beginsAfter(one, OffsetDateTime.parse(PARKED_UNTIL).minusDays(1)))
-                    .forEach(one -> restore(one, since(one.name(), savedAt), notes));
             return;
         }
         Map<String, @Nullable Object> configs = new HashMap<>(queue.configs());
         configs.remove(DEAD_LETTER_TOPIC);
-        Stream.ofNullable(queue.schedules())
-                .flatMap(List::stream)
-                .forEach(one -> restore(one, since(one.name(), savedAt), notes));
         try {
             admin.queues().set(queue.name(), new QueueSpec(null, new HashMap<>(queue.configs())));
         } catch (ProblemException e) {
@@ -245,21 +258,6 @@ record QueueRestore(Admin admin, Manifest.SavedQueue queue, Optional<QueueInfo> 
         }
         notes.add("Restored queue " + queue.name() + "." + REPEATS);
         Optional.ofNullable(queue.push()).ifPresent(push -> notes.add(howToSet(push)));
-    }
-
-    private static boolean beginsAfter(ScheduleInfo schedule, OffsetDateTime time) {
-        String since = schedule.spec().since();
-        return since != null && OffsetDateTime.parse(since).isAfter(time);
-    }
-
-    /** The time of the backup, unless the schedule had not begun then. */
-    private String since(String schedule, String savedAt) {
-        return Stream.ofNullable(queue.schedules())
-                .flatMap(List::stream)
-                .filter(one -> one.name().equals(schedule) && beginsAfter(one, OffsetDateTime.parse(savedAt)))
-                .findFirst()
-                .map(one -> one.spec().since())
-                .orElse(savedAt);
     }
 
     private void setOffsets(List<String> otherTopics, Map<String, @Nullable Object> configs) {
@@ -321,42 +319,40 @@ record QueueRestore(Admin admin, Manifest.SavedQueue queue, Optional<QueueInfo> 
                         spec.key(),
                         spec.value(),
                         spec.headers(),
-                        spec.since()),
+                        spec.since(),
+                        spec.paused()),
                 null,
                 null,
                 null);
     }
 
-    private void rewindAndPause(ScheduleInfo schedule, List<String> notes) {
+    /** It starts at the time of the backup, unless it had not begun then. */
+    private void restore(ScheduleInfo saved, String savedAt, List<String> notes) {
+        ScheduleSpec spec = saved.spec();
+        String since = spec.since();
+        boolean startsLater = since != null && OffsetDateTime.parse(since).isAfter(OffsetDateTime.parse(savedAt));
         try {
-            admin.queues().rewindSchedule(queue.name(), schedule.name(), withSince(schedule.spec(), PARKED_UNTIL));
+            admin.queues()
+                    .setSchedule(
+                            queue.name(),
+                            saved.name(),
+                            new ScheduleSpec(
+                                    spec.cron(),
+                                    spec.timeZone(),
+                                    spec.missed(),
+                                    spec.topic(),
+                                    spec.key(),
+                                    spec.value(),
+                                    spec.headers(),
+                                    startsLater ? since : savedAt,
+                                    spec.paused()));
         } catch (ProblemException e) {
-            notes.add(omission(schedule, e));
+            notes.add(omission(saved.name(), e));
         }
     }
 
-    private void restore(ScheduleInfo saved, String since, List<String> notes) {
-        try {
-            admin.queues().setSchedule(queue.name(), saved.name(), withSince(saved.spec(), since));
-        } catch (ProblemException e) {
-            notes.add(omission(saved, e));
-        }
-    }
-
-    private String omission(ScheduleInfo schedule, ProblemException cause) {
-        return DetailsRestore.omission("The times of schedule " + schedule.name() + " of queue " + queue.name(), cause);
-    }
-
-    private static ScheduleSpec withSince(ScheduleSpec spec, String since) {
-        return new ScheduleSpec(
-                spec.cron(),
-                spec.timeZone(),
-                spec.missed(),
-                spec.topic(),
-                spec.key(),
-                spec.value(),
-                spec.headers(),
-                since);
+    private String omission(String schedule, ProblemException cause) {
+        return DetailsRestore.omission("The times of schedule " + schedule + " of queue " + queue.name(), cause);
     }
 
     private static Manifest.SavedPush withoutSecrets(Push push) {

@@ -6,6 +6,7 @@ import io.jofka.api.fault.Fault;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.queues.machine.Ids;
+import io.jofka.node.queues.machine.ScheduleTimes;
 import io.jofka.node.queues.proto.Definition;
 import io.jofka.node.queues.proto.OpenPage;
 import io.jofka.node.queues.proto.Reply;
@@ -16,6 +17,8 @@ import io.jofka.node.queues.proto.Seek;
 import io.jofka.node.rest.ProblemException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Saves and restores the whole state of queues. Thread-safe; blocks, and throws problems. */
 public record QueueBackups(QueueAdmin admin) implements QueueStates {
@@ -61,17 +64,27 @@ public record QueueBackups(QueueAdmin admin) implements QueueStates {
                         .clearId()
                         .clearRevision()
                         .clearSources()
+                        .clearSchedules()
                         .build());
             }
+            List<String> present = new QueueRef(saved.name(), next.build()).topics();
+            Set<String> names =
+                    next.getSchedulesList().stream().map(Schedule::getName).collect(Collectors.toSet());
+            saved.definition().getSchedulesList().stream()
+                    .filter(one -> topics.contains(one.getTopic())
+                            && !present.contains(one.getTopic())
+                            && !names.contains(one.getName()))
+                    .limit(Math.max(0, Ids.MAX_SCHEDULES - names.size()))
+                    .forEach(next::addSchedules);
             // the topics lack the records of later times
             for (int i = 0; i < next.getSchedulesCount(); i++) {
-                Schedule.Builder schedule = next.getSchedulesBuilder(i);
-                if (isNew || topics.contains(schedule.getTopic())) {
-                    schedule.setId(next.getRevision() * Ids.MAX_SCHEDULES + i)
-                            .setSinceMs(Math.max(schedule.getSinceMs(), savedAtMs));
+                if (topics.contains(next.getSchedules(i).getTopic())) {
+                    next.setSchedules(
+                            i,
+                            ScheduleTimes.rewound(
+                                    next.getSchedules(i), next.getRevision() * Ids.MAX_SCHEDULES + i, savedAtMs));
                 }
             }
-            List<String> present = new QueueRef(saved.name(), next.build()).topics();
             topics.stream()
                     .filter(topic -> !present.contains(topic))
                     .forEach(topic -> next.addSourcesBuilder().setTopic(topic).setSince(next.getRevision()));

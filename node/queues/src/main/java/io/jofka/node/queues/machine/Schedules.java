@@ -58,13 +58,12 @@ final class Schedules {
             topics.named(schedule.getTopic()).ifPresent(topic -> partitions.put(topic.name(), topic.partitions()));
             Timer known = timers.get(schedule.getId());
             if (known == null || !known.schedule.equals(schedule)) {
-                LongUnaryOperator dueTimes = topics.dueTimes(schedule);
+                LongUnaryOperator dueTimes = ScheduleTimes.dueTimes(schedule, topics.dueTimes(schedule));
                 Timer timer = timers.computeIfAbsent(schedule.getId(), _ -> new Timer(schedule, dueTimes));
                 timer.schedule = schedule;
                 timer.dueTimes = dueTimes;
-                timer.nextMs = dueTimes.applyAsLong(Math.max(
-                        schedule.getSinceMs(),
-                        Math.max(state(timer).getLastMs(), state(timer).getPendingMs())));
+                timer.nextMs = dueTimes.applyAsLong(
+                        Math.max(state(timer).getLastMs(), state(timer).getPendingMs()));
             }
         }
         // an earlier coordinator may have had newer metadata

@@ -19,6 +19,7 @@ import io.jofka.api.model.RecordAddress;
 import io.jofka.api.model.RecordCount;
 import io.jofka.api.model.ScheduleInfo;
 import io.jofka.api.model.ScheduleList;
+import io.jofka.api.model.SchedulePatch;
 import io.jofka.api.model.ScheduleSpec;
 import io.jofka.node.access.AclOperation;
 import io.jofka.node.access.ResourceType;
@@ -52,6 +53,7 @@ import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
+import jakarta.ws.rs.PATCH;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.PUT;
 import jakarta.ws.rs.Path;
@@ -377,11 +379,16 @@ public final class QueuesResource {
     @Path("/{queue}/schedules/{schedule}")
     @Consumes(MediaType.APPLICATION_JSON)
     public ScheduleInfo setSchedule(
-            @PathParam("queue") String name,
-            @PathParam("schedule") String schedule,
-            @QueryParam("rewind") @DefaultValue("false") boolean rewind,
-            ScheduleSpec spec) {
-        return new ScheduleChanges(platform, admin).put(queues.catalog().get(name), schedule, spec, rewind);
+            @PathParam("queue") String name, @PathParam("schedule") String schedule, ScheduleSpec spec) {
+        return new ScheduleChanges(platform, admin).put(queues.catalog().get(name), schedule, spec);
+    }
+
+    @PATCH
+    @Path("/{queue}/schedules/{schedule}")
+    @Consumes(MediaType.APPLICATION_JSON)
+    public ScheduleInfo updateSchedule(
+            @PathParam("queue") String name, @PathParam("schedule") String schedule, SchedulePatch patch) {
+        return new ScheduleChanges(platform, admin).patch(queues.catalog().get(name), schedule, patch);
     }
 
     @DELETE

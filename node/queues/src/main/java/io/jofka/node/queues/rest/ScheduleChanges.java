@@ -8,6 +8,7 @@ import io.jofka.api.batch.InflationLimits;
 import io.jofka.api.batch.Murmur2;
 import io.jofka.api.fault.Fault;
 import io.jofka.api.model.ScheduleInfo;
+import io.jofka.api.model.SchedulePatch;
 import io.jofka.api.model.ScheduleSpec;
 import io.jofka.node.access.AclOperation;
 import io.jofka.node.access.ResourceType;
@@ -17,6 +18,7 @@ import io.jofka.node.queues.coordinator.QueueAdmin;
 import io.jofka.node.queues.coordinator.QueueRef;
 import io.jofka.node.queues.coordinator.RunAsIdentity;
 import io.jofka.node.queues.machine.Ids;
+import io.jofka.node.queues.machine.ScheduleTimes;
 import io.jofka.node.queues.proto.Definition;
 import io.jofka.node.queues.proto.DeletedSchedule;
 import io.jofka.node.queues.proto.Schedule;
@@ -44,6 +46,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -64,9 +67,19 @@ record ScheduleChanges(Platform platform, QueueAdmin admin) {
                     ScheduleStatus status =
                             statuses.getOrDefault(schedule.getId(), ScheduleStatus.getDefaultInstance());
                     byte[] json = schedule.getJsonBytes().toByteArray();
+                    ScheduleSpec spec = new JsonBodies().read(ScheduleSpec.class, json, json.length);
                     return new ScheduleInfo(
                             schedule.getName(),
-                            new JsonBodies().read(ScheduleSpec.class, json, json.length),
+                            new ScheduleSpec(
+                                    spec.cron(),
+                                    spec.timeZone(),
+                                    spec.missed(),
+                                    spec.topic(),
+                                    spec.key(),
+                                    spec.value(),
+                                    spec.headers(),
+                                    spec.since(),
+                                    ScheduleTimes.isPaused(schedule)),
                             QueueViews.time(status.getLastMs()),
                             QueueViews.time(status.getNextMs()),
                             QueueViews.text(status.getProblem()));
@@ -74,26 +87,59 @@ record ScheduleChanges(Platform platform, QueueAdmin admin) {
                 .toList();
     }
 
-    ScheduleInfo put(QueueRef queue, String name, ScheduleSpec given, boolean rewind) {
+    ScheduleInfo put(QueueRef queue, String name, ScheduleSpec given) {
         if (!name.matches("[\\w-][\\w.:-]{0,248}")) {
             throw new ProblemException(
                     Fault.INVALID_PARAMETER,
                     "The name of a schedule has 1 to 249 letters, digits, '_', '-', '.' and ':', and begins with neither of the last two.");
         }
-        if (rewind && given.since() == null) {
-            throw BodyFields.invalid(
-                    "/since", "To rewind a schedule, set 'since' to the time after which it fires again.");
-        }
         Schedule wanted = parseSchedule(queue, name, given);
         admin.requireUpgradedNodes();
-        QueueRef changed = valueOrThrow(admin.audited(
-                        "setSchedule",
+        return named(change("setSchedule", queue, name, next -> add(next, wanted, given)), name);
+    }
+
+    /** Returns when the coordinator knows the change, so no time fires after a pause. */
+    ScheduleInfo patch(QueueRef queue, String name, SchedulePatch patch) {
+        Boolean paused = patch.paused();
+        String rewindTo = patch.rewindTo();
+        if (paused == null && rewindTo == null) {
+            throw BodyFields.invalid("", "Set 'paused', 'rewindTo' or both.");
+        }
+        long nowMs = platform.clock().wallMs();
+        long toMs = timeMs("rewindTo", rewindTo);
+        if (rewindTo != null && toMs > nowMs) {
+            throw BodyFields.invalid("/rewindTo", "'rewindTo' must be in the past.");
+        }
+        if (rewindTo != null || Boolean.FALSE.equals(paused)) {
+            CallerAccess.current()
+                    .require(
+                            AclOperation.WRITE,
+                            ResourceType.TOPIC,
+                            removeExisting(queue.definition().toBuilder(), name).getTopic());
+        }
+        return named(
+                change("updateSchedule", queue, name, next -> {
+                    Schedule schedule = removeExisting(next, name);
+                    if (rewindTo != null) {
+                        schedule = ScheduleTimes.rewound(schedule, next.getRevision() * Ids.MAX_SCHEDULES, toMs);
+                    }
+                    next.addSchedules(paused == null ? schedule : ScheduleTimes.withPaused(schedule, paused, nowMs));
+                }),
+                name);
+    }
+
+    private List<ScheduleInfo> change(
+            String operation, QueueRef queue, String name, Consumer<Definition.Builder> change) {
+        return list(valueOrThrow(admin.audited(
+                        operation,
                         queue.name(),
-                        "schedule=" + name + (rewind ? " rewind=true" : ""),
-                        () -> admin.change(
-                                queue.name(), false, next -> add(next, wanted, given.since() != null, rewind)))
-                .join());
-        return list(changed).stream()
+                        "schedule=" + Parameters.abbreviate(name),
+                        () -> admin.change(queue.name(), false, change))
+                .join()));
+    }
+
+    private static ScheduleInfo named(List<ScheduleInfo> schedules, String name) {
+        return schedules.stream()
                 .filter(one -> one.name().equals(name))
                 .findFirst()
                 .orElseThrow();
@@ -121,7 +167,7 @@ record ScheduleChanges(Platform platform, QueueAdmin admin) {
                 .setCron(given.cron())
                 .setZone(zone)
                 .setSkipsMissed(missed.equals("latest"))
-                .setSinceMs(sinceMs(given.since()))
+                .setSinceMs(timeMs("since", given.since()))
                 .setTopic(topic)
                 .setKeyHash(Murmur2.hash(
                                 (key == null ? ByteString.copyFromUtf8(name) : ByteString.copyFrom(key.duplicate()))
@@ -129,7 +175,15 @@ record ScheduleChanges(Platform platform, QueueAdmin admin) {
                         & Integer.MAX_VALUE)
                 .setBatch(ByteString.copyFrom(batch))
                 .setJson(JSON.toJson(new ScheduleSpec(
-                        given.cron(), zone, missed, topic, given.key(), given.value(), given.headers(), given.since())))
+                        given.cron(),
+                        zone,
+                        missed,
+                        topic,
+                        given.key(),
+                        given.value(),
+                        given.headers(),
+                        given.since(),
+                        null)))
                 .addAllPrincipals(owner.principals())
                 .setClientAddress(owner.address())
                 .setUser(owner.user())
@@ -157,7 +211,8 @@ record ScheduleChanges(Platform platform, QueueAdmin admin) {
         return SingleRecord.batch(platform.data(), target, JSON.toJson(record));
     }
 
-    private long sinceMs(@Nullable String given) {
+    /** Defaults to now. */
+    private long timeMs(String field, @Nullable String given) {
         try {
             if (given == null) {
                 return platform.clock().wallMs();
@@ -169,7 +224,7 @@ record ScheduleChanges(Platform platform, QueueAdmin admin) {
             return time.toInstant().toEpochMilli();
         } catch (DateTimeException invalid) {
             throw BodyFields.invalid(
-                    "/since", "'since' must be a time of this millennium, such as 2026-03-01T12:00:00Z.");
+                    "/" + field, "'" + field + "' must be a time of this millennium, such as 2026-03-01T12:00:00Z.");
         }
     }
 
@@ -190,30 +245,33 @@ record ScheduleChanges(Platform platform, QueueAdmin admin) {
         }
     }
 
-    /**
-     * Adds or replaces a schedule. Unless it is rewound, it keeps its id, and so the last time that has fired. With the same cron
-     * expression and zone, its missed times stay due.
-     */
-    private void add(Definition.Builder queue, Schedule wanted, boolean hasOwnStart, boolean rewind) {
-        Schedule.Builder next = wanted.toBuilder().setId(queue.getRevision() * Ids.MAX_SCHEDULES);
-        Schedule old = remove(queue, wanted.getName()).orElse(null);
-        if (old != null && !old.getTopic().equals(wanted.getTopic())) {
-            throw BodyFields.invalid("/topic", "A schedule keeps its topic. For another one, delete it first.");
-        }
+    /** Adds or replaces a schedule. */
+    private void add(Definition.Builder queue, Schedule wanted, ScheduleSpec given) {
         long nowMs = platform.clock().wallMs();
-        if (rewind) {
-            forgetDeletion(queue, wanted.getName());
-        } else if (old != null) {
-            next.setId(old.getId());
+        Schedule old = remove(queue, wanted.getName()).orElse(null);
+        Schedule.Builder next = wanted.toBuilder().setId(queue.getRevision() * Ids.MAX_SCHEDULES);
+        if (old != null) {
+            if (!old.getTopic().equals(wanted.getTopic())) {
+                throw BodyFields.invalid("/topic", "A schedule keeps its topic. For another one, delete it first.");
+            }
+            // with its id, it keeps the last time that has fired
+            next.setId(old.getId()).setRewoundMs(old.getRewoundMs()).addAllPauses(old.getPausesList());
         }
-        if (!rewind && old != null && (!hasOwnStart || Math.max(old.getSinceMs(), wanted.getSinceMs()) <= nowMs)) {
+        if (old != null && old.getSinceMs() <= nowMs) {
+            if (given.since() != null && wanted.getSinceMs() > nowMs) {
+                throw BodyFields.invalid(
+                        "/since",
+                        "The schedule has begun, so it cannot start later. To stop it for a while, set 'paused'.");
+            }
             boolean keepsTimes =
                     old.getCron().equals(wanted.getCron()) && old.getZone().equals(wanted.getZone());
-            next.setSinceMs(keepsTimes ? Math.min(nowMs, old.getSinceMs()) : nowMs);
-        } else if (hasOwnStart) {
+            next.setSinceMs(keepsTimes ? old.getSinceMs() : nowMs);
+        } else if (given.since() != null) {
             rejectRepeatedTimes(queue, wanted);
         }
-        queue.addSchedules(next);
+        Boolean paused = given.paused();
+        long changeMs = old == null ? Math.min(nowMs, wanted.getSinceMs()) : nowMs;
+        queue.addSchedules(paused == null ? next.build() : ScheduleTimes.withPaused(next.build(), paused, changeMs));
         if (queue.getSchedulesCount() > MAX_SCHEDULES
                 || queue.getSchedulesList().stream()
                                 .mapToLong(Schedule::getSerializedSize)
@@ -234,26 +292,20 @@ record ScheduleChanges(Platform platform, QueueAdmin admin) {
                 throw BodyFields.invalid(
                         "/since",
                         "A schedule with this name was deleted at " + TimeText.of(deleted.getTimeMs())
-                                + ", and its times would run again. Set 'since' to that time or leave it out. To repeat them, add ?rewind=true.");
+                                + ", and its times would run again. Set 'since' to that time or leave it out. To repeat them, choose another name.");
             }
         }
     }
 
     private void rememberDeletion(Definition.Builder queue, String name) {
-        forgetDeletion(queue, name);
-        if (queue.getDeletedSchedulesCount() >= MAX_SCHEDULES) {
-            queue.removeDeletedSchedules(0);
-        }
-        queue.addDeletedSchedules(DeletedSchedule.newBuilder()
-                .setNameHash(nameHash(name))
-                .setTimeMs(platform.clock().wallMs()));
-    }
-
-    private static void forgetDeletion(Definition.Builder queue, String name) {
         List<DeletedSchedule> others = queue.getDeletedSchedulesList().stream()
                 .filter(one -> one.getNameHash() != nameHash(name))
                 .toList();
-        queue.clearDeletedSchedules().addAllDeletedSchedules(others);
+        queue.clearDeletedSchedules()
+                .addAllDeletedSchedules(others.subList(Math.max(0, others.size() + 1 - MAX_SCHEDULES), others.size()))
+                .addDeletedSchedules(DeletedSchedule.newBuilder()
+                        .setNameHash(nameHash(name))
+                        .setTimeMs(platform.clock().wallMs()));
     }
 
     private static int nameHash(String name) {
@@ -268,20 +320,18 @@ record ScheduleChanges(Platform platform, QueueAdmin admin) {
         return old;
     }
 
+    private static Schedule removeExisting(Definition.Builder queue, String name) {
+        return remove(queue, name)
+                .orElseThrow(() -> new ProblemException(
+                        Fault.NOT_FOUND, "The queue has no schedule '" + Parameters.abbreviate(name) + "'."));
+    }
+
     /** Returns when the coordinator knows it, so no later time fires. */
     void delete(QueueRef queue, String name) {
-        var _ = list(valueOrThrow(admin.audited(
-                        "deleteSchedule",
-                        queue.name(),
-                        "schedule=" + Parameters.abbreviate(name),
-                        () -> admin.change(queue.name(), false, next -> {
-                            if (remove(next, name).isEmpty()) {
-                                throw new ProblemException(
-                                        Fault.NOT_FOUND,
-                                        "The queue has no schedule '" + Parameters.abbreviate(name) + "'.");
-                            }
-                            rememberDeletion(next, name);
-                        }))
-                .join()));
+        var _ = change(
+                "deleteSchedule",
+                queue,
+                name,
+                next -> rememberDeletion(next, removeExisting(next, name).getName()));
     }
 }

@@ -62,7 +62,7 @@ final class BodyBinding {
                 if (bound != null) {
                     values.put(known.name(), bound);
                 }
-            } else if (!known.nullable()) {
+            } else if (known.rejectsNull()) {
                 fault(pointer, "'" + name + "' must not be null.");
             }
         });

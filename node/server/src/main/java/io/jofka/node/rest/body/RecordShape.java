@@ -1,5 +1,6 @@
 package io.jofka.node.rest.body;
 
+import io.jofka.api.model.RejectsNull;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
@@ -27,6 +28,7 @@ record RecordShape(Constructor<?> constructor, List<Member> members, Map<String,
             String name,
             Type type,
             boolean nullable,
+            boolean rejectsNull,
             @Nullable RecordShape unwrapped) {}
 
     static RecordShape of(Class<?> type) {
@@ -40,7 +42,12 @@ record RecordShape(Constructor<?> constructor, List<Member> members, Map<String,
         for (RecordComponent component : type.getRecordComponents()) {
             RecordShape unwrapped = component.isAnnotationPresent(Unwrapped.class) ? of(component.getType()) : null;
             boolean nullable = component.getAnnotatedType().isAnnotationPresent(Nullable.class);
-            Member member = new Member(component.getName(), component.getGenericType(), nullable, unwrapped);
+            Member member = new Member(
+                    component.getName(),
+                    component.getGenericType(),
+                    nullable,
+                    !nullable || component.isAnnotationPresent(RejectsNull.class),
+                    unwrapped);
             members.add(member);
             types.add(component.getType());
             fields.putAll(unwrapped == null ? Map.of(member.name(), member) : unwrapped.fields());

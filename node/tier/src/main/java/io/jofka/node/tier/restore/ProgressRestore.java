@@ -14,6 +14,7 @@ import io.jofka.node.metadata.config.StartKeys;
 import io.jofka.node.queues.coordinator.QueueBackups;
 import io.jofka.node.queues.coordinator.QueueRef;
 import io.jofka.node.queues.coordinator.QueueStates;
+import io.jofka.node.queues.proto.Schedule;
 import io.jofka.node.tier.backup.BackupContext;
 import io.jofka.node.tier.proto.SavedLog;
 import io.jofka.node.tier.proto.SavedProgress;
@@ -99,6 +100,7 @@ final class ProgressRestore {
                         queue -> plan.notes.add(
                                 "Queue " + queue.name()
                                         + " is paused, because it gets no saved state and would deliver all restored records. Reset it, and run 'jofka queue resume'."));
+        queues.forEach(this::noteOmittedSchedules);
         queues.stream()
                 .filter(this::staysPaused)
                 .forEach(
@@ -107,7 +109,34 @@ final class ProgressRestore {
                                         + " is paused until 'jofka queue resume'. Jobs that were finished or cancelled after the backup are open again."
                                         + (queue.definition().getSchedulesCount() == 0
                                                 ? ""
-                                                : " A schedule that was changed since then repeats only the times after its change.")));
+                                                : " A schedule whose expression was changed since then repeats only the times after its change.")));
+    }
+
+    /** Names the saved schedules that the queue will lack. */
+    private void noteOmittedSchedules(QueueRef saved) {
+        Optional<QueueRef> existing = QueueBackups.in(plan.targetImage).stream()
+                .filter(one -> one.name().equals(saved.name()))
+                .findFirst();
+        for (Schedule schedule : saved.definition().getSchedulesList()) {
+            boolean survives = existing.stream()
+                    .flatMap(one -> one.definition().getSchedulesList().stream())
+                    .anyMatch(one -> one.getName().equals(schedule.getName()));
+            boolean isRead = existing.filter(one -> one.topics().contains(schedule.getTopic()))
+                    .isPresent();
+            if (!survives && (isRead || !restoredTopics(saved).contains(schedule.getTopic()))) {
+                plan.notes.add(
+                        "Schedule " + schedule.getName() + " of queue " + saved.name() + " is not restored, because "
+                                + (isRead
+                                        ? "it was deleted after the backup."
+                                        : "its topic " + schedule.getTopic() + " is not."));
+            }
+        }
+    }
+
+    private List<String> restoredTopics(QueueRef queue) {
+        return queue.topics().stream()
+                .filter(topic -> plan.isFullRestore() || topics.containsKey(topic))
+                .toList();
     }
 
     /** True after a partial restore, and for webhooks, since the source cluster may still be calling the endpoint. */
@@ -155,9 +184,7 @@ final class ProgressRestore {
             cluster.queues()
                     .restore(
                             queue,
-                            queue.topics().stream()
-                                    .filter(topic -> plan.isFullRestore() || topics.containsKey(topic))
-                                    .toList(),
+                            restoredTopics(queue),
                             progress.getOrDefault(queue.name(), List.of()).stream()
                                     .map(one ->
                                             new QueueStates.Progress(partition(one), offset(one), one.getOpenList()))
