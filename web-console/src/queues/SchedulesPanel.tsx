@@ -20,7 +20,8 @@ export function SchedulesPanel({ queue }: { queue: string }) {
           <Fragment key={name}>
             <dt>{name}</dt>
             <dd>
-              <code>{spec.cron}</code> in {spec.timeZone}, {spec.paused ? 'paused' : `next at ${nextTime ?? ''}`}. {error}
+              <code>{spec.cron}</code> in {spec.timeZone}, {spec.paused ? 'paused' : `next at ${nextTime ?? ''}`}.{' '}
+              {error}
             </dd>
           </Fragment>
         ))}
