@@ -164,6 +164,10 @@ record ShareLoad(Figures figures) {
                         i % PARTITIONS,
                         null,
                         ByteBuffer.allocate(SIZE).putInt(i).putLong(dueNanos).array()));
+                if (i == PARTITIONS - 1) {
+                    // on a new partition, Kafka lets a second batch overtake the first, and then rejects that for ever
+                    producer.flush();
+                }
                 if (i == measured + PER_SECOND) {
                     work.start("kill", () -> killCoordinator(target, group));
                 }
