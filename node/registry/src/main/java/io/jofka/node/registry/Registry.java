@@ -9,10 +9,11 @@ import io.jofka.node.registry.catalog.RegistryChanges;
 import io.jofka.node.registry.catalog.RegistryReads;
 import io.jofka.node.registry.catalog.SchemaCatalog;
 import io.jofka.node.registry.catalog.SchemaParsing;
+import io.jofka.node.registry.rest.CallerSchemas;
 import io.jofka.node.registry.rest.RegistrationRights;
 import io.jofka.node.registry.rest.RegistryService;
 import io.jofka.node.registry.typed.TypedTopics;
-import io.jofka.node.rest.RegistryProtocol;
+import io.jofka.node.rest.CompatibleApi;
 import io.jofka.node.server.Extensions;
 import io.jofka.node.server.FeatureContext;
 import io.jofka.node.server.FeatureType;
@@ -43,19 +44,27 @@ public final class Registry implements NodeFeature {
             List.of(),
             Registry::new);
 
+    private final CallerSchemas schemas;
+
+    /** What other parts of the node use. */
+    public record Services(SchemaCatalog catalog, CallerSchemas schemas) {}
+
     private Registry(FeatureContext node) {
-        TypedTopics.install(
-                node,
-                serve(
-                        node.platform(),
-                        node.extensions(),
-                        node.settings().number(MAX_BYTES),
-                        node.settings().flag(PROTECT)));
+        Services services = serve(
+                node.platform(),
+                node.extensions(),
+                node.settings().number(MAX_BYTES),
+                node.settings().flag(PROTECT));
+        TypedTopics.install(node, services.catalog());
+        this.schemas = services.schemas();
+    }
+
+    public CallerSchemas schemas() {
+        return schemas;
     }
 
     /** Registers the registry's operations. */
-    public static SchemaCatalog serve(
-            Platform platform, Extensions extensions, long maxBytes, boolean protectsTypedTopics) {
+    public static Services serve(Platform platform, Extensions extensions, long maxBytes, boolean protectsTypedTopics) {
         RegistryReads reads = new RegistryReads(platform.images(), platform.clock());
         Supplier<SchemaParsing> parsing = Suppliers.memoize(
                 () -> new SchemaParsing(platform.node().memory().account(MemoryBudget.Part.SCHEMA_CACHE)));
@@ -64,15 +73,14 @@ public final class Registry implements NodeFeature {
                 platform.metadata().tables(),
                 maxBytes,
                 work -> Thread.ofVirtual().name("jofka-registry").start(work)));
-        Supplier<RegistryService> service = Suppliers.memoize(() -> new RegistryService(
-                platform.data(),
-                reads,
-                parsing.get(),
-                new RegistryChanges(reads, parsing.get(), new CommandForwarding(platform, committer.get())),
-                new RegistrationRights(subject -> protectsTypedTopics
-                        && TypedTopics.isUsedByTypedTopic(platform.images().current(), subject))));
+        Supplier<RegistryChanges> changes = Suppliers.memoize(
+                () -> new RegistryChanges(reads, parsing.get(), new CommandForwarding(platform, committer.get())));
+        RegistrationRights rights = new RegistrationRights(subject -> protectsTypedTopics
+                && TypedTopics.isUsedByTypedTopic(platform.images().current(), subject));
+        Supplier<RegistryService> service = Suppliers.memoize(
+                () -> new RegistryService(platform.data(), reads, parsing.get(), changes.get(), rights));
         CommandForwarding.serve(platform.net(), committer);
-        for (String root : RegistryProtocol.ROOTS) {
+        for (String root : CompatibleApi.REGISTRY.roots()) {
             extensions.service(
                     root,
                     rules -> rules.any((request, response) -> service.get().serve(request, response)));
@@ -83,6 +91,6 @@ public final class Registry implements NodeFeature {
         Gauge.builder("jofka.registry.bytes", () -> reads.state().table().bytes())
                 .description("Size of the registry, which " + MAX_BYTES + " limits")
                 .register(platform.node().metrics());
-        return new ImageCatalog(reads, parsing);
+        return new Services(new ImageCatalog(reads, parsing), new CallerSchemas(reads, parsing, changes, rights));
     }
 }

@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Renders problems as {@code application/problem+json} (RFC 9457) for both HTTP services and JAX-RS. Thread-safe. */
 public final class ProblemWriter {
@@ -48,9 +49,9 @@ public final class ProblemWriter {
             response.header(HeaderNames.RETRY_AFTER, Integer.toString(problem.retryAfterSeconds()));
         }
         String path = request.prologue().uriPath().rawPath();
-        if (RegistryProtocol.root(path).isPresent()) {
-            int status = problem.fault().status();
-            RegistryProtocol.reject(request, response, status, status, problem.detail());
+        Optional<CompatibleApi> api = CompatibleApi.of(path);
+        if (api.isPresent()) {
+            api.get().reject(request, response, api.get().errorCode(problem), problem.detail());
         } else {
             response.send(bytes(problem, path, requestId));
         }

@@ -50,9 +50,10 @@ public final class RequestFilter implements Filter {
             request.prologue(request.prologue().withUriPath(UriPath.create(trimmed)));
         }
         String routed = request.prologue().uriPath().rawPath();
-        RegistryProtocol.root(routed)
-                .ifPresent(root -> request.prologue(
-                        request.prologue().withUriPath(new RegistryProtocol.RootedPath(routed, root))));
+        CompatibleApi.of(routed)
+                .flatMap(api -> api.root(routed))
+                .ifPresent(root ->
+                        request.prologue(request.prologue().withUriPath(new CompatibleApi.RootedPath(routed, root))));
         chain.proceed();
     }
 }

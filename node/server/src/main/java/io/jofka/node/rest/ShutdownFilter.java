@@ -77,7 +77,7 @@ public final class ShutdownFilter implements Filter {
         Method method = request.prologue().method();
         if (method.equals(Method.POST)) {
             String path = request.prologue().uriPath().rawPath();
-            return !LONG_POLLS.contains(path.substring(path.lastIndexOf('/') + 1));
+            return !path.startsWith("/api/") || !LONG_POLLS.contains(path.substring(path.lastIndexOf('/') + 1));
         }
         return method.equals(Method.PUT) || method.equals(Method.PATCH) || method.equals(Method.DELETE);
     }

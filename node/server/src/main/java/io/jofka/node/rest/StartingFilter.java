@@ -49,7 +49,7 @@ public final class StartingFilter implements Filter {
     }
 
     private static boolean needsMetadata(String path) {
-        return path.startsWith(API) || RegistryProtocol.root(path).isPresent();
+        return path.startsWith(API) || CompatibleApi.of(path).isPresent();
     }
 
     private static boolean isEventSource(RoutingRequest request) {

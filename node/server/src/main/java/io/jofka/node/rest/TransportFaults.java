@@ -6,6 +6,7 @@ import io.helidon.http.ServerResponseHeaders;
 import io.helidon.http.Status;
 import io.helidon.webserver.http.DirectHandlers;
 import io.jofka.api.fault.Fault;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -63,17 +64,17 @@ public final class TransportFaults implements DirectHandler {
         }
         int query = request.path().indexOf('?');
         String path = query < 0 ? request.path() : request.path().substring(0, query);
-        boolean registry = RegistryProtocol.root(path).isPresent();
+        Optional<CompatibleApi> api = CompatibleApi.of(path);
         responseHeaders.set(
                 HeaderNames.CONTENT_TYPE,
-                registry ? RegistryProtocol.errorType(request.headers()) : ProblemWriter.MEDIA_TYPE);
+                api.map(its -> its.errorType(request.headers())).orElse(ProblemWriter.MEDIA_TYPE));
         return TransportResponse.builder()
                 .status(ProblemWriter.status(fault))
                 .headers(responseHeaders)
                 .keepAlive(eventType.keepAlive())
                 .entity(
-                        registry
-                                ? RegistryProtocol.error(fault.status(), problem.detail())
+                        api.isPresent()
+                                ? CompatibleApi.error(api.get().errorCode(problem), problem.detail())
                                 : problems.bytes(problem, Parameters.abbreviate(path), requestId))
                 .build();
     }

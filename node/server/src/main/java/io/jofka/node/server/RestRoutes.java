@@ -4,6 +4,7 @@ import io.helidon.webserver.http.HttpRouting;
 import io.jofka.node.rest.AccessFilter;
 import io.jofka.node.rest.AuthenticationFilter;
 import io.jofka.node.rest.BrowserGuard;
+import io.jofka.node.rest.CompatibleApi;
 import io.jofka.node.rest.FaultHandlers;
 import io.jofka.node.rest.MetadataIndexFilter;
 import io.jofka.node.rest.ProblemWriter;
@@ -58,7 +59,10 @@ public final class RestRoutes {
      * @return initializes them, and throws the error that prevents it
      */
     public Runnable register(HttpRouting.Builder routing, Extensions features, Beans beans) {
-        routing.register("/api/v1", new DataService(platform.data(), features.routes()));
+        DataService data = new DataService(platform.data(), features.routes());
+        routing.register("/api/v1", data);
+        CompatibleApi.PROXY_V2.roots().forEach(root -> routing.register(root, data));
+        CompatibleApi.PROXY_V3.roots().forEach(root -> routing.register(root, data));
         features.services().forEach(routing::register);
         routing.addFilter(new RequestFilter(requestIds, problems))
                 .addFilter(new BrowserGuard(config.allowedHosts(), config.allowedOrigins(), problems));

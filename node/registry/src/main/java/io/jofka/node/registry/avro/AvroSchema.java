@@ -3,7 +3,6 @@ package io.jofka.node.registry.avro;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.jofka.api.json.JsonFault;
-import io.jofka.node.registry.format.InvalidSchema;
 import io.jofka.node.registry.format.JsonOutline;
 import io.jofka.node.registry.format.ParsedSchema;
 import io.jofka.node.registry.format.SchemaFields;
@@ -19,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.apache.avro.Schema;
 import org.jspecify.annotations.Nullable;
 
@@ -157,10 +157,22 @@ public final class AvroSchema implements ParsedSchema {
 
     @Override
     public byte[] fromJson(byte[] json, int from, int to, @Nullable String message, boolean coerce) {
-        AvroOutput out = new AvroOutput(to - from, maxOutput(to - from) + defaultBytes);
+        return encode(
+                to - from,
+                out -> new JsonToAvro(json, from, to, out, coerce)
+                        .document(message == null ? root : branch(message, json, from, to, out), 0));
+    }
+
+    @Override
+    public byte[] fromStandardJson(byte[] json, int from, int to) {
+        return encode(
+                to - from, out -> JsonToAvro.ofStandardJson(json, from, to, out).document(root, 0));
+    }
+
+    private byte[] encode(int jsonBytes, Consumer<AvroOutput> write) {
+        AvroOutput out = new AvroOutput(jsonBytes, maxOutput(jsonBytes) + defaultBytes);
         try {
-            new JsonToAvro(json, from, to, out, coerce)
-                    .document(message == null ? root : branch(message, json, from, to, out), 0);
+            write.accept(out);
         } catch (JsonFault fault) {
             throw new InvalidValue("Invalid JSON at byte " + fault.position() + ": " + fault.getMessage() + ".");
         }

@@ -5,12 +5,13 @@ import io.jofka.node.rest.data.json.JsonOut;
 import io.jofka.node.rest.data.schema.InvalidValue;
 import io.jofka.node.rest.data.schema.JsonView;
 import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Set;
 import org.apache.avro.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** Prints data as plain JSON. */
+/** Prints data as plain JSON, or in Avro's own JSON encoding. */
 final class AvroToJson {
     private final AvroInput in;
     private final JsonOut out;
@@ -18,6 +19,7 @@ final class AvroToJson {
     private final long maxBytes;
     private final boolean longsAsStrings;
     private final boolean marksUnions;
+    private final boolean isStandard;
 
     AvroToJson(AvroInput in, JsonOut out, long maxBytes, JsonView view) {
         in.acceptsAnyUuid = true;
@@ -27,6 +29,7 @@ final class AvroToJson {
         this.maxBytes = maxBytes;
         this.longsAsStrings = view.longs() == JsonView.Longs.STRINGS;
         this.marksUnions = view.marksUnions();
+        this.isStandard = view.isStandard();
     }
 
     /** @param fields those to print if the value is a record; null for all */
@@ -34,7 +37,7 @@ final class AvroToJson {
         if (out.length() - origin > maxBytes) {
             throw new InvalidValue("The value expands to more than " + maxBytes + " bytes of JSON.");
         }
-        if (type.logical != null && type.kind != Schema.Type.STRING) {
+        if (type.logical != null && type.kind != Schema.Type.STRING && !isStandard) {
             scalar(type.logical.read(type, in), Shape.of(type) == Shape.NUMBER && !longsAsStrings);
             return;
         }
@@ -57,12 +60,20 @@ final class AvroToJson {
                 double value = Double.longBitsToDouble(in.littleEndian(Double.BYTES));
                 scalar(Double.toString(value), Double.isFinite(value));
             }
-            case BYTES, FIXED -> out.base64(in.data, in.bytes(type), in.position());
+            case BYTES, FIXED -> bytes(in.bytes(type), in.position());
             case STRING -> out.tryString(in.data, in.string(), in.position());
             case ENUM -> label(type, in.index(type));
             case RECORD -> record(type, fields, AvroInput.nextDepth(depth));
             case ARRAY, MAP -> items(type, AvroInput.nextDepth(depth));
             case UNION -> union(type, fields, depth);
+        }
+    }
+
+    private void bytes(int from, int to) {
+        if (isStandard) {
+            out.string(new String(in.data, from, to - from, StandardCharsets.ISO_8859_1));
+        } else {
+            out.base64(in.data, from, to);
         }
     }
 
@@ -134,6 +145,13 @@ final class AvroToJson {
 
     private void union(AvroType type, @Nullable Set<String> fields, int depth) {
         int branch = in.index(type);
+        if (isStandard && type.children[branch].kind != Schema.Type.NULL) {
+            out.raw('{');
+            label(type, branch).raw(':');
+            value(type.children[branch], null, depth);
+            out.raw('}');
+            return;
+        }
         branch(type, branch, () -> value(type.children[branch], type.union().ambiguous ? null : fields, depth));
     }
 

@@ -40,7 +40,11 @@ final class AvroUnion {
             if (type.logical != null) {
                 return type.logical instanceof AvroDecimal ? NUMBER : STRING;
             }
-            return switch (type.kind) {
+            return of(type.kind);
+        }
+
+        static Shape of(Schema.Type kind) {
+            return switch (kind) {
                 case NULL -> NULL;
                 case BOOLEAN -> BOOLEAN;
                 case INT, LONG, FLOAT, DOUBLE -> NUMBER;
@@ -89,6 +93,16 @@ final class AvroUnion {
         return !ambiguous
                 && object >= 0
                 && (type.children[object].kind == Schema.Type.MAP || type.children[object].indexOf(name) >= 0);
+    }
+
+    /** The branch that the JSON value at {@code from} names with its first member, otherwise {@link #NONE}. */
+    int branchOfFirstMember(byte[] bytes, int from, int to) {
+        JsonScanner json = new JsonScanner(bytes, from, to, JsonToAvro.MAX_JSON_DEPTH);
+        if (!json.take('{') || json.peek() != '"') {
+            return NONE;
+        }
+        json.name();
+        return type.indexOf(JsonToAvro.text(json));
     }
 
     /** The branch that the JSON value at {@code from} names if it is a wrapper, otherwise {@link #NONE}. */

@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
 import org.apache.avro.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** Encodes plain JSON in one pass. The caller checks the result, which covers defaults and the range of times. */
+/** Encodes plain JSON, or Avro's own JSON encoding, in one pass. The caller checks the result, which covers defaults and the range of times. */
 final class JsonToAvro {
     /** From September 2001 to 2100. A number in another unit, or a date without separators, is outside this range. */
     private static final double MIN_EPOCH_SECONDS = 1e9;
@@ -38,8 +38,19 @@ final class JsonToAvro {
     private final JsonScanner json;
     private final AvroOutput out;
     private final boolean coerce;
+    private final boolean isStandard;
 
     JsonToAvro(byte[] bytes, int from, int to, AvroOutput out, boolean coerce) {
+        this(bytes, from, to, out, coerce, false);
+    }
+
+    /** For Avro's own encoding: every union but null has a wrapper, bytes are characters, and logical types have no form of their own. */
+    static JsonToAvro ofStandardJson(byte[] bytes, int from, int to, AvroOutput out) {
+        return new JsonToAvro(bytes, from, to, out, false, true);
+    }
+
+    private JsonToAvro(byte[] bytes, int from, int to, AvroOutput out, boolean coerce, boolean isStandard) {
+        this.isStandard = isStandard;
         this.bytes = bytes;
         this.end = to;
         this.json = JsonScanner.ofBody(bytes, from, to, MAX_JSON_DEPTH);
@@ -136,6 +147,11 @@ final class JsonToAvro {
                 throw mismatch(type, '"' + text + '"');
             }
             out.real(type, Double.parseDouble(text));
+        } else if (isStandard) {
+            if (found != Shape.of(type.kind)) {
+                throw mismatch(type, found);
+            }
+            plain(type, depth);
         } else if (found == Shape.STRING && type.isLongOrDecimal()) {
             quotedNumber(type);
         } else if (found != Shape.of(type)) {
@@ -170,7 +186,11 @@ final class JsonToAvro {
             }
             case BYTES, FIXED -> {
                 try {
-                    out.bytes(type, Base64.getDecoder().decode(string()));
+                    out.bytes(
+                            type,
+                            isStandard
+                                    ? characterCodes(string())
+                                    : Base64.getDecoder().decode(string()));
                 } catch (IllegalArgumentException notBase64) {
                     throw new InvalidValue("Expected bytes in base64.");
                 }
@@ -186,6 +206,13 @@ final class JsonToAvro {
             case ARRAY, MAP -> items(type, AvroInput.nextDepth(depth));
             default -> json.value(); // null has no data
         }
+    }
+
+    private static byte[] characterCodes(String text) {
+        if (text.chars().anyMatch(code -> code > 0xff)) {
+            throw new InvalidValue("Expected bytes: a string of the characters U+0000 to U+00FF.");
+        }
+        return text.getBytes(ISO_8859_1);
     }
 
     private String string() {
@@ -339,6 +366,15 @@ final class JsonToAvro {
     }
 
     private void union(AvroType type, Shape found, int depth) {
+        if (isStandard && found != Shape.NULL) {
+            int named = type.union().branchOfFirstMember(bytes, json.position(), end);
+            if (named == AvroUnion.NONE) {
+                throw new InvalidValue(
+                        "Expected a union: write {\"BRANCH\":value} with one of " + AvroText.list(type.names) + ".");
+            }
+            wrapper(type, named, depth);
+            return;
+        }
         int branch = found == Shape.OBJECT ? type.union().branchOfWrapper(bytes, json.position(), end) : AvroUnion.NONE;
         if (branch != AvroUnion.NONE) {
             wrapper(type, branch, depth);

@@ -136,8 +136,16 @@ public final class SchemaProposal {
                 basis.getConfigOrDefault("default" + kind, ""), own, basis.getConfigOrDefault("override" + kind, ""));
     }
 
+    /** Throws if it is not valid as a new version. */
+    public ParsedSchema validSchema() {
+        if (validationError != null) {
+            throw validationError;
+        }
+        return parsed.schema();
+    }
+
     /** The response if this schema is already registered; otherwise empty. */
-    Optional<RegistryReply> findRegistered() {
+    public Optional<RegistryReply> findRegistered() {
         StoredVersion given = request.version();
         boolean configured = !mergeWithConfig("Metadata", "").isEmpty()
                 || !mergeWithConfig("RuleSet", "").isEmpty();

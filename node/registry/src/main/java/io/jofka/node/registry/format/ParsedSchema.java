@@ -113,6 +113,11 @@ public interface ParsedSchema {
      */
     byte[] fromJson(byte[] json, int from, int to, @Nullable String message, boolean coerce);
 
+    /** Like {@link #fromJson}, for the JSON of {@link JsonView#STANDARD} and the default message. */
+    default byte[] fromStandardJson(byte[] json, int from, int to) {
+        return fromJson(json, from, to, null, false);
+    }
+
     /** Plain JSON with all fields, as a starting point for people. */
     String example(@Nullable String message);
 }

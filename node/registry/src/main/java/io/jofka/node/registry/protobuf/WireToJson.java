@@ -290,9 +290,10 @@ final class WireToJson {
         };
     }
 
-    /** The name as it is declared, unless the reader knows the field only by its JSON name. */
+    /** The name as it is declared, unless the view is the standard one or the reader knows the field only by its JSON name. */
     private JsonOut name(Field field) {
-        return ProtobufFields.hasJsonName(field, view.reader().names())
+        return (view.isStandard() && !field.descriptor.isExtension())
+                        || ProtobufFields.hasJsonName(field, view.reader().names())
                 ? out.string(field.descriptor.getJsonName())
                 : out.raw('"').ascii(field.name).raw('"');
     }

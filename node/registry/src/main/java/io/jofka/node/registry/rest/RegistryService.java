@@ -18,10 +18,10 @@ import io.jofka.node.registry.catalog.RegistryReads;
 import io.jofka.node.registry.catalog.SchemaParsing;
 import io.jofka.node.registry.format.ParsedSchema;
 import io.jofka.node.registry.machine.RegistryError;
+import io.jofka.node.rest.CompatibleApi;
 import io.jofka.node.rest.OpenApiContract;
 import io.jofka.node.rest.OperationMatch;
 import io.jofka.node.rest.ProblemException;
-import io.jofka.node.rest.RegistryProtocol;
 import io.jofka.node.rest.data.exchange.AdmissionLimit;
 import io.jofka.node.rest.data.exchange.DataContext;
 import io.jofka.node.rest.data.exchange.DataMetrics;
@@ -45,7 +45,7 @@ public final class RegistryService {
     private static final int COPIES = 4;
 
     private static final List<String> TEXT_TYPES = Stream.concat(
-                    RegistryProtocol.MEDIA_TYPES.stream(), Stream.of("text/plain"))
+                    CompatibleApi.REGISTRY.mediaTypes().stream(), Stream.of("text/plain"))
             .toList();
     private static final ObjectMapper JSON = JsonMapper.builder(JsonFactory.builder()
                     .streamReadConstraints(StreamReadConstraints.builder()
@@ -89,8 +89,7 @@ public final class RegistryService {
         try {
             respond(route, match, request, response);
         } catch (RegistryError rejection) {
-            RegistryProtocol.reject(
-                    request, response, rejection.status(), rejection.code(), String.valueOf(rejection.getMessage()));
+            CompatibleApi.REGISTRY.reject(request, response, rejection.code(), String.valueOf(rejection.getMessage()));
         } catch (ProblemException rejection) {
             data.metrics().rejected(rejection.problem().fault());
             data.responses().reject(request, response, rejection);
@@ -101,7 +100,8 @@ public final class RegistryService {
     private void respond(Route route, OperationMatch match, ServerRequest request, ServerResponse response) {
         OpenApiContract.Operation operation = match.operation().orElseThrow();
         String type = MediaTypes.ofResponse(
-                request.headers(), operation.path().endsWith("/schema") ? TEXT_TYPES : RegistryProtocol.MEDIA_TYPES);
+                request.headers(),
+                operation.path().endsWith("/schema") ? TEXT_TYPES : CompatibleApi.REGISTRY.mediaTypes());
         Function<JsonNode, Object> handler =
                 body -> route.handler().apply(new RegistryCall(request, match.pathParameters(), body));
         Object answer = operation.method().equals("POST") || operation.method().equals("PUT")
@@ -138,10 +138,10 @@ public final class RegistryService {
         String type = MediaTypes.withoutParameters(request.headers());
         if (!type.isEmpty()
                 && !type.equals("application/octet-stream")
-                && !RegistryProtocol.MEDIA_TYPES.contains(type)) {
+                && !CompatibleApi.REGISTRY.mediaTypes().contains(type)) {
             throw new ProblemException(
                     Fault.UNSUPPORTED_MEDIA_TYPE,
-                    "The Content-Type must be one of " + String.join(", ", RegistryProtocol.MEDIA_TYPES) + ".");
+                    "The Content-Type must be one of " + String.join(", ", CompatibleApi.REGISTRY.mediaTypes()) + ".");
         }
         AdmissionLimit memory = data.admission().bodies();
         try (RequestBody body = RequestBody.read(request, MAX_BODY_BYTES, memory)) {

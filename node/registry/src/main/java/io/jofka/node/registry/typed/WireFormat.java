@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * Separates a key or value from its schema id. That is byte 0 and a four-byte id, or byte 1 and a 16-byte GUID, followed by
  * the message indexes for Protobuf. It comes before the payload or in a header. Reused for each record; not thread-safe.
  */
-final class WireFormat {
+public final class WireFormat {
     private static final int ID_BYTES = 5;
     private static final int GUID_BYTES = 17;
     private static final byte[] NO_BYTES = {};
@@ -98,7 +98,7 @@ final class WireFormat {
         return isGuid ? new UUID(high, low).toString() : Long.toString(low);
     }
 
-    static ByteBuffer withId(int id, byte[] data, int length) {
+    public static ByteBuffer withId(int id, byte[] data, int length) {
         return ByteBuffer.allocate(ID_BYTES + length)
                 .put((byte) 0)
                 .putInt(id)

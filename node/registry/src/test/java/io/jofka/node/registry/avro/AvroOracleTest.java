@@ -11,6 +11,8 @@ import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.matchesPattern;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.jofka.api.sim.Seeds;
 import io.jofka.node.registry.format.ParsedSchema;
 import io.jofka.node.rest.data.schema.InvalidValue;
@@ -23,6 +25,7 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
@@ -105,6 +108,54 @@ class AvroOracleTest {
                 }
             }
         });
+    }
+
+    @Test
+    void standardJsonIsThatOfAvro() {
+        Seeds.of(300).forEach(seed -> {
+            Random random = new Random(seed);
+            Schema schema = RandomAvro.schema(seed, 0, true);
+            ParsedSchema parsed = schema(schema.toString());
+            for (int i = 0; i < 10; i++) {
+                Object value = RandomAvro.value(schema, random, 0);
+                byte[] data = write(schema, value, false);
+                String printed = print(parsed, data, JsonView.STANDARD);
+                byte[] written = writeJson(schema, value);
+                // Avro writes nothing at all for a record without fields
+                byte[] json = written.length == 0 && data.length == 0 ? printed.getBytes(UTF_8) : written;
+                assertThat(schema + printed, parsed.fromStandardJson(json, 0, json.length), is(data));
+                assertThat(schema.toString(), tree(printed), is(tree(new String(json, UTF_8))));
+            }
+        });
+    }
+
+    @Test
+    void standardJsonHasNoBareUnionsAndNoWideBytes() {
+        Map.of("['null','string']", "\"a\"", "['int','string']", "null", "'bytes'", "\"\u0100\"")
+                .forEach((type, text) -> {
+                    byte[] json = text.getBytes(UTF_8);
+                    assertThrows(InvalidValue.class, () -> schema(type).fromStandardJson(json, 0, json.length));
+                });
+    }
+
+    private static byte[] writeJson(Schema schema, @Nullable Object value) {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        try {
+            Encoder encoder = EncoderFactory.get().jsonEncoder(schema, out);
+            new GenericDatumWriter<>(schema).write(value, encoder);
+            encoder.flush();
+            return out.toByteArray();
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
+    }
+
+    private static JsonNode tree(String json) {
+        try {
+            return new ObjectMapper().readTree(json);
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
     }
 
     private static void meansTheSameWithLongsAsStrings(ParsedSchema schema, byte[] data) {

@@ -42,8 +42,9 @@ record RecordShape(Constructor<?> constructor, List<Member> members, Map<String,
         for (RecordComponent component : type.getRecordComponents()) {
             RecordShape unwrapped = component.isAnnotationPresent(Unwrapped.class) ? of(component.getType()) : null;
             boolean nullable = component.getAnnotatedType().isAnnotationPresent(Nullable.class);
+            MemberName name = component.getAnnotation(MemberName.class);
             Member member = new Member(
-                    component.getName(),
+                    name == null ? component.getName() : name.value(),
                     component.getGenericType(),
                     nullable,
                     !nullable || component.isAnnotationPresent(RejectsNull.class),

@@ -26,7 +26,7 @@ public final class RouteTable {
         this.metrics = metrics;
     }
 
-    /** @param operationId of an operation below {@code /api/v1} */
+    /** @param operationId of an operation below {@code /api/v1}, or of the REST Proxy's API */
     public RouteTable add(String operationId, Handler handler) {
         Invariant.check(
                 OpenApiContract.get().operations().stream()

@@ -4,7 +4,7 @@ import io.helidon.http.HeaderNames;
 import io.helidon.http.Status;
 import io.helidon.webserver.http.HttpRules;
 import io.helidon.webserver.http.HttpService;
-import io.jofka.node.rest.RegistryProtocol;
+import io.jofka.node.rest.CompatibleApi;
 import io.jofka.node.rest.RelativeRoot;
 
 /** Serves {@code /}: the web console for browsers if this build contains it, otherwise a page of links. */
@@ -40,7 +40,9 @@ public final class LandingService implements HttpService {
                         .send();
             } else if (request.headers().first(HeaderNames.ACCEPT).orElse("").contains("vnd.schemaregistry")) {
                 // registry clients test their connection this way
-                response.header(HeaderNames.CONTENT_TYPE, RegistryProtocol.MEDIA_TYPES.getFirst())
+                response.header(
+                                HeaderNames.CONTENT_TYPE,
+                                CompatibleApi.REGISTRY.mediaTypes().getFirst())
                         .send("{}");
             } else {
                 HtmlPage.send(response, "Jofka", body);

@@ -144,7 +144,10 @@ public final class ConnectionGuard implements Filter {
         // Do not access the content here: that would create it before the filter is set, and the filter would never be
         // used.
         request.context().register(connection);
-        boolean lines = isStream(request.headers().first(HeaderNames.CONTENT_TYPE));
+        String path = request.prologue().uriPath().rawPath();
+        // the streams of the REST Proxy's API have no media type of their own
+        boolean lines = isStream(request.headers().first(HeaderNames.CONTENT_TYPE))
+                || (path.startsWith("/v3/") && path.endsWith("/records"));
         request.streamFilter(body -> connection.watch(body, lines ? 0 : minBodyRate));
         chain.proceed();
         // The web server discards the rest of the body, which must arrive as quickly as headers.

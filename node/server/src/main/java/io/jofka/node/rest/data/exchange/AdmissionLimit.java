@@ -55,7 +55,7 @@ public final class AdmissionLimit {
     }
 
     /** A new limit in bytes like this one, whose use also counts against the memory budget. */
-    AdmissionLimit chargedTo(MemoryBudget.Account account) {
+    public AdmissionLimit chargedTo(MemoryBudget.Account account) {
         return chargedTo(account, 1);
     }
 

@@ -9,10 +9,12 @@ import org.jspecify.annotations.Nullable;
  * @param fields the top-level fields that are needed, or null for all; others may be left out
  * @param reader the fields that the reader expects
  * @param version the version as which values are shown; by default, each has its own
+ * @param isStandard whether data has the JSON encoding that its format defines, instead of plain JSON
  */
-public record JsonView(@Nullable Set<String> fields, Longs longs, ClassFields reader, VersionPin version) {
+public record JsonView(
+        @Nullable Set<String> fields, Longs longs, ClassFields reader, VersionPin version, boolean isStandard) {
     public JsonView(@Nullable Set<String> fields, Longs longs, ClassFields reader) {
-        this(fields, longs, reader, VersionPin.AUTO);
+        this(fields, longs, reader, VersionPin.AUTO, false);
     }
 
     public JsonView(@Nullable Set<String> fields, Longs longs) {
@@ -24,11 +26,14 @@ public record JsonView(@Nullable Set<String> fields, Longs longs, ClassFields re
     /** For readers that would round large numbers, as JavaScript does. */
     public static final JsonView LONGS_AS_STRINGS = new JsonView(null, Longs.STRINGS);
 
+    /** Avro with wrapped unions and without logical types, and Protobuf with its JSON names. */
+    public static final JsonView STANDARD = new JsonView(null, Longs.USUAL, ClassFields.UNKNOWN, VersionPin.AUTO, true);
+
     /** For filters. */
     public static final JsonView COMPARABLE = new JsonView(null, Longs.NUMBERS);
 
     public JsonView as(VersionPin other) {
-        return other.equals(version) ? this : new JsonView(fields, longs, reader, other);
+        return other.equals(version) ? this : new JsonView(fields, longs, reader, other, isStandard);
     }
 
     /** Filters see through the wrappers of unions, which they know by a space after the brace. Decoded JSON has no other spaces. */
