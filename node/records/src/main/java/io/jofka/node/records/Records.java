@@ -7,6 +7,7 @@ import io.jofka.node.records.copy.CopyRoute;
 import io.jofka.node.records.idempotency.IdempotencyConfig;
 import io.jofka.node.records.idempotency.IdempotencyService;
 import io.jofka.node.records.kafka.RecordApis;
+import io.jofka.node.records.produce.CompatibleProduce;
 import io.jofka.node.records.produce.ProduceRoutes;
 import io.jofka.node.records.produce.StickyPartitions;
 import io.jofka.node.records.produce.TopicTargets;
@@ -46,6 +47,7 @@ public final class Records implements NodeFeature {
 
     private final IdempotencyService idempotency;
     private final StickyPartitions sticky;
+    private final CompatibleProduce compatible;
 
     private Records(FeatureContext node) {
         this(
@@ -71,6 +73,7 @@ public final class Records implements NodeFeature {
         ProduceRoutes produce = new ProduceRoutes(
                 platform.data(), targets, platform.images(), log, platform.producerIds(), idempotency, sticky);
         register(extensions.routes(), produce);
+        this.compatible = new CompatibleProduce(platform.data(), targets, log.produce(), sticky);
         SearchRoutes search = new SearchRoutes(new SearchContext(
                 platform.data(),
                 platform.images(),
@@ -132,6 +135,10 @@ public final class Records implements NodeFeature {
 
     public IdempotencyService idempotency() {
         return idempotency;
+    }
+
+    public CompatibleProduce compatibleProduce() {
+        return compatible;
     }
 
     /** Where records without a key go. */

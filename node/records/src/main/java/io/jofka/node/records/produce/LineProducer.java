@@ -1,15 +1,13 @@
 package io.jofka.node.records.produce;
 
 import io.jofka.api.fault.Fault;
-import io.jofka.api.json.JsonFault;
-import io.jofka.api.json.JsonScanner;
 import io.jofka.node.broker.ProduceOutcome;
 import io.jofka.node.common.Clock;
 import io.jofka.node.records.produce.BodyChunks.Chunk;
 import io.jofka.node.rest.Problem;
 import io.jofka.node.rest.ProblemException;
+import io.jofka.node.rest.data.exchange.DataContext;
 import io.jofka.node.rest.data.exchange.DataLimits;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -17,17 +15,15 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import java.util.regex.Pattern;
 
 /**
- * Processes one NDJSON stream: splits it into lines, batches them, keeps a few batches in flight and returns the
+ * Processes one stream: splits it into lines, batches them, keeps a few batches in flight and returns the
  * results in order. A batch is sent when it is full or the client pauses. Single-threaded.
  */
 final class LineProducer {
     private static final int BATCH_BYTES = 256 << 10;
     private static final int BATCH_LINES = 5_000;
     private static final int MAX_IN_FLIGHT = 4;
-    private static final Pattern END_OF_DUMP = Pattern.compile("\\{\"cursor\":\"[^\"]*\",\"atEnd\":true}\\s*");
     /** How long a partial batch waits for more lines. */
     private static final int LINGER_MS = 1;
     /** Time without data after which the client is considered gone. */
@@ -42,7 +38,7 @@ final class LineProducer {
     private final PartitionChooser placement;
     private final BatchAppends appends;
     private final LineResults results;
-    private final RecordReader reader;
+    private final StreamFormat format;
     private final RecordFields fields = new RecordFields();
     private final RecordErrors errors = new RecordErrors();
     private final Deque<LineBatch> inFlight = new ArrayDeque<>();
@@ -51,18 +47,18 @@ final class LineProducer {
 
     LineProducer(
             ProduceCall call,
-            DataLimits limits,
-            Clock clock,
+            DataContext context,
             PartitionChooser placement,
             BatchAppends appends,
+            StreamFormat format,
             LineResults results) {
         this.call = call;
-        this.limits = limits;
-        this.clock = clock;
+        this.limits = context.limits();
+        this.clock = context.clock();
         this.placement = placement;
         this.appends = appends;
         this.results = results;
-        this.reader = new RecordReader(limits);
+        this.format = format;
         this.open = newBatch();
     }
 
@@ -72,7 +68,7 @@ final class LineProducer {
     }
 
     void run(BodyChunks chunks, BooleanSupplier isStopping) {
-        LineSplitter lines = new LineSplitter(limits.maxLineBytes(), this::processLine, this::rejectLongLine);
+        LineSplitter lines = new LineSplitter(format, limits.maxLineBytes(), this::processLine, this::rejectLongLine);
         int idleMs = 0;
         try {
             while (!isStopping.getAsBoolean()) {
@@ -86,10 +82,14 @@ final class LineProducer {
                 if (chunk != null && processChunk(chunk, lines)) {
                     return;
                 }
-                if (chunk == null && !idle) {
+                if ((chunk == null && !idle) || format.isBroken()) {
                     send();
                     awaitInFlight(0);
                     results.flush();
+                }
+                if (format.isBroken()) {
+                    discard(chunks);
+                    return;
                 }
             }
             endForShutdown(chunks);
@@ -105,7 +105,11 @@ final class LineProducer {
         results.problem(Problem.of(
                 Fault.SHUTTING_DOWN,
                 "The node is shutting down. Nothing after line " + line + " was stored; send the rest again."));
-        // closing a connection with unread data resets it, and the client might lose these responses
+        discard(chunks);
+    }
+
+    /** Closing a connection with unread data resets it, and the client might lose the last responses. */
+    private void discard(BodyChunks chunks) throws InterruptedException {
         long deadlineNanos = clock.nanos() + DISCARD_NANOS;
         Chunk discarded;
         do {
@@ -146,12 +150,9 @@ final class LineProducer {
         errors.clear();
         int size = to - from;
         try {
-            JsonScanner json = JsonScanner.ofBody(bytes, from, to, limits.maxJsonDepth());
-            if (json.peek() < 0 || isEndOfDump(bytes, from, to)) {
+            if (format.isBroken() || !format.read(line, bytes, from, to, fields, errors)) {
                 return;
             }
-            reader.read(json, bytes, fields, RecordLocation.DOCUMENT, errors);
-            json.expectEnd();
             if (errors.isEmpty()) {
                 open.records().add(fields, RecordLocation.DOCUMENT, errors);
             }
@@ -161,27 +162,10 @@ final class LineProducer {
             } else {
                 open.addFailure(line, errors.problem(), size);
             }
-        } catch (ProblemException noSchema) {
-            open.addFailure(line, noSchema.problem(), size);
-        } catch (JsonFault fault) {
-            open.addFailure(
-                    line,
-                    Problem.of(
-                            Fault.MALFORMED_REQUEST,
-                            "The line is not valid JSON: " + fault.getMessage() + " (at byte " + fault.position()
-                                    + ")."),
-                    size);
+        } catch (ProblemException rejection) {
+            open.addFailure(line, rejection.problem(), size);
         }
         sendIfFull();
-    }
-
-    /** The last line of a complete read as NDJSON, which is no record. */
-    private static boolean isEndOfDump(byte[] bytes, int from, int to) {
-        return to - from > 2
-                && bytes[from + 2] == 'c'
-                && END_OF_DUMP
-                        .matcher(new String(bytes, from, to - from, StandardCharsets.UTF_8))
-                        .matches();
     }
 
     private void rejectLongLine() {

@@ -9,6 +9,7 @@ import java.util.Arrays;
 final class LineSplitter {
     private static final int FIRST_BYTES = 4 << 10;
 
+    private final StreamFormat format;
     private final int maxLineBytes;
     private final Line line;
     private final Runnable tooLong;
@@ -22,7 +23,8 @@ final class LineSplitter {
         void line(byte[] bytes, int from, int to);
     }
 
-    LineSplitter(int maxLineBytes, Line line, Runnable tooLong) {
+    LineSplitter(StreamFormat format, int maxLineBytes, Line line, Runnable tooLong) {
+        this.format = format;
         this.maxLineBytes = maxLineBytes;
         this.line = line;
         this.tooLong = tooLong;
@@ -30,11 +32,9 @@ final class LineSplitter {
 
     void take(byte[] chunk, int length) {
         int from = 0;
-        for (int at = 0; at < length; at++) {
-            if (chunk[at] == '\n') {
-                finish(chunk, from, at);
-                from = at + 1;
-            }
+        for (int at = format.findLineEnd(chunk, 0, length); at >= 0; at = format.findLineEnd(chunk, from, length)) {
+            finish(chunk, from, chunk[at] == '\n' ? at : at + 1);
+            from = at + 1;
         }
         keep(chunk, from, length);
     }

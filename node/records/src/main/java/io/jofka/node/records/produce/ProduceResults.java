@@ -49,6 +49,13 @@ public record ProduceResults(ResponseSender responses) {
         responses.json(call.response(), status, out);
     }
 
+    /** Throws a problem if no record is stored. */
+    static void requireAnyStored(BatchCollector records, List<ProduceOutcome> outcomes) {
+        if (countFailed(records, outcomes) == records.size()) {
+            throw new ProblemException(requestProblem(records, outcomes));
+        }
+    }
+
     /** Throws a problem unless all records are stored. */
     static void requireStored(BatchCollector records, List<ProduceOutcome> outcomes) {
         int failed = countFailed(records, outcomes);
@@ -118,9 +125,17 @@ public record ProduceResults(ResponseSender responses) {
 
     /** Writes the members that describe where a record was stored. */
     public static void writeStoredMembers(JsonOut out, int partition, Appended appended, int index, long timeMs) {
+        writeStoredMembers(out, partition, appended.baseOffset() + index, storedTimeMs(appended, timeMs));
+    }
+
+    static void writeStoredMembers(JsonOut out, int partition, long offset, long timestampMs) {
         out.ascii("\"partition\":").number(partition);
-        out.ascii(",\"offset\":").number(appended.baseOffset() + index);
-        out.ascii(",\"timestampMs\":").number(appended.logAppendTimeMs() >= 0 ? appended.logAppendTimeMs() : timeMs);
+        out.ascii(",\"offset\":").number(offset);
+        out.ascii(",\"timestampMs\":").number(timestampMs);
+    }
+
+    static long storedTimeMs(Appended appended, long timeMs) {
+        return appended.logAppendTimeMs() >= 0 ? appended.logAppendTimeMs() : timeMs;
     }
 
     /**

@@ -47,7 +47,7 @@ public final class ProduceRoutes {
     private final RecordSource json;
     private final RecordSource event;
     private final RecordSource events;
-    private final NdjsonProduce lines;
+    private final StreamProduce lines;
     private final BatchProduce batches;
     private final ProducerCreation producers;
 
@@ -77,7 +77,7 @@ public final class ProduceRoutes {
         this.json = new JsonRecords(limits);
         this.event = new CloudEventRecords(limits, false);
         this.events = new CloudEventRecords(limits, true);
-        this.lines = new NdjsonProduce(context, sticky, appends);
+        this.lines = new StreamProduce(context, sticky, appends);
         this.batches = new BatchProduce(context, appends, inTransaction);
         this.producers = new ProducerCreation(producerIds, context.responses());
     }
@@ -100,7 +100,7 @@ public final class ProduceRoutes {
         }
         requests.admit(() -> {
             switch (type) {
-                case MediaTypes.NDJSON -> lines.serve(call);
+                case MediaTypes.NDJSON -> lines.serve(call, new NdjsonFormat(call, context), lines.maxBytes());
                 case MediaTypes.CLOUD_EVENT -> produce(call, event);
                 case MediaTypes.CLOUD_EVENTS -> produce(call, events);
                 default -> produce(call, json);

@@ -1,6 +1,7 @@
 package io.jofka.node.records.produce;
 
 import io.jofka.api.batch.RecordHeader;
+import io.jofka.node.rest.data.exchange.DataLimits;
 import io.jofka.node.rest.data.schema.RecordPart;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -35,7 +36,7 @@ public final class RecordFields {
     private @Nullable List<RecordHeader> headers;
     private int headerBytes;
 
-    void clear() {
+    public void clear() {
         key = null;
         value = null;
         keyInput.clear();
@@ -47,6 +48,20 @@ public final class RecordFields {
         deliverAtMs = -1;
         headers = null;
         headerBytes = 0;
+    }
+
+    /** Sets bytes that are stored as they are. The numbers are -1 if they are not specified. */
+    public void setBytes(@Nullable ByteBuffer keyBytes, @Nullable ByteBuffer valueBytes, int number, long timeMs) {
+        key = keyBytes;
+        value = valueBytes;
+        partition = number;
+        timestampMs = timeMs;
+    }
+
+    /** Throws a problem if the headers exceed a limit. */
+    public void addHeader(String name, @Nullable ByteBuffer headerValue, DataLimits limits) {
+        header(name, headerValue);
+        RawRecord.requireHeaderLimits(this, limits);
     }
 
     List<RecordHeader> headers() {

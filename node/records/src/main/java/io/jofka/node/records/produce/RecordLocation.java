@@ -9,7 +9,7 @@ package io.jofka.node.records.produce;
 public record RecordLocation(int record, int header) {
     private static final int MAX_NAME = 64;
 
-    static final RecordLocation DOCUMENT = new RecordLocation(-1, -1);
+    public static final RecordLocation DOCUMENT = new RecordLocation(-1, -1);
 
     RecordLocation header(int index) {
         return new RecordLocation(record, index);

@@ -4,7 +4,7 @@ import io.jofka.node.rest.data.exchange.RequestBody;
 
 /** A request body format: converts the body to records. */
 @FunctionalInterface
-interface RecordSource {
+public interface RecordSource {
     /** Adds all records or throws a problem. May be called more than once for the same body. */
     void read(RequestBody body, BatchCollector into);
 }

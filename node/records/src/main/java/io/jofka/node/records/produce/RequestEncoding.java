@@ -129,7 +129,8 @@ public final class RequestEncoding implements AutoCloseable {
         }
     }
 
-    private void charge(int bytes) {
+    /** Counts bytes that encoding has added, or throws a problem. */
+    public void charge(int bytes) {
         int limit = context.limits().maxBodyBytes();
         if (addedBytes + bytes > limit) {
             hasRejected = true;
