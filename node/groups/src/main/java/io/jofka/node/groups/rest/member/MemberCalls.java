@@ -13,6 +13,8 @@ import io.jofka.node.groups.message.GroupRequest.CommitOffsets;
 import io.jofka.node.groups.message.GroupRequest.ConsumerHeartbeat;
 import io.jofka.node.groups.message.GroupRequest.DescribeGroup;
 import io.jofka.node.groups.message.GroupRequest.FetchOffsets;
+import io.jofka.node.groups.message.GroupRequest.LeaveGroup;
+import io.jofka.node.groups.message.GroupRequest.LeavingMember;
 import io.jofka.node.groups.message.GroupRequest.NewOffset;
 import io.jofka.node.groups.message.GroupRequest.WhilePending;
 import io.jofka.node.groups.message.GroupResponse;
@@ -51,10 +53,7 @@ record MemberCalls(GroupCalls groups, MetadataImages images, StartPositions star
 
     /** Joins or rejoins the group. The returned session has no positions. */
     MemberSession join(MemberId memberId, Subscription subscription, Client client) {
-        if (groups.groups().others().has(memberId.group())) {
-            throw new ProblemException(
-                    Fault.NAME_IN_USE, "Group '" + memberId.group() + "' is a queue, not a consumer group.");
-        }
+        requireConsumerGroup(memberId.group());
         ConsumerHeartbeatResult beat = ask(
                 memberId,
                 new ConsumerHeartbeat(
@@ -78,6 +77,21 @@ record MemberCalls(GroupCalls groups, MetadataImages images, StartPositions star
         }
         rememberTopics(session);
         return session;
+    }
+
+    void requireConsumerGroup(String group) {
+        if (groups.groups().others().has(group)) {
+            throw new ProblemException(Fault.NAME_IN_USE, "Group '" + group + "' is a queue, not a consumer group.");
+        }
+    }
+
+    /** Returns false if the group had no such member. */
+    boolean leave(MemberId memberId) {
+        return groups.ask(new LeaveGroup(
+                        memberId.group(), List.of(new LeavingMember(memberId.member(), Optional.empty()))))
+                .results()
+                .getFirst()
+                .isEmpty();
     }
 
     /** A coordinator of an earlier version rejects the entry. */
@@ -160,9 +174,14 @@ record MemberCalls(GroupCalls groups, MetadataImages images, StartPositions star
      * assignment.
      */
     List<Unavailable> syncAssignment(MemberSession session) {
+        releaseAll(session);
+        return initializePositions(session);
+    }
+
+    /** Like {@link #syncAssignment}, but finds no positions. */
+    void releaseAll(MemberSession session) {
         update(session, ask(session.memberId(), heartbeatRequest(session, PartitionSet.NONE, 0)), PartitionSet.NONE);
         session.dropRevoked();
-        return initializePositions(session);
     }
 
     /**
@@ -170,11 +189,16 @@ record MemberCalls(GroupCalls groups, MetadataImages images, StartPositions star
      * poll.
      */
     List<Unavailable> keepAlive(MemberSession session, int waitMs) {
+        reportOwned(session, waitMs);
+        return initializePositions(session);
+    }
+
+    /** Like {@link #keepAlive}, but finds no positions, and so needs no caller. */
+    void reportOwned(MemberSession session, int waitMs) {
         PartitionSet owned = session.partitions();
         ConsumerHeartbeat beat = heartbeatRequest(session, owned, waitMs);
         Outcome<ConsumerHeartbeatResult> outcome = GroupCalls.await(groups.sendAsync(beat, waitMs), waitMs);
         update(session, value(session.memberId(), outcome), owned);
-        return initializePositions(session);
     }
 
     /** Sends a heartbeat that is answered when the assignment changes or the time is up. */
@@ -229,7 +253,7 @@ record MemberCalls(GroupCalls groups, MetadataImages images, StartPositions star
         MemberId memberId = session.memberId();
         FetchOffsets request = new FetchOffsets(
                 memberId.group(),
-                Optional.of(memberId.member()),
+                session.isMember() ? Optional.of(memberId.member()) : Optional.empty(),
                 session.epoch(),
                 Optional.of(missing.toList()),
                 WhilePending.REPORT);
@@ -239,12 +263,14 @@ record MemberCalls(GroupCalls groups, MetadataImages images, StartPositions star
             LockSupport.parkNanos(PENDING_PAUSE_NANOS);
             found = ask(memberId, request);
         }
-        Map<TopicPartition, Integer> earlierStarts = session.reset() == OffsetResetPolicy.LATEST
+        Map<TopicPartition, Integer> earlierStarts = session.isMember() && session.reset() == OffsetResetPolicy.LATEST
                 ? new SubscriptionStarts(this, session).earlierStarts(missing)
                 : Map.of();
         List<Unavailable> unavailable =
                 starts.find(session, missing.minus(found.unstable()), found.positions(), earlierStarts);
-        commitStarts(session, missing);
+        if (session.isMember()) {
+            commitStarts(session, missing);
+        }
         return unavailable;
     }
 
@@ -261,6 +287,14 @@ record MemberCalls(GroupCalls groups, MetadataImages images, StartPositions star
         if (!offsets.isEmpty()) {
             var _ = commit(session, offsets, true);
         }
+    }
+
+    /** Whether the group has committed all that the member has read from the partitions that it must release. */
+    boolean isRevokedCommitted(MemberSession session) {
+        List<NewOffset> revoked = session.uncommitted().stream()
+                .filter(offset -> !session.assigned().contains(offset.partition()))
+                .toList();
+        return countUncommitted(session.memberId(), revoked) == 0;
     }
 
     /** How many of these offsets the committed offsets of the group have not reached. */

@@ -76,7 +76,7 @@ record MemberReader(MultiPartitionReader reader, MemberCalls calls, Interruptibl
             int waitMs =
                     (int) Math.min(pauseMs > 0 ? Math.min(pauseMs, leftMs) : leftMs, listens ? LISTEN_MS : PAUSE_MS);
             CompletableFuture<Outcome<ConsumerHeartbeatResult>> heartbeat =
-                    listens ? calls.awaitChange(session, waitMs) : new CompletableFuture<>();
+                    listens && session.isMember() ? calls.awaitChange(session, waitMs) : new CompletableFuture<>();
             positions.removeIf(position -> position.rejected() != null);
             newRecords.await(positions, options.isolation(), heartbeat, waitMs);
             listens = !heartbeat.isDone();

@@ -5,7 +5,6 @@ import io.helidon.http.HeaderNames;
 import io.helidon.http.Status;
 import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
-import io.jofka.api.fault.Fault;
 import io.jofka.api.model.TopicPartitions;
 import io.jofka.node.access.AclOperation;
 import io.jofka.node.access.ResourceType;
@@ -13,8 +12,6 @@ import io.jofka.node.broker.FetchService;
 import io.jofka.node.broker.OffsetService;
 import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.groups.message.GroupRequest.Client;
-import io.jofka.node.groups.message.GroupRequest.LeaveGroup;
-import io.jofka.node.groups.message.GroupRequest.LeavingMember;
 import io.jofka.node.groups.message.GroupRequest.NewOffset;
 import io.jofka.node.groups.rest.GroupCalls;
 import io.jofka.node.groups.rest.member.MemberPoll.Poll;
@@ -38,19 +35,17 @@ import io.jofka.node.rest.data.exchange.RequestBody;
 import io.jofka.node.rest.data.exchange.ResponseSender;
 import io.jofka.node.rest.data.json.JsonOut;
 import java.util.List;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Handles requests to a group member's addresses. Each method answers the request or throws a problem. Thread-safe. */
 public final class MemberRoutes {
     private static final int MAX_BODY_BYTES = 256 << 10;
-    private static final int JOIN_MS = 3_000;
+    static final int JOIN_MS = 3_000;
     private static final String CURSOR_NEEDED =
             "Send the cursor of the last response. A PUT of the member returns the first one.";
     private static final HeaderName LAST_EVENT_ID = HeaderNames.create("Last-Event-ID");
 
     private final MetadataImages images;
-    private final GroupCalls groups;
     private final DataLimits limits;
     private final Admission admission;
     private final ResponseSender responses;
@@ -64,7 +59,6 @@ public final class MemberRoutes {
     public MemberRoutes(
             DataContext context, MetadataImages images, FetchService log, OffsetService offsets, GroupCalls groups) {
         this.images = images;
-        this.groups = groups;
         this.limits = context.limits();
         this.admission = context.admission();
         this.responses = context.responses();
@@ -99,11 +93,7 @@ public final class MemberRoutes {
 
     public void leave(ServerRequest request, ServerResponse response, MemberId memberId) {
         Parameters.of(request);
-        Optional<Fault> fault = groups.ask(new LeaveGroup(
-                        memberId.group(), List.of(new LeavingMember(memberId.member(), Optional.empty()))))
-                .results()
-                .getFirst();
-        if (fault.isPresent()) {
+        if (!calls.leave(memberId)) {
             throw MemberCalls.unknown(memberId);
         }
         response.status(Status.NO_CONTENT_204).send();

@@ -64,6 +64,25 @@ final class MemberSession {
         return session;
     }
 
+    /** The session of a reader that chooses its partitions itself, and uses the group only for its offsets. */
+    static MemberSession standalone(MemberId memberId, OffsetResetPolicy reset) {
+        return new MemberSession(memberId, -1, reset);
+    }
+
+    /** False if it is {@link #standalone}. */
+    boolean isMember() {
+        return epoch >= 0;
+    }
+
+    /** Takes over the positions of an earlier session in the partitions that are assigned now. */
+    void inherit(MemberSession earlier) {
+        earlier.trackedPositions.forEach((partition, tracked) -> {
+            if (assigned.contains(partition)) {
+                trackedPositions.put(partition, tracked);
+            }
+        });
+    }
+
     MemberId memberId() {
         return memberId;
     }

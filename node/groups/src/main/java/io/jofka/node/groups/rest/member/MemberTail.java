@@ -3,7 +3,6 @@ package io.jofka.node.groups.rest.member;
 import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
 import io.jofka.node.common.TopicPartition;
-import io.jofka.node.groups.message.GroupRequest.NewOffset;
 import io.jofka.node.records.read.EventWriter;
 import io.jofka.node.records.read.LiveTail;
 import io.jofka.node.records.read.MultiPartitionReader.Unavailable;
@@ -112,7 +111,7 @@ record MemberTail(DataContext context, MemberCalls calls, MemberReader reader, M
     private List<Unavailable> rebalance(MemberSession session, EventWriter events) {
         List<Unavailable> withoutPosition = calls.keepAlive(session, 0);
         while (!session.partitions().minus(session.assigned()).isEmpty()) {
-            if (!isRevokedCommitted(session)) {
+            if (!calls.isRevokedCommitted(session)) {
                 assignment(session, events);
                 events.flush();
                 awaitCommit(session);
@@ -125,17 +124,10 @@ record MemberTail(DataContext context, MemberCalls calls, MemberReader reader, M
 
     private void awaitCommit(MemberSession session) {
         long deadline = context.clock().nanos() + HANDOVER_NANOS;
-        while (deadline - context.clock().nanos() > 0 && isOpen() && !isRevokedCommitted(session)) {
+        while (deadline - context.clock().nanos() > 0 && isOpen() && !calls.isRevokedCommitted(session)) {
             LockSupport.parkNanos(HANDOVER_POLL_NANOS);
             var _ = calls.keepAlive(session, 0);
         }
-    }
-
-    private boolean isRevokedCommitted(MemberSession session) {
-        List<NewOffset> revoked = session.uncommitted().stream()
-                .filter(offset -> !session.assigned().contains(offset.partition()))
-                .toList();
-        return calls.countUncommitted(session.memberId(), revoked) == 0;
     }
 
     private boolean isOpen() {
