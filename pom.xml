@@ -37,6 +37,7 @@
     <module>node/records</module>
     <module>node/admin</module>
     <module>node/groups</module>
+    <module>node/proxy</module>
     <module>node/transactions</module>
     <module>node/queues</module>
     <module>node/tier</module>

@@ -50,6 +50,7 @@ tags:
   - {name: Live, description: "Events, metrics and record flow in real time"}
   - {name: Demo, description: Built-in load generator}
   - {name: Operations, description: Long-running operations}
+  - {name: Proxy, description: "The API of Confluent's REST Proxy, for programs that were written for it. It has its own error format. `x-internal` keeps it out of the clients of openapi-generator"}
   - {name: Standard, description: "Health, metrics, this document and the list of problems"}
 paths:
   # ---------------------------------------------------------------- topics
@@ -2612,6 +2613,319 @@ paths:
       responses:
         '200': {description: "Always empty, so serializers name subjects after topics", content: {application/json: {schema: {type: array, items: {$ref: '#/components/schemas/SubjectVersion'}}}}}
         default: {$ref: '#/components/responses/RegistryError'}
+  # ---------------------------------------------------------------- REST Proxy
+  /brokers:
+    get:
+      operationId: listProxyBrokers
+      x-right: login
+      x-internal: true
+      tags: [Proxy]
+      summary: List the brokers that are online
+      responses:
+        '200': {description: "Their ids", content: {application/vnd.kafka.v2+json: {schema: {$ref: '#/components/schemas/ProxyBrokers'}}}}
+        default: {$ref: '#/components/responses/ProxyError'}
+  /topics:
+    get:
+      operationId: listProxyTopics
+      x-right: inside
+      x-internal: true
+      tags: [Proxy]
+      summary: List the names of topics
+      responses:
+        '200': {description: "Those that the caller may describe", content: {application/vnd.kafka.v2+json: {schema: {type: array, items: {type: string}}}}}
+        default: {$ref: '#/components/responses/ProxyError'}
+  /topics/{topic}:
+    parameters: [{$ref: '#/components/parameters/Topic'}]
+    get:
+      operationId: getProxyTopic
+      x-right: describe topic, describe-configs topic
+      x-internal: true
+      tags: [Proxy]
+      summary: Get a topic with its configuration and partitions
+      responses:
+        '200': {description: "The topic", content: {application/vnd.kafka.v2+json: {schema: {$ref: '#/components/schemas/ProxyTopic'}}}}
+        default: {$ref: '#/components/responses/ProxyError'}
+    post:
+      operationId: produceProxyRecords
+      x-right: write topic
+      x-internal: true
+      tags: [Proxy]
+      summary: Produce records
+      description: "The Content-Type names the format of keys and values. An invalid record rejects the whole request. A schema that its subject lacks is registered with the rights of the caller."
+      requestBody: {required: true, content: {application/vnd.kafka.json.v2+json: {schema: {$ref: '#/components/schemas/ProxyRecords'}}, application/vnd.kafka.binary.v2+json: {schema: {$ref: '#/components/schemas/ProxyRecords'}}, application/vnd.kafka.avro.v2+json: {schema: {$ref: '#/components/schemas/ProxyRecords'}}, application/vnd.kafka.protobuf.v2+json: {schema: {$ref: '#/components/schemas/ProxyRecords'}}, application/vnd.kafka.jsonschema.v2+json: {schema: {$ref: '#/components/schemas/ProxyRecords'}}}}
+      responses:
+        '200': {description: "At least one record is stored. Those of a partition that has failed have an error", content: {application/vnd.kafka.v2+json: {schema: {$ref: '#/components/schemas/ProxyProduceResult'}}}}
+        default: {$ref: '#/components/responses/ProxyError'}
+  /topics/{topic}/partitions:
+    parameters: [{$ref: '#/components/parameters/Topic'}]
+    get:
+      operationId: listProxyPartitions
+      x-right: describe topic
+      x-internal: true
+      tags: [Proxy]
+      summary: List the partitions of a topic
+      responses:
+        '200': {description: "All partitions", content: {application/vnd.kafka.v2+json: {schema: {type: array, items: {$ref: '#/components/schemas/ProxyPartition'}}}}}
+        default: {$ref: '#/components/responses/ProxyError'}
+  /topics/{topic}/partitions/{partition}:
+    parameters: [{$ref: '#/components/parameters/Topic'}, {$ref: '#/components/parameters/Partition'}]
+    get:
+      operationId: getProxyPartition
+      x-right: describe topic
+      x-internal: true
+      tags: [Proxy]
+      summary: Get a partition
+      responses:
+        '200': {description: "The partition", content: {application/vnd.kafka.v2+json: {schema: {$ref: '#/components/schemas/ProxyPartition'}}}}
+        default: {$ref: '#/components/responses/ProxyError'}
+    post:
+      operationId: produceProxyPartitionRecords
+      x-right: write topic
+      x-internal: true
+      tags: [Proxy]
+      summary: Produce records to a partition
+      requestBody: {required: true, content: {application/vnd.kafka.json.v2+json: {schema: {$ref: '#/components/schemas/ProxyRecords'}}, application/vnd.kafka.binary.v2+json: {schema: {$ref: '#/components/schemas/ProxyRecords'}}, application/vnd.kafka.avro.v2+json: {schema: {$ref: '#/components/schemas/ProxyRecords'}}, application/vnd.kafka.protobuf.v2+json: {schema: {$ref: '#/components/schemas/ProxyRecords'}}, application/vnd.kafka.jsonschema.v2+json: {schema: {$ref: '#/components/schemas/ProxyRecords'}}}}
+      responses:
+        '200': {description: "At least one record is stored. Those of a partition that has failed have an error", content: {application/vnd.kafka.v2+json: {schema: {$ref: '#/components/schemas/ProxyProduceResult'}}}}
+        default: {$ref: '#/components/responses/ProxyError'}
+  /topics/{topic}/partitions/{partition}/offsets:
+    parameters: [{$ref: '#/components/parameters/Topic'}, {$ref: '#/components/parameters/Partition'}]
+    get:
+      operationId: getProxyOffsets
+      x-right: describe topic
+      x-internal: true
+      tags: [Proxy]
+      summary: Get the start and the end of a partition
+      responses:
+        '200': {description: "The offsets", content: {application/vnd.kafka.v2+json: {schema: {$ref: '#/components/schemas/ProxyLogOffsets'}}}}
+        default: {$ref: '#/components/responses/ProxyError'}
+  /consumers/{group}:
+    parameters: [{$ref: '#/components/parameters/Group'}]
+    post:
+      operationId: createConsumer
+      x-right: read group
+      x-internal: true
+      tags: [Proxy]
+      summary: Create a consumer instance
+      description: "The instance lives on this node and belongs to the caller. Send its requests to its base_uri."
+      requestBody: {required: false, content: {application/vnd.kafka.v2+json: {schema: {$ref: '#/components/schemas/ProxyConsumerSpec'}}}}
+      responses:
+        '200': {description: "The instance", content: {application/vnd.kafka.v2+json: {schema: {$ref: '#/components/schemas/ProxyConsumer'}}}}
+        default: {$ref: '#/components/responses/ProxyError'}
+  /consumers/{group}/instances/{instance}:
+    parameters: [{$ref: '#/components/parameters/Group'}, {$ref: '#/components/parameters/Instance'}]
+    delete:
+      operationId: deleteConsumer
+      x-right: read group, inside
+      x-internal: true
+      tags: [Proxy]
+      summary: Delete a consumer instance
+      description: "With automatic commits, it first commits what it has returned. It is deleted even if that fails."
+      responses:
+        '204': {description: "Done"}
+        default: {$ref: '#/components/responses/ProxyError'}
+  /consumers/{group}/instances/{instance}/subscription:
+    parameters: [{$ref: '#/components/parameters/Group'}, {$ref: '#/components/parameters/Instance'}]
+    post:
+      operationId: subscribeConsumer
+      x-right: read group, inside
+      x-internal: true
+      tags: [Proxy]
+      summary: Subscribe a consumer instance to topics
+      description: "Waits up to 3 seconds for the first partitions. Needs the right to read the topics."
+      requestBody: {required: true, content: {application/vnd.kafka.v2+json: {schema: {$ref: '#/components/schemas/ProxySubscriptionSpec'}}}}
+      responses:
+        '204': {description: "Done"}
+        default: {$ref: '#/components/responses/ProxyError'}
+    get:
+      operationId: getConsumerSubscription
+      x-right: read group, inside
+      x-internal: true
+      tags: [Proxy]
+      summary: Get the topics of a consumer instance
+      responses:
+        '200': {description: "The topics; for a pattern, those that match now", content: {application/vnd.kafka.v2+json: {schema: {$ref: '#/components/schemas/ProxySubscription'}}}}
+        default: {$ref: '#/components/responses/ProxyError'}
+    delete:
+      operationId: unsubscribeConsumer
+      x-right: read group, inside
+      x-internal: true
+      tags: [Proxy]
+      summary: Remove the subscription or the assignment of a consumer instance
+      responses:
+        '204': {description: "Done"}
+        default: {$ref: '#/components/responses/ProxyError'}
+  /consumers/{group}/instances/{instance}/assignments:
+    parameters: [{$ref: '#/components/parameters/Group'}, {$ref: '#/components/parameters/Instance'}]
+    post:
+      operationId: assignConsumer
+      x-right: read group, inside
+      x-internal: true
+      tags: [Proxy]
+      summary: Assign partitions to a consumer instance without a subscription
+      requestBody: {required: true, content: {application/vnd.kafka.v2+json: {schema: {$ref: '#/components/schemas/ProxyPartitionRefs'}}}}
+      responses:
+        '204': {description: "Done"}
+        default: {$ref: '#/components/responses/ProxyError'}
+    get:
+      operationId: getConsumerAssignment
+      x-right: read group, inside
+      x-internal: true
+      tags: [Proxy]
+      summary: Get the partitions of a consumer instance
+      responses:
+        '200': {description: "The partitions", content: {application/vnd.kafka.v2+json: {schema: {$ref: '#/components/schemas/ProxyPartitionRefs'}}}}
+        default: {$ref: '#/components/responses/ProxyError'}
+  /consumers/{group}/instances/{instance}/records:
+    parameters: [{$ref: '#/components/parameters/Group'}, {$ref: '#/components/parameters/Instance'}]
+    get:
+      operationId: readConsumerRecords
+      x-right: read group, inside
+      x-internal: true
+      tags: [Proxy]
+      summary: Read the next records of a consumer instance
+      description: "An automatic commit first covers the earlier responses. A record that cannot be decoded ends the response, and the next read fails with 42206."
+      parameters: [{name: timeout, in: query, description: "Milliseconds to wait for a record, at most consumer.request.timeout.ms", schema: {type: integer, format: int64, minimum: -1}}, {name: max_bytes, in: query, description: "The response ends with the record that reaches this size; by default 4 MiB, and at most 16 MiB", schema: {type: integer, format: int64, minimum: -1}}]
+      responses:
+        '200': {description: "Committed records, in the format of the instance", content: {application/vnd.kafka.json.v2+json: {schema: {type: array, items: {$ref: '#/components/schemas/ProxyConsumedRecord'}}}, application/vnd.kafka.binary.v2+json: {schema: {type: array, items: {$ref: '#/components/schemas/ProxyConsumedRecord'}}}, application/vnd.kafka.avro.v2+json: {schema: {type: array, items: {$ref: '#/components/schemas/ProxyConsumedRecord'}}}, application/vnd.kafka.protobuf.v2+json: {schema: {type: array, items: {$ref: '#/components/schemas/ProxyConsumedRecord'}}}, application/vnd.kafka.jsonschema.v2+json: {schema: {type: array, items: {$ref: '#/components/schemas/ProxyConsumedRecord'}}}}}
+        default: {$ref: '#/components/responses/ProxyError'}
+  /consumers/{group}/instances/{instance}/offsets:
+    parameters: [{$ref: '#/components/parameters/Group'}, {$ref: '#/components/parameters/Instance'}]
+    post:
+      operationId: commitConsumerOffsets
+      x-right: read group, inside
+      x-internal: true
+      tags: [Proxy]
+      summary: Commit offsets of a consumer instance
+      description: "Each offset is that of the last record that was processed, and the group stores the next one. Without offsets, all that was returned is committed."
+      parameters: [{name: async, in: query, description: "Has no effect: the response always follows the commit", schema: {type: string}}]
+      requestBody: {required: false, content: {application/vnd.kafka.v2+json: {schema: {$ref: '#/components/schemas/ProxyOffsets'}}}}
+      responses:
+        '200': {description: "An empty array", content: {application/vnd.kafka.v2+json: {schema: {type: array, items: {$ref: '#/components/schemas/ProxyOffset'}}}}}
+        default: {$ref: '#/components/responses/ProxyError'}
+    get:
+      operationId: getConsumerOffsets
+      x-right: read group, inside
+      x-internal: true
+      tags: [Proxy]
+      summary: Get committed offsets through a consumer instance
+      requestBody: {required: true, content: {application/vnd.kafka.v2+json: {schema: {$ref: '#/components/schemas/ProxyPartitionRefs'}}}}
+      responses:
+        '200': {description: "The next offset of each partition that has one", content: {application/vnd.kafka.v2+json: {schema: {$ref: '#/components/schemas/ProxyOffsets'}}}}
+        default: {$ref: '#/components/responses/ProxyError'}
+  /consumers/{group}/instances/{instance}/positions:
+    parameters: [{$ref: '#/components/parameters/Group'}, {$ref: '#/components/parameters/Instance'}]
+    post:
+      operationId: seekConsumer
+      x-right: read group, inside
+      x-internal: true
+      tags: [Proxy]
+      summary: Set the offsets that a consumer instance reads next
+      requestBody: {required: true, content: {application/vnd.kafka.v2+json: {schema: {$ref: '#/components/schemas/ProxyOffsets'}}}}
+      responses:
+        '204': {description: "Done"}
+        default: {$ref: '#/components/responses/ProxyError'}
+  /consumers/{group}/instances/{instance}/positions/beginning:
+    parameters: [{$ref: '#/components/parameters/Group'}, {$ref: '#/components/parameters/Instance'}]
+    post:
+      operationId: seekConsumerToBeginning
+      x-right: read group, inside
+      x-internal: true
+      tags: [Proxy]
+      summary: Move a consumer instance to the start of partitions
+      requestBody: {required: true, content: {application/vnd.kafka.v2+json: {schema: {$ref: '#/components/schemas/ProxyPartitionRefs'}}}}
+      responses:
+        '204': {description: "Done"}
+        default: {$ref: '#/components/responses/ProxyError'}
+  /consumers/{group}/instances/{instance}/positions/end:
+    parameters: [{$ref: '#/components/parameters/Group'}, {$ref: '#/components/parameters/Instance'}]
+    post:
+      operationId: seekConsumerToEnd
+      x-right: read group, inside
+      x-internal: true
+      tags: [Proxy]
+      summary: Move a consumer instance to the end of partitions
+      requestBody: {required: true, content: {application/vnd.kafka.v2+json: {schema: {$ref: '#/components/schemas/ProxyPartitionRefs'}}}}
+      responses:
+        '204': {description: "Done"}
+        default: {$ref: '#/components/responses/ProxyError'}
+  /v3/clusters:
+    get:
+      operationId: listV3Clusters
+      x-right: login
+      x-internal: true
+      tags: [Proxy]
+      summary: List clusters (v3)
+      responses:
+        '200': {description: "This cluster", content: {application/json: {schema: {$ref: '#/components/schemas/ProxyClusterList'}}}}
+        default: {$ref: '#/components/responses/ProxyError'}
+  /v3/clusters/{cluster}:
+    parameters: [{$ref: '#/components/parameters/Cluster'}]
+    get:
+      operationId: getV3Cluster
+      x-right: login
+      x-internal: true
+      tags: [Proxy]
+      summary: Get the cluster (v3)
+      responses:
+        '200': {description: "The cluster", content: {application/json: {schema: {$ref: '#/components/schemas/ProxyCluster'}}}}
+        default: {$ref: '#/components/responses/ProxyError'}
+  /v3/clusters/{cluster}/topics:
+    parameters: [{$ref: '#/components/parameters/Cluster'}]
+    get:
+      operationId: listV3Topics
+      x-right: inside
+      x-internal: true
+      tags: [Proxy]
+      summary: List topics (v3)
+      responses:
+        '200': {description: "Those that the caller may describe", content: {application/json: {schema: {$ref: '#/components/schemas/ProxyTopicList'}}}}
+        default: {$ref: '#/components/responses/ProxyError'}
+    post:
+      operationId: createV3Topic
+      x-right: inside
+      x-internal: true
+      tags: [Proxy]
+      summary: Create a topic (v3)
+      description: "Needs the right to create the topic, or to create in the cluster."
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/ProxyTopicSpec'}}}}
+      responses:
+        '200': {description: "With validate_only, the topic that would be created", content: {application/json: {schema: {$ref: '#/components/schemas/ProxyTopicResource'}}}}
+        '201': {description: "The topic", content: {application/json: {schema: {$ref: '#/components/schemas/ProxyTopicResource'}}}}
+        default: {$ref: '#/components/responses/ProxyError'}
+  /v3/clusters/{cluster}/topics/{topic}:
+    parameters: [{$ref: '#/components/parameters/Cluster'}, {$ref: '#/components/parameters/Topic'}]
+    get:
+      operationId: getV3Topic
+      x-right: describe topic
+      x-internal: true
+      tags: [Proxy]
+      summary: Get a topic (v3)
+      responses:
+        '200': {description: "The topic", content: {application/json: {schema: {$ref: '#/components/schemas/ProxyTopicResource'}}}}
+        default: {$ref: '#/components/responses/ProxyError'}
+    delete:
+      operationId: deleteV3Topic
+      x-right: delete topic or delete cluster
+      x-internal: true
+      tags: [Proxy]
+      summary: Delete a topic (v3)
+      responses:
+        '204': {description: "Done"}
+        default: {$ref: '#/components/responses/ProxyError'}
+  /v3/clusters/{cluster}/topics/{topic}/records:
+    parameters: [{$ref: '#/components/parameters/Cluster'}, {$ref: '#/components/parameters/Topic'}]
+    post:
+      operationId: produceV3Records
+      x-right: write topic
+      x-internal: true
+      tags: [Proxy]
+      summary: Produce a record or a stream of records (v3)
+      description: "The body may have any number of records, one after the other. Invalid JSON ends the stream."
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/ProxyStreamRecord'}}}}
+      responses:
+        '200': {description: "One line for each record, in order. Its error_code is 200 if the record is stored", content: {application/json: {schema: {$ref: '#/components/schemas/ProxyDelivery'}, x-item-schema: {$ref: '#/components/schemas/ProxyDelivery'}}}}
+        default: {$ref: '#/components/responses/ProxyError'}
   # ---------------------------------------------------------------- standard
   /problems:
     get:
@@ -2712,6 +3026,9 @@ components:
     RegistryError:
       description: The request failed
       content: {application/json: {schema: {$ref: '#/components/schemas/RegistryError'}}}
+    ProxyError:
+      description: The request failed
+      content: {application/vnd.kafka.v2+json: {schema: {$ref: '#/components/schemas/ProxyError'}}, application/json: {schema: {$ref: '#/components/schemas/ProxyError'}}}
   headers:
     RequestId: {description: "The request id of the caller if it is valid, otherwise a generated one", schema: {type: string}}
     RetryAfter: {description: Seconds to wait before retrying, schema: {type: integer, format: int32}}
@@ -2764,6 +3081,8 @@ components:
     ReaderVersion: {name: readerVersion, in: query, description: "Show and filter values with the field names and defaults of this version of their subject: a number or latest. By default, each has its own", schema: {type: string, pattern: '^(auto|latest|[1-9][0-9]{0,8})$'}}
     Contains: {name: contains, in: query, description: "Return only records whose key, value or headers contain this text, in any case", schema: {type: string, maxLength: 4096}}
     Coerce: {name: coerce, in: query, description: "For CSV cells: convert strings in top-level fields to the types of the schema", schema: {type: boolean, default: false}}
+    Instance: {name: instance, in: path, required: true, description: Name of the consumer instance, schema: {type: string}}
+    Cluster: {name: cluster, in: path, required: true, description: The id of this cluster, schema: {type: string}}
     Subject: {name: subject, in: path, required: true, description: "Name of the subject. Encode a slash as %2F", schema: {type: string, minLength: 1, maxLength: 1000}}
     SchemaVersion: {name: version, in: path, required: true, description: "A version number, or latest", schema: {type: string}}
     SchemaId: {name: id, in: path, required: true, description: "Id of the schema", schema: {type: integer, format: int32}}
@@ -5079,6 +5398,276 @@ components:
       properties:
         mode: {type: string, description: "READWRITE (default), READONLY, READONLY_OVERRIDE or IMPORT"}
       example: {mode: READWRITE}
+    # -------------------------------------------------------------- REST Proxy
+    ProxyError:
+      type: object
+      x-internal: true
+      required: [error_code, message]
+      properties:
+        error_code: {type: integer, format: int32, description: "The HTTP status, or the status followed by two digits"}
+        message: {type: string}
+    ProxyBrokers:
+      type: object
+      x-internal: true
+      required: [brokers]
+      properties:
+        brokers: {type: array, items: {type: integer, format: int32}}
+    ProxyConfigs: {type: object, x-internal: true, description: Effective values by key, additionalProperties: {type: string}}
+    ProxyTopic:
+      type: object
+      x-internal: true
+      required: [name, configs, partitions]
+      properties:
+        name: {type: string}
+        configs: {$ref: '#/components/schemas/ProxyConfigs'}
+        partitions: {type: array, items: {$ref: '#/components/schemas/ProxyPartition'}}
+    ProxyPartition:
+      type: object
+      x-internal: true
+      required: [partition, leader, replicas]
+      properties:
+        partition: {type: integer, format: int32}
+        leader: {type: integer, format: int32, description: "-1 if there is none"}
+        replicas: {type: array, items: {$ref: '#/components/schemas/ProxyReplica'}}
+    ProxyReplica:
+      type: object
+      x-internal: true
+      required: [broker, leader, in_sync]
+      properties:
+        broker: {type: integer, format: int32}
+        leader: {type: boolean}
+        in_sync: {type: boolean}
+    ProxyLogOffsets:
+      type: object
+      x-internal: true
+      required: [beginning_offset, end_offset]
+      properties:
+        beginning_offset: {type: integer, format: int64}
+        end_offset: {type: integer, format: int64, description: "The high watermark"}
+    ProxyRecords:
+      type: object
+      x-internal: true
+      required: [records]
+      properties:
+        records: {type: array, minItems: 1, items: {$ref: '#/components/schemas/ProxyRecord'}}
+        key_schema: {type: string}
+        key_schema_id: {type: integer, format: int32, minimum: 0, description: "A version of the subject TOPIC-key; takes precedence over key_schema"}
+        value_schema: {type: string}
+        value_schema_id: {type: integer, format: int32, minimum: 0, description: "Likewise, of TOPIC-value"}
+    ProxyRecord:
+      type: object
+      x-internal: true
+      properties:
+        key: {description: "Base64 in the format binary, otherwise JSON"}
+        value: {description: "Base64 in the format binary, otherwise JSON"}
+        partition: {type: integer, format: int32, minimum: 0}
+    ProxyProduceResult:
+      type: object
+      x-internal: true
+      required: [offsets]
+      properties:
+        offsets: {type: array, items: {$ref: '#/components/schemas/ProxyRecordResult'}}
+        key_schema_id: {type: integer, format: int32, nullable: true}
+        value_schema_id: {type: integer, format: int32, nullable: true}
+    ProxyRecordResult:
+      type: object
+      x-internal: true
+      properties:
+        partition: {type: integer, format: int32, nullable: true}
+        offset: {type: integer, format: int64, nullable: true}
+        error_code: {type: integer, format: int32, nullable: true, description: "2 if a retry may succeed, otherwise 1"}
+        error: {type: string, nullable: true}
+    ProxyConsumerSpec:
+      type: object
+      x-internal: true
+      properties:
+        name: {type: string, minLength: 1, maxLength: 200}
+        format: {type: string, description: "binary (default), json, avro, protobuf or jsonschema"}
+        auto.offset.reset: {type: string, description: "earliest, latest (default) or none"}
+        auto.commit.enable: {description: "true (default) or false, with or without quotes"}
+        consumer.request.timeout.ms: {description: "How long a read waits: by default 1000, and at most 60000"}
+        fetch.min.bytes: {description: "Has no effect"}
+        topic.metadata.refresh.interval.ms: {description: "Has no effect"}
+    ProxyConsumer:
+      type: object
+      x-internal: true
+      required: [instance_id, base_uri]
+      properties:
+        instance_id: {type: string}
+        base_uri: {type: string}
+    ProxySubscriptionSpec:
+      type: object
+      x-internal: true
+      properties:
+        topics: {type: array, items: {type: string}}
+        topic_pattern: {type: string, description: "Instead of topics, an RE2 expression that matches whole names"}
+    ProxySubscription:
+      type: object
+      x-internal: true
+      required: [topics]
+      properties:
+        topics: {type: array, items: {type: string}}
+    ProxyPartitionRefs:
+      type: object
+      x-internal: true
+      required: [partitions]
+      properties:
+        partitions: {type: array, items: {$ref: '#/components/schemas/ProxyPartitionRef'}}
+    ProxyPartitionRef:
+      type: object
+      x-internal: true
+      required: [topic, partition]
+      properties:
+        topic: {type: string}
+        partition: {type: integer, format: int32, minimum: 0}
+    ProxyOffsets:
+      type: object
+      x-internal: true
+      properties:
+        offsets: {type: array, items: {$ref: '#/components/schemas/ProxyOffset'}}
+    ProxyOffset:
+      type: object
+      x-internal: true
+      required: [topic, partition, offset]
+      properties:
+        topic: {type: string}
+        partition: {type: integer, format: int32, minimum: 0}
+        offset: {type: integer, format: int64, minimum: 0}
+        metadata: {type: string, description: "Stored with a commit"}
+    ProxyConsumedRecord:
+      type: object
+      x-internal: true
+      required: [topic, partition, offset]
+      properties:
+        topic: {type: string}
+        key: {description: "Base64 in the format binary, otherwise JSON"}
+        value: {description: "Base64 in the format binary, otherwise JSON"}
+        partition: {type: integer, format: int32}
+        offset: {type: integer, format: int64}
+    ProxyMetadata:
+      type: object
+      x-internal: true
+      required: [self]
+      properties:
+        self: {type: string}
+        resource_name: {type: string}
+        next: {type: string, nullable: true, description: "Always null: lists are complete"}
+    ProxyLink:
+      type: object
+      x-internal: true
+      description: "Only the link to the topics leads to an operation"
+      required: [related]
+      properties:
+        related: {type: string}
+    ProxyClusterList:
+      type: object
+      x-internal: true
+      required: [kind, metadata, data]
+      properties:
+        kind: {type: string}
+        metadata: {$ref: '#/components/schemas/ProxyMetadata'}
+        data: {type: array, items: {$ref: '#/components/schemas/ProxyCluster'}}
+    ProxyCluster:
+      type: object
+      x-internal: true
+      required: [kind, metadata, cluster_id]
+      properties:
+        kind: {type: string}
+        metadata: {$ref: '#/components/schemas/ProxyMetadata'}
+        cluster_id: {type: string}
+        acls: {$ref: '#/components/schemas/ProxyLink'}
+        brokers: {$ref: '#/components/schemas/ProxyLink'}
+        broker_configs: {$ref: '#/components/schemas/ProxyLink'}
+        consumer_groups: {$ref: '#/components/schemas/ProxyLink'}
+        topics: {$ref: '#/components/schemas/ProxyLink'}
+        partition_reassignments: {$ref: '#/components/schemas/ProxyLink'}
+    ProxyTopicList:
+      type: object
+      x-internal: true
+      required: [kind, metadata, data]
+      properties:
+        kind: {type: string}
+        metadata: {$ref: '#/components/schemas/ProxyMetadata'}
+        data: {type: array, items: {$ref: '#/components/schemas/ProxyTopicResource'}}
+    ProxyTopicResource:
+      type: object
+      x-internal: true
+      required: [kind, metadata, cluster_id, topic_name, is_internal, replication_factor, partitions_count]
+      properties:
+        kind: {type: string}
+        metadata: {$ref: '#/components/schemas/ProxyMetadata'}
+        cluster_id: {type: string}
+        topic_name: {type: string}
+        is_internal: {type: boolean}
+        replication_factor: {type: integer, format: int32}
+        partitions_count: {type: integer, format: int32}
+        partitions: {$ref: '#/components/schemas/ProxyLink'}
+        configs: {$ref: '#/components/schemas/ProxyLink'}
+        partition_reassignments: {$ref: '#/components/schemas/ProxyLink'}
+    ProxyTopicSpec:
+      type: object
+      x-internal: true
+      required: [topic_name]
+      properties:
+        topic_name: {type: string}
+        partitions_count: {type: integer, format: int32, minimum: -1, description: "-1 for the default"}
+        replication_factor: {type: integer, format: int32, minimum: -1, description: "-1 for the default"}
+        replicas_assignments: {$ref: '#/components/schemas/ProxyAssignment'}
+        configs: {type: array, items: {$ref: '#/components/schemas/ProxyNamedValue'}}
+        validate_only: {type: boolean}
+    ProxyAssignment: {type: object, x-internal: true, description: Node ids by partition number, additionalProperties: {type: array, items: {type: integer, format: int32}}}
+    ProxyNamedValue:
+      type: object
+      x-internal: true
+      required: [name]
+      properties:
+        name: {type: string}
+        value: {type: string, nullable: true, description: "In a header, base64"}
+    ProxyStreamRecord:
+      type: object
+      x-internal: true
+      properties:
+        key: {$ref: '#/components/schemas/ProxyData'}
+        value: {$ref: '#/components/schemas/ProxyData'}
+        partition_id: {type: integer, format: int32, minimum: 0}
+        headers: {type: array, items: {$ref: '#/components/schemas/ProxyNamedValue'}}
+        timestamp: {type: string, format: date-time}
+    ProxyData:
+      type: object
+      x-internal: true
+      description: "A key or value. Without a type and a schema, the latest version of the subject applies"
+      properties:
+        type: {type: string, enum: [BINARY, JSON, STRING, AVRO, PROTOBUF, JSONSCHEMA]}
+        data: {description: "Base64 in the format binary, otherwise JSON"}
+        schema: {type: string, description: "Needs a type"}
+        schema_id: {type: integer, format: int32, minimum: 0}
+        schema_version: {type: integer, format: int32, minimum: 0}
+        subject: {type: string}
+        subject_name_strategy: {type: string, enum: [TOPIC_NAME, RECORD_NAME, TOPIC_RECORD_NAME]}
+    ProxyDelivery:
+      type: object
+      x-internal: true
+      required: [error_code]
+      properties:
+        error_code: {type: integer, format: int32}
+        message: {type: string}
+        cluster_id: {type: string}
+        topic_name: {type: string}
+        partition_id: {type: integer, format: int32}
+        offset: {type: integer, format: int64}
+        timestamp: {type: string, format: date-time}
+        key: {$ref: '#/components/schemas/ProxyStoredData'}
+        value: {$ref: '#/components/schemas/ProxyStoredData'}
+    ProxyStoredData:
+      type: object
+      x-internal: true
+      required: [type, size]
+      properties:
+        type: {type: string}
+        subject: {type: string}
+        schema_id: {type: integer, format: int32}
+        schema_version: {type: integer, format: int32}
+        size: {type: integer, format: int64}
     # -------------------------------------------------------------- standard
     HealthCheck:
       type: object

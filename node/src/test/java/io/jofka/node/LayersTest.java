@@ -57,6 +57,7 @@ final class LayersTest {
             "records.convert",
             "records.produce",
             "records.read",
+            "proxy",
             "live",
             "lab",
             "demo",

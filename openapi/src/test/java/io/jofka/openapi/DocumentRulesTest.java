@@ -188,7 +188,8 @@ class DocumentRulesTest {
                 faults.add(id + ": no summary");
             }
             String problem = operation.node().at("/responses/default/$ref").asText();
-            String error = tag.path(0).asText().equals("Schemas") ? "RegistryError" : "Problem";
+            String error = Map.of("Schemas", "RegistryError", "Proxy", "ProxyError")
+                    .getOrDefault(tag.path(0).asText(), "Problem");
             if (!problem.equals("#/components/responses/" + error)) {
                 faults.add(id + ": default is not " + error);
             }
@@ -199,6 +200,22 @@ class DocumentRulesTest {
         }
         assertThat(faults, empty());
         assertThat(ids, aMapWithSize(document.operations().size()));
+    }
+
+    /** openapi-generator leaves out what has the mark. */
+    @Test
+    void exactlyTheApiOfTheRestProxyIsMarkedAsInternal() {
+        for (Document.Operation operation : document.operations()) {
+            if (operation.node().has("x-internal")
+                    != operation.node().at("/tags/0").asText().equals("Proxy")) {
+                faults.add(operation.id());
+            }
+        }
+        document.schemas().properties().stream()
+                .filter(schema ->
+                        schema.getValue().has("x-internal") != schema.getKey().startsWith("Proxy"))
+                .forEach(schema -> faults.add(schema.getKey()));
+        assertThat(faults, empty());
     }
 
     @Test

@@ -188,6 +188,12 @@ class PagesIT {
     }
 
     @Test
+    @Page("docs/use/rest-proxy.md")
+    void restProxy(TestInfo test, @TempDir Path folder) throws IOException {
+        run(test, folder);
+    }
+
+    @Test
     @Page("docs/use/tutorial.md")
     void tutorial(TestInfo test, @TempDir Path folder) throws IOException {
         run(test, folder);

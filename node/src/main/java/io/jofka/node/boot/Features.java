@@ -15,6 +15,7 @@ final class Features {
             io.jofka.node.transactions.Transactions.TYPE,
             io.jofka.node.queues.Queues.TYPE,
             io.jofka.node.registry.Registry.TYPE,
+            io.jofka.node.proxy.RestProxy.TYPE,
             io.jofka.node.tier.Tier.TYPE);
 
     private Features() {}

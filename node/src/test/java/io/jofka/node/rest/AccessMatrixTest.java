@@ -45,19 +45,36 @@ import org.junit.jupiter.api.Test;
 final class AccessMatrixTest {
     /** Operations whose handlers decide, and a body that names something of somebody else. */
     private static final Map<String, String> INSIDE = Map.of(
-            "createTopic", "{\"name\":\"new\"}",
-            "abortTransaction", "",
-            "produceInTransaction", "{\"records\":[{\"topic\":\"t\",\"value\":1}]}",
-            "updateTopic", "{\"partitions\":3}",
-            "fetchRecords", "{\"positions\":[{\"topic\":\"t\",\"partition\":0,\"offset\":0}]}",
-            "getUser", "",
-            "setUser", "{\"password\":\"12345678\"}",
+            "createTopic",
+            "{\"name\":\"new\"}",
+            "createV3Topic",
+            "{\"topic_name\":\"new\"}",
+            "abortTransaction",
+            "",
+            "produceInTransaction",
+            "{\"records\":[{\"topic\":\"t\",\"value\":1}]}",
+            "updateTopic",
+            "{\"partitions\":3}",
+            "fetchRecords",
+            "{\"positions\":[{\"topic\":\"t\",\"partition\":0,\"offset\":0}]}",
+            "getUser",
+            "",
+            "setUser",
+            "{\"password\":\"12345678\"}",
             "checkAcl",
-                    "{\"principal\":\"User:bob\",\"resourceType\":\"topic\",\"resourceName\":\"t\",\"operation\":\"read\"}");
+            "{\"principal\":\"User:bob\",\"resourceType\":\"topic\",\"resourceName\":\"t\",\"operation\":\"read\"}");
 
     /** Leave out what the caller may not see. */
     private static final Set<String> LISTS = Set.of(
-            "listTopics", "listGroups", "listQueues", "listTransactions", "listStreams", "listSubjects", "listSchemas");
+            "listTopics",
+            "listGroups",
+            "listQueues",
+            "listTransactions",
+            "listStreams",
+            "listSubjects",
+            "listSchemas",
+            "listProxyTopics",
+            "listV3Topics");
     /** Also open to those who may read a schema that references the version. */
     private static final Set<String> VERSIONS = Set.of("getSchemaVersion", "getSchemaVersionText");
 

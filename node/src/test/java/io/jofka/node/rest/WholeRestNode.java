@@ -12,6 +12,7 @@ import io.jofka.node.lab.TestLabs;
 import io.jofka.node.live.LiveConfig;
 import io.jofka.node.live.LivePlane;
 import io.jofka.node.observe.Observe;
+import io.jofka.node.proxy.RestProxy;
 import io.jofka.node.queues.NoQueues;
 import io.jofka.node.queues.Queues;
 import io.jofka.node.records.Records;
@@ -39,6 +40,7 @@ public final class WholeRestNode extends RestNode {
     final MemoryGroups groups = new MemoryGroups(cluster);
     final MemoryTransactions transactions = new MemoryTransactions(cluster);
     final LivePlane live;
+    private Optional<RestProxy> proxy = Optional.empty();
 
     public WholeRestNode() {
         this(Optional.of(TestLabs.ofOne(FakeCluster.NODE, List.of(FakeCluster.NODE, FakeCluster.NODE + 1))), false);
@@ -60,7 +62,14 @@ public final class WholeRestNode extends RestNode {
             Groups.serve(platform, extensions, groups);
             Transactions.serveRest(platform, extensions, new ClusterCoordinators(groups, transactions), records);
             NoQueues.serve(platform, extensions, groups);
-            Registry.serve(platform, extensions, 1 << 20, false);
+            Registry.Services registry = Registry.serve(platform, extensions, 1 << 20, false);
+            proxy = Optional.of(new RestProxy(
+                    platform,
+                    extensions,
+                    records.compatibleProduce(),
+                    groups,
+                    registry.schemas(),
+                    new RestProxy.Config(10, 600_000, "")));
             DemoLoads demo =
                     new DemoLoads(FakeCluster.NODE, new SystemClock(), live.events(), new NoNetwork(), List::of);
             Observe.serve(platform, extensions, live, demo, lab, new PrometheusRegistry());
@@ -70,6 +79,7 @@ public final class WholeRestNode extends RestNode {
     @Override
     public void close() {
         super.close();
+        proxy.ifPresent(RestProxy::close);
         live.close();
         groups.close();
     }

@@ -14,7 +14,7 @@ final class AnswerCheck {
     private static final Set<String> NOT_UNDERSTOOD =
             Set.of("MALFORMED_REQUEST", "UNSUPPORTED_MEDIA_TYPE", "NOT_ACCEPTABLE", "METHOD_NOT_ALLOWED");
 
-    private static final Set<Integer> NOT_UNDERSTOOD_BY_REGISTRY = Set.of(405, 406, 415);
+    private static final Set<Integer> NOT_UNDERSTOOD_STATUSES = Set.of(405, 406, 415);
     private static final Pattern JAVA_NAME = Pattern.compile("io\\.jofka|java\\.");
 
     private final ContractDocument document;
@@ -33,8 +33,9 @@ final class AnswerCheck {
             this(status, type, body, type.endsWith("json") ? Flaw.json(body) : Rest.JSON.missingNode());
         }
 
+        /** A record of the REST Proxy's v3 has its status in the body. */
         boolean succeeded() {
-            return status < 300;
+            return status < 300 && json.path("error_code").asInt(status) < 300;
         }
 
         String code() {
@@ -70,8 +71,12 @@ final class AnswerCheck {
     }
 
     private static boolean isNotUnderstood(Call call, Answer answer) {
+        if (call.operation().isProxy()) {
+            return NOT_UNDERSTOOD_STATUSES.contains(
+                    answer.json().path("error_code").asInt());
+        }
         return call.operation().isRegistry()
-                ? NOT_UNDERSTOOD_BY_REGISTRY.contains(answer.status())
+                ? NOT_UNDERSTOOD_STATUSES.contains(answer.status())
                 : NOT_UNDERSTOOD.contains(answer.code());
     }
 
@@ -103,7 +108,7 @@ final class AnswerCheck {
         if (media.isMissingNode()) {
             return Optional.of("type '" + answer.type() + "' of " + answer.status() + " is not in the document");
         }
-        if (answer.type().endsWith("ndjson")) {
+        if (media.has("x-item-schema")) {
             return answer.text()
                     .lines()
                     .map(line -> line(media, line))

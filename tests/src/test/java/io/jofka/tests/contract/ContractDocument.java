@@ -54,6 +54,10 @@ final class ContractDocument {
             return node.has("x-status");
         }
 
+        boolean isProxy() {
+            return tag().equals("Proxy");
+        }
+
         boolean isRegistry() {
             return tag().equals("Schemas");
         }

@@ -49,7 +49,7 @@ final class ContractFuzz implements AutoCloseable {
 
     /** Names are few, so that requests meet; numbers of partitions and replicas small, so that a topic costs little. */
     private void seed() {
-        for (String name : List.of("topic", "name")) {
+        for (String name : List.of("topic", "name", "topic_name")) {
             values.know(name, "box", "fuzz-1", "fuzz-2");
         }
         values.know("partitions", 1, 2, 3, 4);

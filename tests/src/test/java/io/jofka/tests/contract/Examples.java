@@ -58,6 +58,7 @@ final class Examples {
         security();
         schemas();
         streams();
+        proxy();
         names.put(
                 "load",
                 send("startDemoLoad", "", "{'recordsPerSecond':1,'partitions':1}")
@@ -229,6 +230,33 @@ final class Examples {
         send("updateSubjectConfig", "", "{'compatibility':'NONE'}");
         send("updateRegistryMode", "", "{'mode':'READWRITE'}");
         send("updateSubjectMode", "", "{'mode':'READWRITE'}");
+    }
+
+    private void proxy() {
+        String partitions = "{'partitions':[{'topic':'box','partition':0}]}";
+        names.put(
+                "cluster",
+                send("listV3Clusters", "", "").at("/data/0/cluster_id").asText());
+        send("createV3Topic", "", "{'topic_name':'proxied','configs':[{'name':'retention.ms','value':'-1'}]}");
+        send("produceProxyRecords", "topic=proxied", RECORDS);
+        send("produceProxyPartitionRecords", "topic=proxied", RECORDS);
+        send("produceV3Records", "topic=proxied", "{'headers':[{'name':'a'}],'value':{'type':'JSON','data':1}}");
+        send("deleteV3Topic", "topic=proxied", "");
+        names.put("instance", "c-1");
+        String group = "group=g-3";
+        send("createConsumer", group, "{'name':'c-1','auto.offset.reset':'earliest'}");
+        send("assignConsumer", group, partitions);
+        send("getConsumerAssignment", group, "");
+        send("seekConsumerToEnd", group, partitions);
+        send("seekConsumerToBeginning", group, partitions);
+        send("seekConsumer", group, "{" + OFFSETS + "}");
+        send("readConsumerRecords", group, "");
+        send("commitConsumerOffsets", group, "{" + OFFSETS + "}");
+        send("getConsumerOffsets", group, partitions);
+        send("unsubscribeConsumer", group, "");
+        send("subscribeConsumer", group, "{'topics':['box']}");
+        send("getConsumerSubscription", group, "");
+        send("deleteConsumer", group, "");
     }
 
     /** A node forgets a member five seconds after its report, so each attempt begins with one. */

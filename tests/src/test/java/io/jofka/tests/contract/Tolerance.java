@@ -26,7 +26,21 @@ final class Tolerance {
         if (IGNORE_MEDIA_TYPE.contains(operation.id())) {
             return flaw.kind() == Flaw.Kind.MEDIA_TYPE;
         }
-        return operation.isRegistry() && coversInRegistry(call, flaw);
+        return operation.isProxy() ? coversInProxy(call, flaw) : operation.isRegistry() && coversInRegistry(call, flaw);
+    }
+
+    private static boolean coversInProxy(Call call, Flaw flaw) {
+        String operation = call.operation().id();
+        return switch (flaw.kind()) {
+            // the numbers of a produce request may be in quotes
+            case MEMBER_VALUE ->
+                operation.startsWith("produce")
+                        && flaw.type().equals("integer")
+                        && flaw.value().matches("\"-?[0-9]+\"");
+            // a stream has any number of documents, and each has its own result
+            case NOT_JSON -> operation.equals("produceV3Records");
+            default -> false;
+        };
     }
 
     /** The registry serves clients that were written for Confluent's, and for newer versions of it. */

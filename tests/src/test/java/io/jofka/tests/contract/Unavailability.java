@@ -19,6 +19,10 @@ final class Unavailability {
 
     /** Whether an answer is right for a moment. The same request must then get another one in the end. */
     static boolean passes(AnswerCheck.Answer answer, boolean inCluster) {
+        // the REST Proxy's API has one code for all of them
+        if (answer.json().path("error_code").asInt() == 50301) {
+            return true;
+        }
         return answer.status() == 503
                 && answer.json().path("retriable").asBoolean()
                 && (PASSING.contains(answer.code()) || (inCluster && PASSING_IN_CLUSTER.contains(answer.code())));

@@ -22,6 +22,8 @@ final class Values {
     /** Members of answers, and the names under which requests take them. */
     private static final Map<String, String> LEARNED = Map.of(
             "cursor", "cursor",
+            "cluster_id", "cluster",
+            "instance_id", "instance",
             "nextPageToken", "pageToken",
             "producerId", "Producer-Id",
             "changedIndex", "Jofka-Min-Metadata-Index");
