@@ -77,7 +77,9 @@ public final class ShutdownFilter implements Filter {
         Method method = request.prologue().method();
         if (method.equals(Method.POST)) {
             String path = request.prologue().uriPath().rawPath();
-            return !path.startsWith("/api/") || !LONG_POLLS.contains(path.substring(path.lastIndexOf('/') + 1));
+            // in a compatible API, the last segment can be the name of a topic or a subject
+            return CompatibleApi.of(path).isPresent()
+                    || !LONG_POLLS.contains(path.substring(path.lastIndexOf('/') + 1));
         }
         return method.equals(Method.PUT) || method.equals(Method.PATCH) || method.equals(Method.DELETE);
     }

@@ -109,6 +109,12 @@ class ShutdownFilterTest {
         assertThat(poll.isDone(), is(false));
     }
 
+    @Test
+    void aTopicOfTheRestProxyThatIsNamedLikeALongPollGetsNoLateWrites() {
+        filter.drain();
+        assertThat(send("POST", "/topics/poll").join().statusCode(), is(503));
+    }
+
     private CompletableFuture<HttpResponse<String>> send(String method, String path) {
         return client.sendAsync(
                 HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + server.port() + path))
