@@ -55,6 +55,17 @@ public record ControlRecord(Outcome outcome, int coordinatorEpoch) {
     }
 
     /**
+     * Reads the marker of the control batch at {@code position}; empty if it has another record, or none.
+     *
+     * @throws BadBatch if the batch is unreadable
+     */
+    public static Optional<ControlRecord> read(ByteBuffer batches, int position) {
+        return BatchReader.of(batches, position, InflationLimits.defaults()).toList().stream()
+                .findFirst()
+                .flatMap(ControlRecord::parse);
+    }
+
+    /**
      * Reads a record of a control batch; empty if its type is not a transaction marker.
      *
      * @throws BadBatch if the record is too short

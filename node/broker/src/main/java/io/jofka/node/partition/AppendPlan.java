@@ -26,6 +26,7 @@ final class AppendPlan<T> {
             @Nullable EndedTransaction ended) {}
 
     private final List<Item<T>> items = new ArrayList<>(2);
+    private final List<LeaderEvent.Copied<T>> copied = new ArrayList<>(0);
     private Map<Long, ProducerEntry> producers = Map.of();
 
     boolean isEmpty() {
@@ -34,6 +35,11 @@ final class AppendPlan<T> {
 
     List<Item<T>> items() {
         return items;
+    }
+
+    /** The copied batches among the items, with their local epoch. Their producers are replayed once they are written. */
+    List<LeaderEvent.Copied<T>> copied() {
+        return copied;
     }
 
     void add(Item<T> item) {
@@ -56,6 +62,7 @@ final class AppendPlan<T> {
 
     void clear() {
         items.clear();
+        copied.clear();
         producers = Map.of();
     }
 }

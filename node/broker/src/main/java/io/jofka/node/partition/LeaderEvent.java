@@ -4,6 +4,7 @@ import io.jofka.api.batch.BatchHeader;
 import io.jofka.api.batch.ControlRecord;
 import io.jofka.api.fault.Fault;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 
 /**
@@ -46,6 +47,15 @@ public sealed interface LeaderEvent<T> {
             long lastOffset,
             long deadlineNanos,
             long nowMs)
+            implements LeaderEvent<T> {}
+
+    /**
+     * Batches of another cluster's partition, which keep their offsets; acknowledged like {@link Ack#LEADER}. Only a {@linkplain
+     * io.jofka.node.metadata.CopyEpochs copy} accepts them, and it accepts nothing else.
+     *
+     * @param markers by the offsets of their batches
+     */
+    record Copied<T>(T ticket, List<BatchHeader> batches, Map<Long, ControlRecord> markers, long nowMs)
             implements LeaderEvent<T> {}
 
     /**

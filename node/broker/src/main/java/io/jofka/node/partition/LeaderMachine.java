@@ -1,16 +1,16 @@
 package io.jofka.node.partition;
 
-import io.jofka.api.batch.BatchFields;
 import io.jofka.api.batch.BatchHeader;
 import io.jofka.api.batch.ControlRecord;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.common.Invariant;
+import io.jofka.node.metadata.CopyEpochs;
 import io.jofka.node.partition.LeaderEffect.Response;
 import io.jofka.node.partition.LeaderEvent.Ack;
 import io.jofka.node.storage.Log.AbortedTransaction;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.UUID;
@@ -33,6 +33,7 @@ public final class LeaderMachine<T> {
     private static final long NOT_ADMITTED = -1;
 
     private int epoch;
+    private final boolean isCopy;
     private final InSyncReplicas replicas;
     private final ProducerState producers;
     private final AppendPlan<T> plan = new AppendPlan<>();
@@ -62,6 +63,7 @@ public final class LeaderMachine<T> {
                 "inconsistent initial state of a leader: %s",
                 start);
         this.epoch = start.epoch();
+        this.isCopy = CopyEpochs.isCopy(epoch);
         this.replicas = new InSyncReplicas(self, replicas, start.undecidedIsr());
         this.epochStart = start.end();
         this.rules = rules;
@@ -144,6 +146,10 @@ public final class LeaderMachine<T> {
     /** Processes an event and adds the resulting actions to {@code effects}. */
     public void step(LeaderEvent<T> event, List<LeaderEffect<T>> effects) {
         switch (event) {
+            case LeaderEvent.Proposed<T> e when isCopy -> effects.add(new Response<>(e.ticket(), CopyRules.READ_ONLY));
+            case LeaderEvent.MarkerProposed<T> e
+            when isCopy -> effects.add(new Response<>(e.ticket(), CopyRules.IGNORED_MARKER));
+            case LeaderEvent.Copied<T> e -> copy(e, effects);
             case LeaderEvent.Proposed<T> e -> propose(e, NOT_ADMITTED, effects);
             case LeaderEvent.MarkerProposed<T> e -> proposeMarker(e, effects);
             case LeaderEvent.Written<T> e -> written(effects);
@@ -253,6 +259,17 @@ public final class LeaderMachine<T> {
         accept(e.ticket(), decided, e.ack(), e.deadlineNanos(), after, null, effects);
     }
 
+    private void copy(LeaderEvent.Copied<T> e, List<LeaderEffect<T>> effects) {
+        Optional<AppendResponse> rejection = CopyRules.rejection(e, epoch, plannedEnd);
+        if (rejection.isPresent()) {
+            effects.add(new Response<>(e.ticket(), rejection.get()));
+        } else if (!rejectedForTooFewReplicas(e.ticket(), effects)) {
+            List<BatchHeader> decided = OffsetAssignment.keep(e.batches(), epoch);
+            plan.copied().add(new LeaderEvent.Copied<>(e.ticket(), decided, e.markers(), e.nowMs()));
+            accept(e.ticket(), decided, Ack.LEADER, 0, null, null, effects);
+        }
+    }
+
     private boolean rejectedForTooFewReplicas(T ticket, List<LeaderEffect<T>> effects) {
         boolean enough = replicas.meetsMinIsr(rules.minInsyncReplicas());
         if (!enough) {
@@ -332,33 +349,7 @@ public final class LeaderMachine<T> {
 
     /** The headers as they will be in the log, with offsets from the planned end on. */
     private List<BatchHeader> assignOffsets(List<BatchHeader> batches, long nowMs) {
-        if (batches.size() == 1) {
-            return List.of(assignOffset(batches.getFirst(), plannedEnd, nowMs));
-        }
-        List<BatchHeader> decided = new ArrayList<>(batches.size());
-        long offset = plannedEnd;
-        for (BatchHeader batch : batches) {
-            BatchHeader header = assignOffset(batch, offset, nowMs);
-            decided.add(header);
-            offset = header.nextOffset();
-        }
-        return decided;
-    }
-
-    private BatchHeader assignOffset(BatchHeader header, long offset, long nowMs) {
-        boolean stamp = rules.logAppendTime() && !header.isControl();
-        return new BatchHeader(
-                offset,
-                header.sizeBytes(),
-                epoch,
-                stamp ? (short) (header.attributes() | BatchFields.LOG_APPEND_TIME_FLAG) : header.attributes(),
-                header.lastOffsetDelta(),
-                header.baseTimestampMs(),
-                stamp ? nowMs : header.maxTimestampMs(),
-                header.producerId(),
-                header.producerEpoch(),
-                header.baseSequence(),
-                header.recordCount());
+        return OffsetAssignment.assign(batches, plannedEnd, epoch, rules.logAppendTime(), nowMs);
     }
 
     private void accept(
@@ -383,6 +374,13 @@ public final class LeaderMachine<T> {
         for (AppendPlan.Item<T> item : plan.items()) {
             apply(item, effects);
         }
+        for (LeaderEvent.Copied<T> copied : plan.copied()) {
+            for (BatchHeader batch : copied.batches()) {
+                Optional<ControlRecord> marker =
+                        Optional.ofNullable(copied.markers().get(batch.baseOffset()));
+                applyEnd(producers.replay(batch, marker, copied.nowMs()).orElse(null), effects);
+            }
+        }
         advance();
         effects.add(new LeaderEffect.OffsetsChanged<>());
         waiting.completeBelow(highWatermark, replicas.meetsMinIsr(rules.minInsyncReplicas()), effects);
@@ -398,7 +396,10 @@ public final class LeaderMachine<T> {
         if (producer != null) {
             producers.put(producer);
         }
-        EndedTransaction ended = item.ended();
+        applyEnd(item.ended(), effects);
+    }
+
+    private void applyEnd(@Nullable EndedTransaction ended, List<LeaderEffect<T>> effects) {
         if (ended != null) {
             ending.add(ended);
             if (ended.aborted()) {

@@ -1,6 +1,8 @@
 package io.jofka.node.partition;
 
 import io.jofka.api.batch.BatchHeader;
+import io.jofka.api.batch.ControlRecord;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +38,31 @@ public record ProducerEntry(
 
     static ProducerEntry fresh(long producerId, short epoch) {
         return new ProducerEntry(producerId, epoch, List.of(), -1, 0, -1, -1, false, NumberedTransaction.NONE);
+    }
+
+    /** The producer of a copied batch of a transaction. Its sequence numbers mean nothing here. */
+    static ProducerEntry copied(BatchHeader batch, long openTransactionStart, long nowMs) {
+        return new ProducerEntry(
+                batch.producerId(),
+                batch.producerEpoch(),
+                List.of(),
+                batch.maxTimestampMs(),
+                nowMs,
+                openTransactionStart,
+                -1,
+                false,
+                NumberedTransaction.NONE);
+    }
+
+    /** Whether this is a producer of another cluster. The open transaction of a local one has at least one batch. */
+    boolean isCopied() {
+        return openTransactionStart >= 0 && batches.isEmpty();
+    }
+
+    /** The batch that aborts the transaction of a copied producer. Its epochs are 0, so that it fences no local producer or coordinator. */
+    public static ByteBuffer abortMarkerOfCopy(long producerId, long offset, int leaderEpoch, long nowMs) {
+        return new ControlRecord(ControlRecord.Outcome.ABORT, 0)
+                .toBatch(offset, leaderEpoch, producerId, (short) 0, nowMs);
     }
 
     /** Sequence of the newest record in this epoch, or -1. */

@@ -3,12 +3,14 @@ package io.jofka.node.partition;
 import io.jofka.api.batch.BatchHeader;
 import io.jofka.api.batch.ControlRecord;
 import io.jofka.api.fault.Fault;
+import io.jofka.node.metadata.CopyEpochs;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -78,6 +80,9 @@ public final class ProducerState {
             return Optional.empty();
         }
         ProducerEntry before = entries.get(header.producerId());
+        if (CopyEpochs.isCopy(header.leaderEpoch())) {
+            return replayCopied(before, header, marker, nowMs);
+        }
         ProducerEntry known =
                 before == null ? ProducerEntry.fresh(header.producerId(), header.producerEpoch()) : before;
         if (!header.isControl()) {
@@ -98,13 +103,49 @@ public final class ProducerState {
     }
 
     /**
+     * A copied producer is remembered only while its transaction is open. Both clusters count their producer ids from 0, so the
+     * first batch of a local producer would otherwise look like a duplicate.
+     */
+    private Optional<EndedTransaction> replayCopied(
+            @Nullable ProducerEntry known, BatchHeader header, Optional<ControlRecord> marker, long nowMs) {
+        long openStart = known == null ? -1 : known.openTransactionStart();
+        if (header.isTransactional() && !header.isControl()) {
+            put(ProducerEntry.copied(header, openStart < 0 ? header.baseOffset() : openStart, nowMs));
+        } else if (marker.isPresent() && openStart >= 0) {
+            entries.remove(header.producerId());
+            Objects.requireNonNull(open).remove(openStart);
+            return Optional.of(new EndedTransaction(
+                    header.producerId(),
+                    openStart,
+                    header.lastOffset(),
+                    marker.get().outcome() == ControlRecord.Outcome.ABORT));
+        }
+        return Optional.empty();
+    }
+
+    /** The ids of the producers whose transactions are open, oldest first. */
+    public List<Long> openProducers() {
+        return open == null ? List.of() : List.copyOf(open.values());
+    }
+
+    /** The producers of another cluster whose transactions are open, oldest first. */
+    public List<ProducerEntry> copiedTransactions() {
+        return entries.values().stream()
+                .filter(ProducerEntry::isCopied)
+                .sorted(Comparator.comparingLong(ProducerEntry::openTransactionStart))
+                .toList();
+    }
+
+    /**
      * A copy without the batches from the offset on, whose replay gives this state again. No transaction is open in it:
      * those with records in the object store are decided, and the replay opens the ones that have later records.
      */
     public ProducerState before(long offset) {
         ProducerState earlier = new ProducerState(maxProducers);
         earlier.evictedProducers = true;
-        entries.values().forEach(entry -> earlier.put(entry.before(offset)));
+        entries.values().stream()
+                .filter(entry -> !entry.isCopied())
+                .forEach(entry -> earlier.put(entry.before(offset)));
         return earlier;
     }
 

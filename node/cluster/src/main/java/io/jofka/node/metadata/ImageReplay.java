@@ -182,6 +182,17 @@ public final class ImageReplay {
 
     private void addPartition(UUID topicId, PartitionImage partition) {
         TopicDraft topic = draft(topicId);
+        int number = partition.partition();
+        if (number >= 0
+                && number < topic.partitions.size()
+                && CopyEpochs.isCopy(topic.partitions.get(number).leaderEpoch())
+                        != CopyEpochs.isCopy(partition.leaderEpoch())) {
+            // the partition becomes a copy, or is promoted
+            addLoad(topic.partitions.set(number, shareLists(partition)), -1);
+            addLoad(partition, 1);
+            topic.markChanged(index);
+            return;
+        }
         Invariant.check(
                 partition.partition() == topic.partitions.size(),
                 "partition %d of topic %s after %d partitions",
@@ -209,7 +220,7 @@ public final class ImageReplay {
                 change.isr().orElse(old.isr()),
                 change.eligible().orElse(old.eligible()),
                 change.leader().orElse(old.leader()),
-                old.leaderEpoch() + (change.leader().isPresent() ? 1 : 0),
+                change.leader().isPresent() ? CopyEpochs.next(old.leaderEpoch()) : old.leaderEpoch(),
                 old.partitionEpoch() + 1,
                 change.adding().orElse(old.adding()),
                 change.removing().orElse(old.removing())));

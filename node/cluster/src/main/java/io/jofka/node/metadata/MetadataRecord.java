@@ -96,6 +96,9 @@ public sealed interface MetadataRecord {
         /** From this level on, queues may have schedules, limits, and webhooks with headers or filters. Earlier versions would ignore them. */
         public static final int SCHEDULES_LEVEL = 11;
 
+        /** From this level on, topics may be copies that links keep. Earlier versions would let producers write to them. */
+        public static final int LINKS_LEVEL = 11;
+
         /** The highest level that this version supports. */
         static final int METADATA_LEVEL = SCHEDULES_LEVEL;
     }

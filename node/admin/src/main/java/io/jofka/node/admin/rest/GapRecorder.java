@@ -6,6 +6,7 @@ import io.jofka.node.broker.TransactionMarkers;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.metadata.ClusterImage;
+import io.jofka.node.metadata.CopyEpochs;
 import io.jofka.node.metadata.EffectiveConfigs;
 import io.jofka.node.metadata.OffsetGaps;
 import io.jofka.node.metadata.RecordLosses;
@@ -48,6 +49,8 @@ public final class GapRecorder {
                 TierTables.log(image, partition).map(RemoteLog::remoteEnd).orElse(0L));
         // with nodes of the first versions, there are no tables
         if (size > 0
+                // a copy gets the lost records back from its source, at the same offsets
+                && image.topic(partition.topicId()).filter(CopyEpochs::isCopy).isEmpty()
                 && !configs.isRecovering(image)
                 && store(
                                 OffsetGaps.TABLE,

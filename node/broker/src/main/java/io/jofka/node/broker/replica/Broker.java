@@ -110,8 +110,11 @@ public final class Broker {
                 (fault, detail) -> openers.execute(() -> failAll(fault, detail)));
         this.repairs = new Repairs(new ReplicaCopies(nodeId, store, images, net), clock);
         this.scrubber = new Scrubber(clock);
-        LeaderOpener opener =
-                new LeaderOpener(nodeId, context, repairs, new RecoveryGap(clock, images, configs, this::reportGap));
+        LeaderOpener opener = new LeaderOpener(
+                nodeId,
+                context,
+                repairs,
+                new PromotionAborts(clock, new RecoveryGap(clock, images, configs, this::reportGap)));
         this.followers = new FollowerReplicas(store, opener, openers, node.events(), bugs);
         this.fetchers =
                 new ReplicaFetchers(controller.incarnation(), followers, store, net, clock, config.replicaLagMs());

@@ -15,6 +15,7 @@ import io.jofka.node.partition.LeaderEvent;
 import io.jofka.node.partition.LeaderMachine;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -48,6 +49,10 @@ abstract sealed class LeaderCommand extends FlatCombiner.Node<LeaderCommand> {
         final @Nullable Transaction transaction;
         final BatchOrder.@Nullable Check order;
         final boolean duplicateOnly;
+
+        /** The markers among copied batches, by offset; null for all other appends. */
+        private @Nullable Map<Long, ControlRecord> copiedMarkers;
+
         private final FirstSequence firstSequence;
         final CompletableFuture<ProduceOutcome> future = new CompletableFuture<>();
 
@@ -67,6 +72,13 @@ abstract sealed class LeaderCommand extends FlatCombiner.Node<LeaderCommand> {
             this.transaction = options == null ? null : options.transaction().orElse(null);
             this.order = options == null ? null : options.order().orElse(null);
             this.firstSequence = options == null ? FirstSequence.ANY_IF_FORGOTTEN : options.first();
+        }
+
+        /** Batches of another cluster's partition. */
+        static Append copied(ByteBuffer batches, List<BatchHeader> headers, Map<Long, ControlRecord> markers) {
+            Append append = new Append(batches, headers, LeaderEvent.Ack.LEADER, 0, null, null);
+            append.copiedMarkers = markers;
+            return append;
         }
 
         /** Empty if this would be the first batch of its producer here, although an earlier one may still come. */
@@ -96,13 +108,14 @@ abstract sealed class LeaderCommand extends FlatCombiner.Node<LeaderCommand> {
          */
         ByteBuffer withHeaders(List<BatchHeader> decided) {
             BatchHeader first = decided.getFirst();
-            ByteBuffer bytes = first.isLogAppendTime() && !first.isControl() ? copy(batches) : batches;
+            boolean stamps = copiedMarkers == null && first.isLogAppendTime() && !first.isControl();
+            ByteBuffer bytes = stamps ? copy(batches) : batches;
             int position = bytes.position();
             for (int i = 0; i < decided.size(); i++) {
                 BatchHeader header = decided.get(i);
                 BatchFields.setBaseOffset(bytes, position, header.baseOffset());
                 BatchFields.setLeaderEpoch(bytes, position, header.leaderEpoch());
-                if (header.isLogAppendTime() && !header.isControl()) {
+                if (stamps) {
                     BatchFields.setLogAppendTime(bytes, position, header.maxTimestampMs());
                 }
                 position += header.sizeBytes();
@@ -116,6 +129,9 @@ abstract sealed class LeaderCommand extends FlatCombiner.Node<LeaderCommand> {
         }
 
         LeaderEvent<LeaderCommand> proposal(long nowMs, FirstSequence first) {
+            if (copiedMarkers != null) {
+                return new LeaderEvent.Copied<>(this, headers, copiedMarkers, nowMs);
+            }
             return marker == null
                     ? new LeaderEvent.Proposed<>(this, headers, ack, deadlineNanos, nowMs, first)
                     : new LeaderEvent.MarkerProposed<>(

@@ -2,9 +2,7 @@ package io.jofka.node.broker.replica;
 
 import io.jofka.api.batch.BadBatch;
 import io.jofka.api.batch.BatchHeader;
-import io.jofka.api.batch.BatchReader;
 import io.jofka.api.batch.ControlRecord;
-import io.jofka.api.batch.InflationLimits;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.metadata.PartitionImage;
 import io.jofka.node.partition.CommittedReplicas;
@@ -272,9 +270,7 @@ record LeaderOpener(int self, LeaderReplica.Context context, Repair repair, Prep
 
     private static Optional<ControlRecord> marker(Log log, BatchHeader header) {
         try (LogSlice slice = log.read(header.baseOffset(), header.sizeBytes(), header.nextOffset(), true)) {
-            return BatchReader.of(slice.toBuffer(), 0, InflationLimits.defaults()).toList().stream()
-                    .findFirst()
-                    .flatMap(ControlRecord::parse);
+            return ControlRecord.read(slice.toBuffer(), 0);
         } catch (BadBatch e) {
             throw new StorageFailure(
                     StorageFailure.Scope.PARTITION, "unreadable control batch at " + header.baseOffset(), e);

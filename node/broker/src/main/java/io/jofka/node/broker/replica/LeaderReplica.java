@@ -279,7 +279,7 @@ public final class LeaderReplica {
                 new LeaderCommand.Append(batch, List.of(header), LeaderEvent.Ack.ALL, deadlineNanos, marker, null));
     }
 
-    private CompletableFuture<ProduceOutcome> submit(LeaderCommand.Append append) {
+    CompletableFuture<ProduceOutcome> submit(LeaderCommand.Append append) {
         Offline why = offline;
         if (why != null) {
             return CompletableFuture.completedFuture(new ProduceOutcome.Rejected(why.fault(), why.detail()));

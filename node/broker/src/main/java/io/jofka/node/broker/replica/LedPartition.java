@@ -3,6 +3,7 @@ package io.jofka.node.broker.replica;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.broker.replica.PartitionLookup.Found;
 import io.jofka.node.common.TopicPartition;
+import io.jofka.node.metadata.CopyEpochs;
 import io.jofka.node.metadata.PartitionImage;
 import io.jofka.node.storage.Log;
 import java.util.concurrent.CompletableFuture;
@@ -135,6 +136,11 @@ final class LedPartition {
                 now.reassign(newImage);
             }
         }
+    }
+
+    /** Whether the newer image turns the partition into a copy, or promotes it. */
+    synchronized boolean isSwitchedBy(PartitionImage newImage) {
+        return CopyEpochs.isCopy(image.leaderEpoch()) != CopyEpochs.isCopy(newImage.leaderEpoch());
     }
 
     /** Whether {@link #close} was called. */

@@ -8,6 +8,7 @@ import io.jofka.node.broker.PartitionOffsets;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.common.Timeouts;
 import io.jofka.node.common.TopicPartition;
+import io.jofka.node.metadata.CopyEpochs;
 import io.jofka.node.metadata.RemoteLog;
 import io.jofka.node.storage.DamagedRecords;
 import io.jofka.node.storage.Log.EpochEnd;
@@ -162,6 +163,11 @@ record LocalOffsetService(PartitionLookup partitions, LeaderReplica.Context cont
             case PartitionLookup.Found.NotHere n -> rejected(n.fault(), n.detail());
             case PartitionLookup.Found.Here h -> {
                 PartitionSettings settings = h.leader().settings();
+                if (CopyEpochs.isCopy(h.leader().offsets().leaderEpoch())) {
+                    yield rejected(
+                            Fault.POLICY_VIOLATION,
+                            "The topic is a read-only copy that a link keeps. Promote it first, or delete the records at the source.");
+                }
                 if (settings.log().compact() && !settings.log().delete()) {
                     yield rejected(
                             Fault.POLICY_VIOLATION,

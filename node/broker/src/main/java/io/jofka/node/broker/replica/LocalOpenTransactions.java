@@ -8,6 +8,7 @@ import io.jofka.node.broker.TransactionMarkers.Marker;
 import io.jofka.node.broker.replica.PartitionLookup.Found;
 import io.jofka.node.common.Clock;
 import io.jofka.node.common.TopicPartition;
+import io.jofka.node.metadata.CopyEpochs;
 import io.jofka.node.partition.ProducerEntry;
 import java.util.List;
 import java.util.Optional;
@@ -51,10 +52,10 @@ record LocalOpenTransactions(PartitionLookup partitions, Supplier<List<LeaderRep
                         .toList());
     }
 
-    /** Only an open transaction keeps the last stable offset below the high watermark for long. */
+    /** Only an open transaction keeps the last stable offset below the high watermark for long. Those of a copy belong to its source. */
     private static boolean mayHaveOpenTransactions(LeaderReplica leader) {
         PartitionOffsets offsets = leader.offsets();
-        return offsets.lastStableOffset() < offsets.highWatermark();
+        return offsets.lastStableOffset() < offsets.highWatermark() && !CopyEpochs.isCopy(offsets.leaderEpoch());
     }
 
     @Override

@@ -8,10 +8,12 @@ import io.jofka.node.common.NodeContext;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.metadata.ClusterImage;
+import io.jofka.node.metadata.CopyEpochs;
 import io.jofka.node.metadata.EffectiveConfigs;
 import io.jofka.node.metadata.PartitionImage;
 import io.jofka.node.metadata.TierTables;
 import io.jofka.node.metadata.TopicImage;
+import io.jofka.node.metadata.TopicSettings;
 import io.jofka.node.metadata.config.OtherBrokerKeys;
 import io.jofka.node.storage.LogIntegrity;
 import java.lang.System.Logger;
@@ -157,6 +159,21 @@ final class LocalPartitions implements PartitionLookup, MetadataImages.Listener 
                 coordinatorsFlush(current));
     }
 
+    /** A copy has no retention of its own: its start follows that of its source. */
+    private Map<String, String> localConfigs(ClusterImage current, TopicImage topic) {
+        if (!CopyEpochs.isCopy(topic)) {
+            return topic.configs();
+        }
+        TopicSettings.Tiering tiering =
+                configs.settings(current, topic.configs()).tiering();
+        Map<String, String> local = new HashMap<>(topic.configs());
+        local.put("retention.ms", "-1");
+        local.put("retention.bytes", "-1");
+        local.put("local.retention.ms", Long.toString(tiering.localRetentionMs()));
+        local.put("local.retention.bytes", Long.toString(tiering.localRetentionBytes()));
+        return local;
+    }
+
     private boolean coordinatorsFlush(ClusterImage current) {
         return current.topic(TransactionMarkers.COORDINATOR_TOPIC)
                 .map(topic -> configs.settings(current, topic.configs()).forced())
@@ -170,7 +187,7 @@ final class LocalPartitions implements PartitionLookup, MetadataImages.Listener 
     }
 
     private void apply(ClusterImage after, TopicImage topic, Map<Map<String, String>, PartitionSettings> cache) {
-        PartitionSettings settings = cache.computeIfAbsent(topic.configs(), own -> settings(after, own));
+        PartitionSettings settings = cache.computeIfAbsent(localConfigs(after, topic), own -> settings(after, own));
         for (PartitionImage partition : topic.partitions()) {
             TopicPartition id = new TopicPartition(topic.id(), partition.partition());
             applyRole(id, partition, withPointer(after, id, settings), PreviousRole.NONE);
@@ -192,6 +209,10 @@ final class LocalPartitions implements PartitionLookup, MetadataImages.Listener 
         if (here != null && !leads) {
             if (!here.isClosed()) {
                 release(here, Fault.NOT_LEADER, "Node " + partition.leader() + " leads the partition.");
+            }
+        } else if (here != null && here.isSwitchedBy(partition)) {
+            if (!here.isClosed()) {
+                release(here, Fault.LEADER_NOT_AVAILABLE, "The partition is being reopened.");
             }
         } else if (follower != null && !follows) {
             if (leads) {
@@ -276,7 +297,7 @@ final class LocalPartitions implements PartitionLookup, MetadataImages.Listener 
                             .ifPresent(partition -> applyRole(
                                     id,
                                     partition,
-                                    withPointer(newest, id, settings(newest, topic.configs())),
+                                    withPointer(newest, id, settings(newest, localConfigs(newest, topic))),
                                     previous)));
         }
     }

@@ -49,7 +49,11 @@ record MetadataEvents(EventSink events) {
                 case MetadataRecord.Topic topic -> created(topic, after);
                 case MetadataRecord.RemoveTopic topic -> deleted(topic.id(), before);
                 case MetadataRecord.Partition partition -> {
-                    if (before.topic(partition.topicId()).isPresent()) {
+                    if (before.topic(partition.topicId())
+                            .filter(topic -> topic.partition(
+                                            partition.partition().partition())
+                                    .isEmpty())
+                            .isPresent()) {
                         grown.merge(partition.topicId(), 1, Integer::sum);
                     }
                 }

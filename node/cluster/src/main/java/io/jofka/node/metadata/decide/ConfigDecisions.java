@@ -159,6 +159,10 @@ record ConfigDecisions(MetadataLimits limits, EffectiveConfigs defaults) {
         }
         Map<String, String> before = topic.get().configs();
         return apply(image, TopicConfigKeys.table()::key, before, change).flatMap(after -> {
+            Optional<String> copied = LinkDecisions.configProblem(image, topic.get(), after);
+            if (copied.isPresent()) {
+                return Outcome.rejected(Fault.POLICY_VIOLATION, copied.get(), "/configs");
+            }
             Optional<String> conflict = conflict(image, after)
                     .or(() -> new TierRules(image, defaults).alter(topic.get(), change.ops(), after, records));
             if (conflict.isPresent()) {

@@ -2,6 +2,7 @@ package io.jofka.node.metadata.decide;
 
 import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
+import io.jofka.node.metadata.CopyEpochs;
 import io.jofka.node.metadata.Decision;
 import io.jofka.node.metadata.MetadataCommand;
 import io.jofka.node.metadata.MetadataImage;
@@ -38,7 +39,7 @@ final class LogAdoption {
         int epoch = RecoveryMargins.EPOCHS
                 + image.topics().stream()
                         .flatMap(topic -> topic.partitions().stream())
-                        .mapToInt(PartitionImage::leaderEpoch)
+                        .mapToInt(partition -> CopyEpochs.asWritable(partition.leaderEpoch()))
                         .max()
                         .orElse(0);
         List<MetadataRecord> records = new ArrayList<>();
@@ -63,10 +64,11 @@ final class LogAdoption {
                 records.add(new MetadataRecord.Topic(unusedName(image, id), id, false, -1, -1));
                 records.add(new MetadataRecord.TopicConfig(id, KEEP_ALL));
             }
+            int ofTopic = image.topic(id).filter(CopyEpochs::isCopy).isPresent() ? CopyEpochs.asCopy(epoch) : epoch;
             for (int number = count; number < needed; number++) {
                 records.add(new MetadataRecord.Partition(
                         id,
-                        new PartitionImage(number, List.of(command.node()), List.of(), List.of(), -1, epoch, epoch)));
+                        new PartitionImage(number, List.of(command.node()), List.of(), List.of(), -1, ofTopic, epoch)));
             }
         });
         return new Decision<>(records, new Outcome.Ok<>(adopted));

@@ -76,7 +76,8 @@ public final class MetadataMachine {
             case AlterQuotas alter -> access.alter(image, alter);
             case AddSessionKey add -> access.add(image, add);
             case RaiseMetadataLevel raise -> MetadataLevel.raise(image, raise);
-            case MetadataCommand.ChangeTable change -> TableDecisions.change(image, change);
+            case MetadataCommand.ChangeTable change ->
+                TableDecisions.change(image, change, configs.limits().maxChanges());
             case MetadataCommand.CommitRemote commit -> TierDecisions.commit(image, commit);
             case MetadataCommand.Restore restore -> restores.restore(image, restore);
             case MetadataCommand.AdoptLogs adopt -> LogAdoption.decide(image, adopt);

@@ -5,6 +5,7 @@ import io.jofka.api.fault.Fault;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.metadata.Decision;
 import io.jofka.node.metadata.FeatureTable;
+import io.jofka.node.metadata.LinkTables;
 import io.jofka.node.metadata.MetadataCommand.ChangeTable;
 import io.jofka.node.metadata.MetadataImage;
 import io.jofka.node.metadata.MetadataLevel;
@@ -24,11 +25,12 @@ final class TableDecisions {
 
     private TableDecisions() {}
 
-    static Decision<Outcome<Long>> change(MetadataImage image, ChangeTable command) {
+    static Decision<Outcome<Long>> change(MetadataImage image, ChangeTable command, int maxChanges) {
         boolean schemas = command.table().equals(FeatureTable.SCHEMAS);
         int level = switch (command.table()) {
             case FeatureTable.SCHEMAS -> Feature.SCHEMAS_LEVEL;
             case TierTables.STATE -> Feature.TIERING_LEVEL;
+            case LinkTables.STATE -> Feature.LINKS_LEVEL;
             default -> Feature.TABLES_LEVEL;
         };
         long maxChangeBytes = schemas ? FeatureTable.MAX_SCHEMAS_CHANGE_BYTES : MAX_CHANGE_BYTES;
@@ -64,6 +66,14 @@ final class TableDecisions {
         }
         List<MetadataRecord> records = new ArrayList<>(MetadataLevel.upgradeRecords(image, level));
         records.add(new MetadataRecord.TableChange(command.table(), revision, command.rows()));
+        if (command.table().equals(LinkTables.STATE)) {
+            switch (LinkDecisions.switchEpochs(image, command.rows(), maxChanges)) {
+                case Outcome.Ok<List<MetadataRecord>> switches -> records.addAll(switches.value());
+                case Outcome.Rejected<List<MetadataRecord>> no -> {
+                    return rejected(no.fault(), no.detail());
+                }
+            }
+        }
         return new Decision<>(records, new Outcome.Ok<>(revision));
     }
 

@@ -3,6 +3,7 @@ package io.jofka.node.metadata.decide;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.common.Outcome.Ok;
+import io.jofka.node.metadata.CopyEpochs;
 import io.jofka.node.metadata.Decision;
 import io.jofka.node.metadata.MetadataCommand;
 import io.jofka.node.metadata.MetadataCommand.CreateTopics;
@@ -14,6 +15,7 @@ import io.jofka.node.metadata.MetadataCommand.TopicKey;
 import io.jofka.node.metadata.MetadataImage;
 import io.jofka.node.metadata.MetadataLimits;
 import io.jofka.node.metadata.MetadataRecord;
+import io.jofka.node.metadata.PartitionImage;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.metadata.TopicNames;
 import io.jofka.node.metadata.codec.RecordCodec;
@@ -172,6 +174,10 @@ record TopicDecisions(
             return Outcome.rejected(
                     Fault.UNKNOWN_TOPIC_OR_PARTITION, "Topic '" + QuotedText.of(growth.topic()) + "' does not exist");
         }
+        Optional<String> copied = LinkDecisions.growthProblem(batch.image, topic.get(), growth.totalPartitions());
+        if (copied.isPresent()) {
+            return Outcome.rejected(Fault.POLICY_VIOLATION, copied.get());
+        }
         Outcome<List<List<Integer>>> placed = partitions.assignAddedPartitions(
                 batch.image, batch.placement, topic.get(), growth, batch.newPartitions);
         return placed.flatMap(assignment -> {
@@ -238,9 +244,11 @@ record TopicDecisions(
         }
 
         void addPartitions(UUID id, int first, List<List<Integer>> assignment, PartitionDecisions partitions) {
+            boolean isCopy = image.topic(id).filter(CopyEpochs::isCopy).isPresent();
             int number = first;
             for (List<Integer> replicas : assignment) {
-                records.add(new MetadataRecord.Partition(id, partitions.newPartition(image, number++, replicas)));
+                PartitionImage fresh = partitions.newPartition(image, number++, replicas);
+                records.add(new MetadataRecord.Partition(id, isCopy ? LinkDecisions.switched(fresh) : fresh));
             }
             newPartitions += assignment.size();
             bytes += partitions.recordBytes(assignment);

@@ -192,20 +192,6 @@ public record BackupContext(
         return image.topics().stream().filter(topic -> !topic.internal()).toList();
     }
 
-    /** In a pattern, {@code *} stands for any text. */
-    public static boolean matches(Collection<String> patterns, String topic) {
-        return patterns.stream().anyMatch(pattern -> matches(pattern.split("\\*", -1), topic));
-    }
-
-    private static boolean matches(String[] parts, String topic) {
-        int at = topic.startsWith(parts[0]) ? parts[0].length() : -1;
-        for (int i = 1; i < parts.length && at >= 0; i++) {
-            int found = i == parts.length - 1 ? topic.lastIndexOf(parts[i]) : topic.indexOf(parts[i], at);
-            at = found < at ? -1 : found + parts[i].length();
-        }
-        return at == topic.length();
-    }
-
     public static ProblemException rejection(String detail) {
         return new ProblemException(Fault.PRECONDITION_FAILED, detail);
     }

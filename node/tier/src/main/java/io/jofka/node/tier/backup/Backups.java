@@ -4,6 +4,7 @@ import com.google.common.base.Throwables;
 import com.google.protobuf.ByteString;
 import io.jofka.api.fault.Fault;
 import io.jofka.api.model.BackupInfo;
+import io.jofka.node.common.Wildcards;
 import io.jofka.node.metadata.RemoteLog;
 import io.jofka.node.metadata.TierTables;
 import io.jofka.node.metadata.TopicImage;
@@ -115,7 +116,7 @@ public final class Backups {
     }
 
     private Optional<String> exclusion(TopicImage topic, boolean onlyTiered) {
-        if (BackupContext.matches(schedule.excluded(), topic.name())) {
+        if (Wildcards.matches(schedule.excluded(), topic.name())) {
             return Optional.of("as jofka.backup.exclude says");
         }
         return onlyTiered

@@ -2,9 +2,8 @@ package io.jofka.node.tier.format;
 
 import com.google.protobuf.ByteString;
 import io.jofka.api.batch.BatchHeader;
-import io.jofka.api.batch.BatchReader;
 import io.jofka.api.batch.ControlRecord;
-import io.jofka.api.batch.InflationLimits;
+import io.jofka.node.metadata.CopyEpochs;
 import io.jofka.node.partition.ProducerSnapshot;
 import io.jofka.node.partition.ProducerState;
 import io.jofka.node.storage.Log.AbortedTransaction;
@@ -71,7 +70,7 @@ public final class ObjectSummary {
         int position = batches.position();
         while (position < batches.limit()) {
             BatchHeader header = BatchHeader.read(batches, position);
-            replay(header, header.isControl() ? marker(batches, position) : Optional.empty());
+            replay(header, header.isControl() ? ControlRecord.read(batches, position) : Optional.empty());
             block.setMaxTimestamp(Math.max(block.getMaxTimestamp(), header.maxTimestampMs()));
             position += header.sizeBytes();
         }
@@ -92,14 +91,10 @@ public final class ObjectSummary {
                     .build());
         }
         var _ = producers.replay(header, marker, entry.getUploadedMs());
-        maxProducerId = Math.max(maxProducerId, header.producerId());
+        if (!CopyEpochs.isCopy(header.leaderEpoch())) {
+            maxProducerId = Math.max(maxProducerId, header.producerId());
+        }
         entry.setEndOffset(header.nextOffset());
-    }
-
-    private static Optional<ControlRecord> marker(ByteBuffer batches, int position) {
-        return BatchReader.of(batches, position, InflationLimits.defaults()).toList().stream()
-                .findFirst()
-                .flatMap(ControlRecord::parse);
     }
 
     /** @param aborted all that overlap the object */

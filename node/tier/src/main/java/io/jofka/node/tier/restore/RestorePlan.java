@@ -8,6 +8,7 @@ import io.jofka.api.model.BackupRestoreSpec;
 import io.jofka.node.access.AclRule;
 import io.jofka.node.access.Permission;
 import io.jofka.node.common.TopicPartition;
+import io.jofka.node.common.Wildcards;
 import io.jofka.node.controller.TopicAdmin;
 import io.jofka.node.metadata.BalanceState;
 import io.jofka.node.metadata.FeatureTable;
@@ -127,7 +128,7 @@ final class RestorePlan {
     void findTopics(List<PeerSettings> nodes) {
         nodes.forEach(this::findOldDefaults);
         List<SavedLog> logs = source.backup().getLogsList().stream()
-                .filter(log -> isFullRestore() || BackupContext.matches(patterns, log.getTopic()))
+                .filter(log -> isFullRestore() || Wildcards.matches(patterns, log.getTopic()))
                 .map(log -> isForLaterRecords() ? laterRecords(log) : log)
                 .toList();
         Map<String, List<SavedLog>> byTopic =

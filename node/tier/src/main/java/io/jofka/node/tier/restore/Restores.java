@@ -10,6 +10,7 @@ import io.jofka.api.model.RestoreReport;
 import io.jofka.api.model.TierGeneration;
 import io.jofka.node.broker.ProduceOutcome;
 import io.jofka.node.common.TopicPartition;
+import io.jofka.node.common.Wildcards;
 import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.MetadataImage;
 import io.jofka.node.metadata.TierTables;
@@ -223,7 +224,7 @@ public final class Restores {
         List<String> patterns = Objects.requireNonNullElse(spec.topics(), List.of());
         Function<SavedLog, String> name = log -> log.getTopic() + "-" + log.getPartition();
         Map<String, Long> ends = source.backup().getLogsList().stream()
-                .filter(log -> patterns.isEmpty() || BackupContext.matches(patterns, log.getTopic()))
+                .filter(log -> patterns.isEmpty() || Wildcards.matches(patterns, log.getTopic()))
                 .collect(Collectors.toMap(name, SavedLog::getEndOffset));
         String generation = source.directory().generation();
         long ahead = sources.generations(source.url()).stream()
@@ -259,12 +260,12 @@ public final class Restores {
         Optional<String> begun = patterns.isEmpty()
                 ? Optional.of(lineage.getFingerprint()).filter(_ -> lineage.getStage() != Lineage.Stage.NONE)
                 : unfinishedOrigins(own)
-                        .filter(origin -> BackupContext.matches(patterns, origin[1]))
+                        .filter(origin -> Wildcards.matches(patterns, origin[1]))
                         .map(origin -> origin[0])
                         .findFirst();
         Predicate<Backup> hasTopics = backup -> patterns.stream()
                 .allMatch(pattern -> backup.getLogsList().stream()
-                        .anyMatch(log -> BackupContext.matches(List.of(pattern), log.getTopic())));
+                        .anyMatch(log -> Wildcards.matches(List.of(pattern), log.getTopic())));
         if (begun.isEmpty()) {
             SourceBackup chosen = sources.choose(choice, ownGeneration(), !patterns.isEmpty(), hasTopics);
             return patterns.isEmpty() ? chosen : new TopicBackupChoice(chosen, patterns).checked(choice.at() != null);

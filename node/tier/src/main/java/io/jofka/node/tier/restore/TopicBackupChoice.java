@@ -1,5 +1,6 @@
 package io.jofka.node.tier.restore;
 
+import io.jofka.node.common.Wildcards;
 import io.jofka.node.metadata.MetadataImage;
 import io.jofka.node.metadata.TierTables;
 import io.jofka.node.tier.backup.BackupContext;
@@ -72,7 +73,7 @@ record TopicBackupChoice(SourceBackup chosen, List<String> patterns) {
     private Map<Identity, Long> sizes(Backup backup) {
         MetadataImage image = SavedImages.unpack(backup.getMetadata().getRecords());
         return backup.getLogsList().stream()
-                .filter(log -> BackupContext.matches(patterns, log.getTopic()))
+                .filter(log -> Wildcards.matches(patterns, log.getTopic()))
                 .collect(Collectors.groupingBy(
                         log -> new Identity(
                                 log.getTopic(),

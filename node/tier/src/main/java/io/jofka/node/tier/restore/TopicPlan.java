@@ -2,6 +2,7 @@ package io.jofka.node.tier.restore;
 
 import com.google.protobuf.ByteString;
 import io.jofka.node.common.TopicPartition;
+import io.jofka.node.metadata.CopyEpochs;
 import io.jofka.node.metadata.MetadataRecord;
 import io.jofka.node.metadata.OffsetGaps;
 import io.jofka.node.metadata.PartitionImage;
@@ -62,14 +63,14 @@ record TopicPlan(
             records.add(row(TierTables.STATE, TierTables.TOPIC + id, BackupContext.rowValue(activation())));
         }
         for (SavedLog log : logs) {
-            int epoch = RecoveryMargins.EPOCHS
+            int epoch = CopyEpochs.asWritable(RecoveryMargins.EPOCHS
                     + log.getTiered().getObjectsList().stream()
                             .mapToInt(DataObject::getLeaderEpoch)
                             .reduce(
                                     saved.partition(log.getPartition())
                                             .map(PartitionImage::leaderEpoch)
                                             .orElse(0),
-                                    Math::max);
+                                    Math::max));
             if (isTiered) {
                 records.addAll(pointer(plan, log, epoch, manifests));
             }
