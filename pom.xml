@@ -41,6 +41,7 @@
     <module>node/transactions</module>
     <module>node/queues</module>
     <module>node/tier</module>
+    <module>node/links</module>
     <module>node/observe</module>
     <module>node</module>
     <module>sdk-java/test</module>

@@ -43,6 +43,7 @@ tags:
   - {name: Raft, description: The Raft quorum that stores the cluster metadata}
   - {name: Reassignments, description: Moving replicas between nodes}
   - {name: Tiering, description: Records in an object store}
+  - {name: Links, description: "Read-only copies of another cluster's topics, with the same offsets"}
   - {name: Security, description: "Access control, users and sessions"}
   - {name: Transactions, description: "Producer transactions"}
   - {name: Streams, description: "Stream-processing applications that run"}
@@ -1347,6 +1348,81 @@ paths:
         - {name: force, in: query, description: Has no effect, schema: {type: boolean, default: false}}
       responses:
         '204': {description: The source is not needed}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/links:
+    get:
+      operationId: listLinks
+      x-right: describe cluster
+      tags: [Links]
+      summary: List the links
+      description: "Does not ask the sources, so topics have no lag and links no notes."
+      responses:
+        '200': {description: The links, content: {application/json: {schema: {$ref: '#/components/schemas/LinkList'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+    post:
+      operationId: createLink
+      x-right: alter cluster
+      tags: [Links]
+      summary: Create a link
+      description: "Every broker needs the file NAME.properties in jofka.links.dir, with the settings of a Kafka client for the source."
+      parameters: [{$ref: '#/components/parameters/DryRun'}]
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/LinkSpec'}}}}
+      responses:
+        '200': {description: What the link would copy (dry run), content: {application/json: {schema: {$ref: '#/components/schemas/LinkInfo'}}}}
+        '201': {description: Created, content: {application/json: {schema: {$ref: '#/components/schemas/LinkInfo'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/links/{link}:
+    parameters: [{$ref: '#/components/parameters/Link'}]
+    get:
+      operationId: getLink
+      x-right: describe cluster
+      tags: [Links]
+      summary: Get a link with the lag of its topics
+      responses:
+        '200': {description: The link, content: {application/json: {schema: {$ref: '#/components/schemas/LinkInfo'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+    patch:
+      operationId: updateLink
+      x-right: alter cluster
+      tags: [Links]
+      summary: Pause, resume or change a link
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/LinkPatch'}}}}
+      responses:
+        '200': {description: The link, content: {application/json: {schema: {$ref: '#/components/schemas/LinkInfo'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+    delete:
+      operationId: deleteLink
+      x-right: alter cluster
+      tags: [Links]
+      summary: Delete a link
+      description: "Its topics must be promoted or deleted."
+      responses:
+        '204': {description: Deleted}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/links/{link}/promote:
+    parameters: [{$ref: '#/components/parameters/Link'}]
+    post:
+      operationId: promoteLink
+      x-right: alter cluster
+      tags: [Links]
+      summary: Make copies writable
+      description: "Waits until the copies equal the source, whose clients must be stopped, and promotes all of them or none. Responds when they accept records."
+      parameters: [{$ref: '#/components/parameters/DryRun'}, {name: waitMs, in: query, description: How long to wait for the copies, schema: {type: integer, format: int32, minimum: 0, maximum: 600000, default: 30000}}]
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/PromotionSpec'}}}}
+      responses:
+        '200': {description: The promoted topics, content: {application/json: {schema: {$ref: '#/components/schemas/Promotion'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/links/{link}/reset:
+    parameters: [{$ref: '#/components/parameters/Link'}]
+    post:
+      operationId: resetLink
+      x-right: alter cluster
+      tags: [Links]
+      summary: Delete copies and copy them again
+      description: "The records of the copies and the offsets of groups in them are deleted. The source must have the topics."
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/LinkReset'}}}}
+      responses:
+        '200': {description: The link, content: {application/json: {schema: {$ref: '#/components/schemas/LinkInfo'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /api/v1/backups:
     get:
@@ -3041,6 +3117,7 @@ components:
     Partition: {name: partition, in: path, required: true, description: Partition number, schema: {type: integer, format: int32, minimum: 0}}
     Group: {name: group, in: path, required: true, description: Group name, schema: {type: string, minLength: 1, maxLength: 249}}
     Queue: {name: queue, in: path, required: true, description: Queue name, schema: {type: string, minLength: 1, maxLength: 249}}
+    Link: {name: link, in: path, required: true, description: Link name, schema: {type: string, pattern: '^[a-z0-9][a-z0-9-]{0,62}$', minLength: 1, maxLength: 63}}
     Member: {name: member, in: path, required: true, description: "Member name, chosen by the client", schema: {type: string, minLength: 1, maxLength: 249}}
     Node: {name: node, in: path, required: true, description: Node id, schema: {type: integer, format: int32, minimum: 0}}
     NodeOrDefault: {name: node, in: path, required: true, description: "Node id, or default for all nodes", schema: {type: string, pattern: '^(default|[0-9]{1,10})$'}}
@@ -4327,6 +4404,81 @@ components:
         nodes: {type: array, items: {$ref: '#/components/schemas/TierNode'}}
         waitingTopics: {type: array, items: {type: string}, description: Topics that got remote.storage.enable=true before the cluster had a store. They are tiered once it is set again}
         unknownPrefixes: {type: array, items: {type: string}, description: "Up to 1,000 folders in the store that this cluster neither uses nor deletes; absent if the store could not be listed"}
+    LinkSpec:
+      type: object
+      description: A new link
+      required: [name, topics]
+      properties:
+        name: {type: string, pattern: '^[a-z0-9][a-z0-9-]{0,62}$', minLength: 1, maxLength: 63, description: "Also names the file with the connection to the source"}
+        topics: {type: array, minItems: 1, maxItems: 1000, items: {type: string, minLength: 1, maxLength: 249}, description: "* stands for any text. Names that begin with two underscores are never copied"}
+        groups: {type: array, maxItems: 1000, items: {type: string, minLength: 1, maxLength: 249}, description: "The groups whose offsets are copied. Default: all"}
+        registry: {type: boolean, description: "Copy all schemas of the registry that the file names in schema.registry.url"}
+        acls: {type: boolean, description: "Copy all ACLs of the source"}
+        adopt: {type: boolean, description: "Also follow topics that have records here. They become read-only"}
+        bytesPerSecond: {type: integer, format: int64, minimum: 0, description: "What each broker may copy. By default, or with 0, there is no limit"}
+        replicationFactor: {type: integer, format: int32, minimum: 1, maximum: 127, description: "Of new copies"}
+        configs: {$ref: '#/components/schemas/StringValues'}
+      example: {name: old, topics: [orders, "pay-*"]}
+    LinkPatch:
+      type: object
+      description: A change of a link
+      properties:
+        paused: {type: boolean, description: "False also checks the stopped copies again"}
+        topics: {type: array, minItems: 1, maxItems: 1000, items: {type: string, minLength: 1, maxLength: 249}, description: "Selects further topics. Copies that exist go on"}
+        groups: {type: array, maxItems: 1000, items: {type: string, minLength: 1, maxLength: 249}, description: "The groups whose offsets are copied"}
+        registry: {type: boolean, description: "Whether schemas are copied"}
+        bytesPerSecond: {type: integer, format: int64, minimum: 0, description: "0 removes the limit"}
+      example: {paused: true}
+    LinkInfo:
+      type: object
+      description: A link and the state of its topics
+      required: [spec, sourceClusterId, paused, topics, errors, notes]
+      properties:
+        spec: {$ref: '#/components/schemas/LinkSpec'}
+        sourceClusterId: {type: string}
+        paused: {type: boolean}
+        topics: {type: array, items: {$ref: '#/components/schemas/LinkedTopic'}}
+        errors: {type: array, items: {type: string}, description: "What keeps the link from copying now"}
+        notes: {type: array, items: {type: string}, description: "What the link does not carry, or what will behave differently"}
+    LinkList:
+      type: object
+      description: The links of a cluster, by name
+      required: [items]
+      properties:
+        items: {type: array, items: {$ref: '#/components/schemas/LinkInfo'}}
+    LinkedTopic:
+      type: object
+      description: A topic that a link selects
+      required: [name, state, partitions]
+      properties:
+        name: {type: string}
+        state: {type: string, description: "planned, skipped, following or promoted; stopped copies are diverged, source-gone, stale or unsupported"}
+        partitions: {type: integer, format: int32}
+        lag: {type: integer, format: int64, description: "Offsets that the source has and the copy lacks; after a promotion, those that the source has got since. Missing if the source was not asked, or did not respond"}
+        completeUntil: {type: string, format: date-time, description: "The copy has all that the source had at this time"}
+        detail: {type: string, description: "Why the topic is skipped or stopped"}
+    PromotionSpec:
+      type: object
+      description: Which copies become writable
+      properties:
+        topics: {type: array, minItems: 1, maxItems: 1000, items: {type: string, minLength: 1, maxLength: 249}, description: "* stands for any text. Default: all copies of the link"}
+        acceptLoss: {type: boolean, description: "Do not ask the source, and abort the open transactions"}
+      example: {topics: [orders]}
+    Promotion:
+      type: object
+      description: The result of a promotion
+      required: [topics, obstacles, notes]
+      properties:
+        topics: {type: array, items: {$ref: '#/components/schemas/LinkedTopic'}}
+        obstacles: {type: array, items: {type: string}, description: "What a promotion would wait for. Only a dry run has any"}
+        notes: {type: array, items: {type: string}, description: "What does not move, or is lost"}
+    LinkReset:
+      type: object
+      description: Which copies are deleted and copied again
+      required: [topics]
+      properties:
+        topics: {type: array, minItems: 1, maxItems: 1000, items: {type: string, minLength: 1, maxLength: 249}, description: "Their names"}
+      example: {topics: [orders]}
     BackupInfo:
       type: object
       description: One backup in an object store

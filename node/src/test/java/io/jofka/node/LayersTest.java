@@ -47,6 +47,7 @@ final class LayersTest {
             "groups.streams",
             "transactions.machine",
             "queues.machine",
+            "links.machine",
             "registry.machine");
 
     private static final String[] EDGES = packages(

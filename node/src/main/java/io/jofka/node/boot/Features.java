@@ -16,7 +16,8 @@ final class Features {
             io.jofka.node.queues.Queues.TYPE,
             io.jofka.node.registry.Registry.TYPE,
             io.jofka.node.proxy.RestProxy.TYPE,
-            io.jofka.node.tier.Tier.TYPE);
+            io.jofka.node.tier.Tier.TYPE,
+            io.jofka.node.links.Links.TYPE);
 
     private Features() {}
 

@@ -9,8 +9,10 @@ import io.jofka.tests.harness.TestNode;
 import io.jofka.tests.queues.Receiver;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
@@ -29,30 +31,40 @@ class ContractFuzzIT {
     private static final Set<String> NEVER_SUCCEED = Set.of("restoreCluster");
 
     @Test
-    void oneNodeAnswersAsTheDocumentSays(@TempDir Path store) throws IOException {
+    void oneNodeAnswersAsTheDocumentSays(@TempDir Path store, @TempDir Path links) throws IOException {
         try (Receiver webhook = new Receiver(_ -> 200);
-                TestNode node = TestNode.start(withAllFeatures(NodeOptions.fresh("fuzz"), webhook, store))) {
+                TestNode source = startSource(links);
+                TestNode node = TestNode.start(withAllFeatures(NodeOptions.fresh("fuzz"), webhook, store, links))) {
             Set<String> unserved = new TreeSet<>(NEVER_SUCCEED);
             unserved.addAll(Examples.ONLY_IN_A_CLUSTER);
-            fuzz(1, List.of(node.rest()), webhook, unserved);
+            fuzz(1, List.of(node.rest()), webhook, source, unserved);
         }
     }
 
     @Test
-    void aClusterAnswersAsTheDocumentSays(@TempDir Path store) throws IOException {
+    void aClusterAnswersAsTheDocumentSays(@TempDir Path store, @TempDir Path links) throws IOException {
         try (Receiver webhook = new Receiver(_ -> 200);
+                TestNode source = startSource(links);
                 TestCluster cluster =
-                        TestCluster.embedded("fuzz", 3, options -> withAllFeatures(options, webhook, store))) {
+                        TestCluster.embedded("fuzz", 3, options -> withAllFeatures(options, webhook, store, links))) {
             cluster.awaitOnline();
-            fuzz(2, cluster.rest(), webhook, NEVER_SUCCEED);
+            fuzz(2, cluster.rest(), webhook, source, NEVER_SUCCEED);
         }
     }
 
-    /** The webhook is the only address that a node may call. No node counts as failed because the machine is busy. */
-    private static NodeOptions withAllFeatures(NodeOptions options, Receiver webhook, Path store) {
+    /** The cluster that the link {@code old} follows. */
+    private static TestNode startSource(Path links) throws IOException {
+        TestNode source = TestNode.start("fuzz-source");
+        Files.writeString(links.resolve("old.properties"), "bootstrap.servers=" + source.kafka());
+        return source;
+    }
+
+    /** The webhook and the source of the link are the only addresses that a node may call. No node counts as failed because the machine is busy. */
+    private static NodeOptions withAllFeatures(NodeOptions options, Receiver webhook, Path store, Path links) {
         return Receiver.allowed(options.withLongSessions())
                 .withProperty("jofka.push.allow", webhook.url())
                 .withProperty("jofka.tier.url", "file:" + store)
+                .withProperty("jofka.links.dir", links.toString())
                 .withProperty("jofka.lab.enabled", "true")
                 .withProperty("jofka.controller.session", "2m")
                 .withProperty("jofka.controller.balance-interval", "1h")
@@ -60,7 +72,8 @@ class ContractFuzzIT {
                 .withProperty("jofka.queues.partitions", "3");
     }
 
-    private static void fuzz(long fixedSeed, List<URI> nodes, Receiver webhook, Set<String> unserved) {
+    private static void fuzz(long fixedSeed, List<URI> nodes, Receiver webhook, TestNode source, Set<String> unserved) {
+        source.api().createTopic("linked", 1, Map.of());
         long given = Long.getLong("seed", 0);
         long seed = given != 0 ? given : Long.getLong("seeds.base", 1) + 2;
         try (ContractFuzz fuzz = new ContractFuzz(seed, nodes)) {

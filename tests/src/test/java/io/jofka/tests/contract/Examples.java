@@ -46,7 +46,7 @@ final class Examples {
         this.webhook = webhook;
         names.putAll(
                 arguments("topic=box partition=0 group=g-1 member=m-1 queue=q-1 node=1 user=ann transaction=billing"
-                        + " subject=fuzz-1-value version=1 slug=internal table=counts resource=r name=n"));
+                        + " subject=fuzz-1-value version=1 slug=internal table=counts resource=r name=n link=old"));
     }
 
     void run() {
@@ -59,6 +59,7 @@ final class Examples {
         schemas();
         streams();
         proxy();
+        links();
         names.put(
                 "load",
                 send("startDemoLoad", "", "{'recordsPerSecond':1,'partitions':1}")
@@ -269,7 +270,15 @@ final class Examples {
         }
     }
 
+    private void links() {
+        send("createLink", "", "{'name':'old','topics':['linked']}");
+        send("updateLink", "", "{'bytesPerSecond':1000000}");
+        send("resetLink", "", "{'topics':['linked']}");
+        send("promoteLink", "", "{'acceptLoss':true}");
+    }
+
     private void deletions() {
+        send("deleteLink", "", "");
         send("resetSubjectMode", "", "");
         send("resetRegistryMode", "", "");
         send("resetSubjectConfig", "", "");

@@ -12,6 +12,7 @@ import io.jofka.node.registry.catalog.SchemaParsing;
 import io.jofka.node.registry.rest.CallerSchemas;
 import io.jofka.node.registry.rest.RegistrationRights;
 import io.jofka.node.registry.rest.RegistryService;
+import io.jofka.node.registry.rest.SchemaImports;
 import io.jofka.node.registry.typed.TypedTopics;
 import io.jofka.node.rest.CompatibleApi;
 import io.jofka.node.server.Extensions;
@@ -44,23 +45,26 @@ public final class Registry implements NodeFeature {
             List.of(),
             Registry::new);
 
-    private final CallerSchemas schemas;
+    private final Services services;
 
     /** What other parts of the node use. */
-    public record Services(SchemaCatalog catalog, CallerSchemas schemas) {}
+    public record Services(SchemaCatalog catalog, CallerSchemas schemas, SchemaImports imports) {}
 
     private Registry(FeatureContext node) {
-        Services services = serve(
+        services = serve(
                 node.platform(),
                 node.extensions(),
                 node.settings().number(MAX_BYTES),
                 node.settings().flag(PROTECT));
         TypedTopics.install(node, services.catalog());
-        this.schemas = services.schemas();
     }
 
     public CallerSchemas schemas() {
-        return schemas;
+        return services.schemas();
+    }
+
+    public SchemaImports imports() {
+        return services.imports();
     }
 
     /** Registers the registry's operations. */
@@ -91,6 +95,9 @@ public final class Registry implements NodeFeature {
         Gauge.builder("jofka.registry.bytes", () -> reads.state().table().bytes())
                 .description("Size of the registry, which " + MAX_BYTES + " limits")
                 .register(platform.node().metrics());
-        return new Services(new ImageCatalog(reads, parsing), new CallerSchemas(reads, parsing, changes, rights));
+        return new Services(
+                new ImageCatalog(reads, parsing),
+                new CallerSchemas(reads, parsing, changes, rights),
+                new SchemaImports(reads, changes));
     }
 }

@@ -1,6 +1,7 @@
 package io.jofka.node.kafka.migration;
 
 import io.jofka.api.VisibleText;
+import io.jofka.node.kafka.KafkaAcls;
 import java.io.PrintStream;
 import java.math.BigDecimal;
 import java.util.ArrayList;

@@ -2,6 +2,7 @@ package io.jofka.node.kafka.migration;
 
 import io.jofka.api.TextFiles;
 import io.jofka.api.VisibleText;
+import io.jofka.node.kafka.KafkaAcls;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.StringReader;

@@ -6,6 +6,7 @@ import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.is;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.jofka.node.kafka.KafkaAcls;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -27,7 +27,10 @@ final class RegistryBodies {
     private RegistryBodies() {}
 
     static SchemaRequest schema(RegistryCall call) {
-        JsonNode body = call.body();
+        return schema(call::subject, call.body(), SchemaRights::requireVersion);
+    }
+
+    static SchemaRequest schema(Supplier<String> subject, JsonNode body, SchemaRequest.ReadRights rights) {
         if (!body.path("schemaTagsToAdd").isEmpty()
                 || !body.path("schemaTagsToRemove").isEmpty()) {
             throw RegistryError.notPermitted(
@@ -54,12 +57,12 @@ final class RegistryBodies {
                         && flag(body, "deleted").orElse(false));
         integer(body, "parentVersion").ifPresent(parent -> version.setParent(Math.max(0, parent)));
         return new SchemaRequest(
-                call.subject(),
+                subject.get(),
                 schema.build(),
                 version.build(),
                 attachment(body, "metadata"),
                 attachment(body, "ruleSet"),
-                SchemaRights::requireVersion);
+                rights);
     }
 
     private static List<StoredReference> references(JsonNode body) {

@@ -70,8 +70,7 @@ record SettingRoutes(RegistryReads reads, RegistryChanges changes) {
         Map<String, String> values = new TreeMap<>();
         RegistryBodies.text(body, RegistryState.LEVEL)
                 .or(() -> RegistryBodies.text(body, RESPONSE_LEVEL_KEY))
-                .ifPresent(
-                        level -> values.put(RegistryState.LEVEL, choice(level, LEVELS, 42203, "compatibility level")));
+                .ifPresent(level -> values.put(RegistryState.LEVEL, level(level)));
         RegistryBodies.text(body, RegistryState.POLICY)
                 .ifPresent(policy -> values.put(
                         RegistryState.POLICY,
@@ -174,6 +173,10 @@ record SettingRoutes(RegistryReads reads, RegistryChanges changes) {
 
     private static RegistryCommand.Builder command(RegistryCall call) {
         return RegistryCommand.newBuilder().setSubject(call.subject()).setImporting(call.isImport());
+    }
+
+    static String level(String given) {
+        return choice(given, LEVELS, 42203, "compatibility level");
     }
 
     private static String choice(String given, List<String> valid, int code, String what) {

@@ -1,4 +1,4 @@
-package io.jofka.node.kafka.migration;
+package io.jofka.node.kafka;
 
 import io.jofka.api.TextFiles;
 import io.jofka.api.VisibleText;
@@ -23,7 +23,7 @@ import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
 
 /** Reads, checks and prints the ACLs of a Kafka cluster. */
-final class KafkaAcls {
+public final class KafkaAcls {
     private static final Pattern RESOURCE = Pattern.compile(
             "Current ACLs for resource `ResourcePattern\\(resourceType=(\\w+), name=(.*), patternType=(\\w+)\\)`:");
     private static final Pattern ENTRY =
@@ -32,7 +32,7 @@ final class KafkaAcls {
     private KafkaAcls() {}
 
     /** Reads what {@code kafka-acls.sh --list} prints. Any other line may be a deny that is damaged, so it is an error. */
-    static List<AclBinding> read(Path file) throws IOException {
+    public static List<AclBinding> read(Path file) throws IOException {
         List<AclBinding> acls = new ArrayList<>();
         ResourcePattern pattern = null;
         int number = 0;
@@ -61,7 +61,7 @@ final class KafkaAcls {
     }
 
     /** With an IPv6 address written out, as nodes compare it. */
-    static AclBinding normalized(AclBinding acl) {
+    public static AclBinding normalized(AclBinding acl) {
         AccessControlEntry entry = acl.entry();
         return AddressRange.address(entry.host()).isEmpty() || entry.host().contains("%")
                 ? acl
@@ -75,27 +75,31 @@ final class KafkaAcls {
     }
 
     /** Why a node would refuse it. */
-    static Optional<String> problem(AclBinding acl) {
+    public static Optional<String> problem(AclBinding acl) {
         try {
-            return new AclRule(
-                            new Resource(
-                                    io.jofka.node.access.ResourceType.valueOf(
-                                            acl.pattern().resourceType().name()),
-                                    acl.pattern().name()),
-                            io.jofka.node.access.PatternType.valueOf(
-                                    acl.pattern().patternType().name()),
-                            acl.entry().principal(),
-                            acl.entry().host(),
-                            io.jofka.node.access.AclOperation.valueOf(
-                                    acl.entry().operation().name()),
-                            Permission.valueOf(acl.entry().permissionType().name()))
-                    .problem();
+            return rule(acl).problem();
         } catch (IllegalArgumentException unknown) {
             return Optional.of("Jofka has no such resource type or operation");
         }
     }
 
-    static String text(AclBinding acl) {
+    /** @throws IllegalArgumentException if it has a resource type or an operation that nodes do not know */
+    public static AclRule rule(AclBinding acl) {
+        return new AclRule(
+                new Resource(
+                        io.jofka.node.access.ResourceType.valueOf(
+                                acl.pattern().resourceType().name()),
+                        acl.pattern().name()),
+                io.jofka.node.access.PatternType.valueOf(
+                        acl.pattern().patternType().name()),
+                acl.entry().principal(),
+                acl.entry().host(),
+                io.jofka.node.access.AclOperation.valueOf(
+                        acl.entry().operation().name()),
+                Permission.valueOf(acl.entry().permissionType().name()));
+    }
+
+    public static String text(AclBinding acl) {
         return VisibleText.of(acl.entry().permissionType() + " " + acl.entry().principal() + " "
                 + acl.entry().operation() + " " + acl.pattern().resourceType() + " "
                 + acl.pattern().patternType() + " " + acl.pattern().name() + " from "

@@ -1,0 +1,20 @@
+package io.jofka.api.model;
+
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A topic that a link selects.
+ *
+ * @param state planned, skipped, following, promoted, diverged, source-gone, stale or unsupported
+ * @param lag offsets that the source has and the copy lacks; after a promotion, those that the source has got since. Null if the source was not asked, or did not respond
+ * @param completeUntil the copy has all that the source had at this time
+ * @param detail why the topic is skipped or stopped
+ */
+public record LinkedTopic(
+        String name,
+        String state,
+        int partitions,
+        @Nullable Long lag,
+        @Nullable Instant completeUntil,
+        @Nullable String detail) {}

@@ -1,0 +1,14 @@
+package io.jofka.api.model;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Which copies become writable.
+ *
+ * @param topics * stands for any text; by default all copies of the link
+ * @param acceptLoss do not ask the source, and abort the open transactions
+ */
+public record PromotionSpec(
+        @Nullable @RejectsNull List<String> topics,
+        @Nullable Boolean acceptLoss) {}

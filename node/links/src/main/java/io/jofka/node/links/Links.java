@@ -1,0 +1,191 @@
+package io.jofka.node.links;
+
+import io.jofka.api.fault.Fault;
+import io.jofka.node.broker.ProduceOutcome;
+import io.jofka.node.common.Meters;
+import io.jofka.node.common.TopicPartition;
+import io.jofka.node.groups.Groups;
+import io.jofka.node.groups.rest.GroupCalls;
+import io.jofka.node.links.copy.Copier;
+import io.jofka.node.links.copy.CopyContext;
+import io.jofka.node.links.kafka.Sources;
+import io.jofka.node.links.proto.LinkRow;
+import io.jofka.node.links.proto.NodeReport;
+import io.jofka.node.links.rest.LinksResource;
+import io.jofka.node.links.state.LinkRows;
+import io.jofka.node.links.state.LinkTable;
+import io.jofka.node.links.sync.LinkContext;
+import io.jofka.node.links.sync.LinkService;
+import io.jofka.node.links.sync.LinkSync;
+import io.jofka.node.links.sync.NodeReports;
+import io.jofka.node.metadata.ClusterImage;
+import io.jofka.node.metadata.LinkTables;
+import io.jofka.node.registry.Registry;
+import io.jofka.node.server.FeatureContext;
+import io.jofka.node.server.FeatureType;
+import io.jofka.node.server.NodeFeature;
+import io.jofka.node.server.Platform;
+import io.jofka.node.settings.Setting;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Links to other clusters. A broker has threads for them only while there are any. */
+public final class Links implements NodeFeature {
+    private static final String DIRECTORY = "jofka.links.dir";
+    private static final String INTERVAL = "jofka.links.sync-interval";
+
+    public static final FeatureType TYPE = new FeatureType(
+            List.of(
+                    Setting.path(
+                            DIRECTORY,
+                            "links",
+                            "Directory with a file NAME.properties for each link, which has the settings of a Kafka client for its source."),
+                    Setting.duration(
+                            INTERVAL,
+                            "5s",
+                            100,
+                            60_000,
+                            "How often a link copies new topics, settings, ACLs and the offsets of groups.")),
+            List.of(LinksResource.class),
+            Links::new);
+
+    private record Running(Copier copier, LinkSync sync) {}
+
+    private final Platform platform;
+    private final LinkContext context;
+    private final CopyContext copying;
+    private final long intervalMs;
+    private final Map<String, Running> running = new ConcurrentHashMap<>();
+    private boolean closed;
+
+    private Links(FeatureContext node) {
+        platform = node.platform();
+        intervalMs = node.settings().number(INTERVAL);
+        Path directory = node.settings().path(DIRECTORY);
+        LinkTable table = new LinkTable(
+                platform.images(), platform.metadata().tables(), platform.node().events());
+        context = new LinkContext(
+                platform,
+                table,
+                new Sources(directory),
+                new GroupCalls(node.feature(Groups.class).coordinators()),
+                node.feature(Registry.class).imports());
+        copying = new CopyContext(
+                platform,
+                node.broker(),
+                table,
+                directory,
+                Meters.counter(
+                        platform.node().metrics(),
+                        "jofka.links.copied.bytes",
+                        "Bytes of batches that links have copied"));
+        node.broker().addAppendCheck(this::rejection);
+        platform.net().serve(NodeReports.CALL, (_, _) -> CompletableFuture.completedFuture(report().toByteArray()));
+        node.extensions()
+                .provide(
+                        LinkService.class, new LinkService(context, () -> NodeReports.collect(platform, this::report)));
+        registerGauges();
+    }
+
+    private void registerGauges() {
+        gauge(
+                "jofka.links.lag.offsets",
+                "Offsets that the sources of links have and the copies lack",
+                all -> all.mapToLong(LinkSync.Figures::lagOffsets).sum());
+        gauge(
+                "jofka.links.lag.seconds",
+                "Time since every following copy last had all records of its source",
+                all -> all.mapToLong(LinkSync.Figures::lagMs).reduce(0, Math::max) / 1_000.0);
+        gauge(
+                "jofka.links.stopped.topics",
+                "Copies that no longer follow their source",
+                all -> all.mapToLong(LinkSync.Figures::stoppedTopics).sum());
+        gauge(
+                "jofka.links.promoted.source.offsets",
+                "Offsets that the sources of links have got in promoted topics",
+                all -> all.mapToLong(LinkSync.Figures::promotedWrites).sum());
+    }
+
+    private void gauge(String name, String description, ToDoubleFunction<Stream<LinkSync.Figures>> value) {
+        Meters.gauge(
+                platform.node().metrics(),
+                name,
+                description,
+                running,
+                all -> value.applyAsDouble(
+                        all.values().stream().map(one -> one.sync().figures())));
+    }
+
+    /** The leader of a copy rejects producers anyway, but cannot tell them why. */
+    private Optional<ProduceOutcome.Rejected> rejection(TopicPartition partition, ByteBuffer batches) {
+        if (running.isEmpty()) {
+            return Optional.empty();
+        }
+        ClusterImage image = platform.images().current();
+        return image.topic(partition.topicId())
+                .flatMap(topic -> LinkTables.copy(image, topic)
+                        .map(row -> LinkRows.isPromoting(
+                                        image, row.getLink(), platform.clock().wallMs())
+                                ? new ProduceOutcome.Rejected(
+                                        Fault.LEADER_NOT_AVAILABLE, "Topic '" + topic.name() + "' is being promoted.")
+                                : new ProduceOutcome.Rejected(
+                                        Fault.POLICY_VIOLATION, LinkTables.readOnly(topic.name(), row) + ".")));
+    }
+
+    private NodeReport report() {
+        NodeReport.Builder report = NodeReport.newBuilder();
+        running.forEach((name, link) -> report.putLinks(
+                name,
+                link.copier().report().toBuilder()
+                        .addAllErrors(link.sync().errors())
+                        .setIsCommitting(link.sync().isCommitting())
+                        .build()));
+        return report.build();
+    }
+
+    @Override
+    public void start() {
+        platform.images().onChange((before, after) -> {
+            if (before.table(LinkTables.STATE).revision()
+                    != after.table(LinkTables.STATE).revision()) {
+                run(LinkRows.links(after).stream().map(LinkRow::getName).collect(Collectors.toSet()));
+            }
+        });
+    }
+
+    /** Starts these links and stops all others. Does not block. */
+    private synchronized void run(Set<String> links) {
+        for (String name : closed ? Set.<String>of() : links) {
+            if (!running.containsKey(name)) {
+                Running link = new Running(new Copier(copying, name), new LinkSync(context, name, intervalMs));
+                running.put(name, link);
+                link.copier().start();
+                link.sync().start();
+            }
+        }
+        for (String name : Set.copyOf(running.keySet())) {
+            if (!links.contains(name)) {
+                Running link = Objects.requireNonNull(running.remove(name));
+                link.copier().close();
+                link.sync().close();
+            }
+        }
+    }
+
+    @Override
+    public synchronized void close() {
+        closed = true;
+        run(Set.of());
+        context.sources().close();
+    }
+}

@@ -1,0 +1,238 @@
+package io.jofka.node.links.kafka;
+
+import io.jofka.node.access.AclRule;
+import io.jofka.node.kafka.KafkaAcls;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.ExecutionException;
+import java.util.function.Predicate;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.GroupListing;
+import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsOptions;
+import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsSpec;
+import org.apache.kafka.clients.admin.ListOffsetsOptions;
+import org.apache.kafka.clients.admin.ListOffsetsResult;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.clients.admin.TransactionListing;
+import org.apache.kafka.common.GroupState;
+import org.apache.kafka.common.GroupType;
+import org.apache.kafka.common.IsolationLevel;
+import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclBindingFilter;
+import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.config.ConfigResource;
+import org.jspecify.annotations.Nullable;
+
+/** Reads all that a link copies from its source, except the batches. It changes nothing there. Thread-safe; blocks, and throws a {@link SourceException}. */
+public final class SourceAdmin implements AutoCloseable {
+    /**
+     * A group that stores offsets, or a share group.
+     *
+     * @param isQueue whether it is a share group
+     */
+    public record Group(String name, boolean hasMembers, boolean isQueue) {}
+
+    public record CommittedOffset(long offset, String metadata) {}
+
+    /** @param unsupported the entries that this cluster cannot have, with the reason */
+    public record Acls(Set<AclRule> rules, List<String> unsupported, boolean hasUnsupportedDeny) {}
+
+    private final Admin admin;
+    private final SourceSettings settings;
+    private @Nullable SourceRegistry registry;
+
+    SourceAdmin(Path directory, String link) {
+        this.settings = SourceSettings.load(directory, link);
+        this.admin = SourceSettings.create(() -> Admin.create(settings.values()));
+    }
+
+    public synchronized SourceRegistry registry() {
+        if (registry == null) {
+            registry = new SourceRegistry(settings.values());
+        }
+        return registry;
+    }
+
+    public String clusterId() {
+        return get(
+                "Asking the source for its cluster id", admin.describeCluster().clusterId());
+    }
+
+    /** The topics with these names that the link's user may describe. */
+    public SortedMap<String, SourceTopic> topics(Predicate<String> names) {
+        List<String> selected = get(
+                        "Listing the topics of the source", admin.listTopics().names())
+                .stream()
+                .filter(names)
+                .toList();
+        var descriptions = admin.describeTopics(selected).topicNameValues();
+        var configs = admin.describeConfigs(selected.stream()
+                        .map(name -> new ConfigResource(ConfigResource.Type.TOPIC, name))
+                        .toList())
+                .values();
+        SortedMap<String, SourceTopic> topics = new TreeMap<>();
+        configs.forEach((resource, config) -> {
+            String action = "Describing topic " + resource.name() + " of the source";
+            TopicDescription topic = get(action, Objects.requireNonNull(descriptions.get(resource.name())));
+            Map<String, String> values = new HashMap<>();
+            Set<String> own = new TreeSet<>();
+            for (ConfigEntry entry : get(action + " with its settings", config).entries()) {
+                if (entry.value() != null) {
+                    values.put(entry.name(), entry.value());
+                }
+                if (entry.source() == ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG) {
+                    own.add(entry.name());
+                }
+            }
+            topics.put(
+                    topic.name(),
+                    new SourceTopic(
+                            topic.name(),
+                            SourceTopic.idOf(topic.topicId()),
+                            topic.partitions().size(),
+                            values,
+                            own));
+        });
+        return topics;
+    }
+
+    /** The high watermarks, or the last stable offsets. Partitions that do not answer are missing. */
+    public Map<SourcePartition, Long> ends(Collection<SourceTopic> topics, boolean stable) {
+        Map<org.apache.kafka.common.TopicPartition, OffsetSpec> asked = new HashMap<>();
+        topics.forEach(topic -> topic.partitions().forEach(one -> asked.put(one.toKafka(), OffsetSpec.latest())));
+        ListOffsetsResult result = admin.listOffsets(
+                asked,
+                new ListOffsetsOptions(stable ? IsolationLevel.READ_COMMITTED : IsolationLevel.READ_UNCOMMITTED));
+        Map<SourcePartition, Long> ends = new HashMap<>();
+        asked.keySet()
+                .forEach(partition -> find(result.partitionResult(partition))
+                        .ifPresent(end -> ends.put(SourcePartition.of(partition), end.offset())));
+        return ends;
+    }
+
+    /** The groups with these names that the link's user may describe, sorted. */
+    public List<Group> groups(Predicate<String> names) {
+        return get("Listing the groups of the source", admin.listGroups().all()).stream()
+                .filter(group -> names.test(group.groupId()))
+                .map(group -> new Group(
+                        group.groupId(), hasMembers(group), group.type().equals(Optional.of(GroupType.SHARE))))
+                .sorted(Comparator.comparing(Group::name))
+                .toList();
+    }
+
+    /** Before Kafka 2.6, the list has no states. */
+    private boolean hasMembers(GroupListing group) {
+        return group.groupState()
+                .map(state -> state != GroupState.EMPTY && state != GroupState.DEAD)
+                .orElseGet(() -> get(
+                                "Describing group " + group.groupId() + " of the source",
+                                admin.describeClassicGroups(List.of(group.groupId()))
+                                        .all())
+                        .values()
+                        .stream()
+                        .anyMatch(described -> !described.members().isEmpty()));
+    }
+
+    /**
+     * The committed offsets by group.
+     *
+     * @param stable whether to leave out, or wait for, offsets that an open transaction may change
+     */
+    public Map<String, Map<SourcePartition, CommittedOffset>> offsets(List<Group> groups, boolean stable) {
+        Map<String, ListConsumerGroupOffsetsSpec> asked = new HashMap<>();
+        groups.stream()
+                .filter(group -> !group.isQueue())
+                .forEach(group -> asked.put(group.name(), new ListConsumerGroupOffsetsSpec()));
+        Map<String, Map<SourcePartition, CommittedOffset>> all = new TreeMap<>();
+        if (asked.isEmpty()) {
+            return all;
+        }
+        var options = new ListConsumerGroupOffsetsOptions().requireStable(stable);
+        get(
+                        "Reading the offsets of the source's groups",
+                        admin.listConsumerGroupOffsets(asked, options).all())
+                .forEach((group, offsets) -> offsets.forEach((partition, offset) -> {
+                    if (offset != null) {
+                        all.computeIfAbsent(group, _ -> new HashMap<>())
+                                .put(
+                                        SourcePartition.of(partition),
+                                        new CommittedOffset(offset.offset(), offset.metadata()));
+                    }
+                }));
+        return all;
+    }
+
+    public Acls acls() {
+        Set<AclRule> rules = new HashSet<>();
+        List<String> unsupported = new ArrayList<>();
+        boolean hasUnsupportedDeny = false;
+        for (AclBinding given : get(
+                "Reading the ACLs of the source",
+                admin.describeAcls(AclBindingFilter.ANY).values())) {
+            AclBinding acl = KafkaAcls.normalized(given);
+            Optional<String> problem = KafkaAcls.problem(acl);
+            if (problem.isEmpty()) {
+                rules.add(KafkaAcls.rule(acl));
+            } else {
+                unsupported.add(KafkaAcls.text(acl) + ": " + problem.get());
+                hasUnsupportedDeny |= acl.entry().permissionType() != AclPermissionType.ALLOW;
+            }
+        }
+        return new Acls(rules, unsupported, hasUnsupportedDeny);
+    }
+
+    /** The users with passwords; empty if the source does not tell. */
+    public Optional<List<String>> users() {
+        return find(admin.describeUserScramCredentials().users());
+    }
+
+    /** The transactional ids; empty if the source does not tell. */
+    public Optional<List<String>> transactionalIds() {
+        return find(admin.listTransactions().all())
+                .map(all ->
+                        all.stream().map(TransactionListing::transactionalId).toList());
+    }
+
+    private static <T> T get(String action, KafkaFuture<T> result) {
+        try {
+            return result.get();
+        } catch (ExecutionException e) {
+            throw SourceException.of(action, e);
+        } catch (InterruptedException stopping) {
+            Thread.currentThread().interrupt();
+            throw SourceException.of(action, stopping);
+        }
+    }
+
+    private static <T> Optional<T> find(KafkaFuture<T> result) {
+        return result.toCompletionStage()
+                .thenApply(Optional::of)
+                .exceptionally(_ -> Optional.empty())
+                .toCompletableFuture()
+                .join();
+    }
+
+    @Override
+    public synchronized void close() {
+        if (registry != null) {
+            registry.close();
+        }
+        admin.close(Duration.ZERO);
+    }
+}

@@ -1,0 +1,125 @@
+package io.jofka.node.links.kafka;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import javax.net.ssl.SSLContext;
+import org.apache.kafka.common.config.ConfigDef;
+import org.apache.kafka.common.security.ssl.DefaultSslEngineFactory;
+
+/** Reads the schema registry of a link's source, with the settings that Confluent's serializers have for it. Thread-safe; blocks. */
+public final class SourceRegistry implements AutoCloseable {
+    private static final String PREFIX = "schema.registry.";
+    private static final int MAX_BYTES = 8 << 20;
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    private final String url;
+    private final Optional<String> authorization;
+    private final HttpClient client;
+
+    SourceRegistry(Map<String, Object> settings) {
+        url = text(settings, PREFIX + "url")
+                .map(urls -> urls.split(",", 2)[0].strip().replaceAll("/+$", ""))
+                .filter(given -> given.matches("https?://[\\w.:\\[\\]-]+(/[\\w./-]*)?"))
+                .orElseThrow(
+                        () -> new SourceException(
+                                "The connection of the link must set schema.registry.url to an address such as https://registry:8081."));
+        authorization = text(settings, "bearer.auth.token")
+                .map(token -> "Bearer " + token)
+                .or(() -> text(settings, "basic.auth.user.info")
+                        .map(login ->
+                                "Basic " + Base64.getEncoder().encodeToString(login.getBytes(StandardCharsets.UTF_8))));
+        if (!authorization.orElse("").matches("[ -~]*")) {
+            throw new SourceException(
+                    "bearer.auth.token in the connection of the link has characters that no token has.");
+        }
+        client = HttpClient.newBuilder()
+                .version(HttpClient.Version.HTTP_1_1)
+                .sslContext(SourceSettings.create(() -> tls(settings)))
+                .build();
+    }
+
+    private static Optional<String> text(Map<String, Object> settings, String key) {
+        return Optional.ofNullable(settings.get(key))
+                .map(value -> value.toString().strip());
+    }
+
+    private static SSLContext tls(Map<String, Object> settings) {
+        Map<String, Object> own = new HashMap<>();
+        settings.forEach((key, value) -> {
+            if (key.startsWith(PREFIX + "ssl.")) {
+                own.put(key.substring(PREFIX.length()), value);
+            }
+        });
+        try (DefaultSslEngineFactory factory = new DefaultSslEngineFactory()) {
+            factory.configure(new ConfigDef().withClientSslSupport().parse(own));
+            return factory.sslContext();
+        }
+    }
+
+    /** The path of a subject, or of its settings. */
+    public static String path(String root, String subject) {
+        return subject.isEmpty()
+                ? root
+                : root + "/"
+                        + URLEncoder.encode(subject, StandardCharsets.UTF_8).replace("+", "%20");
+    }
+
+    /** Empty if the response is 404. */
+    public Optional<JsonNode> find(String path) {
+        String action = "Reading " + url + path;
+        HttpRequest.Builder request =
+                HttpRequest.newBuilder(URI.create(url + path)).header("Accept", "application/json");
+        authorization.ifPresent(value -> request.header("Authorization", value));
+        var pending = client.sendAsync(
+                request.build(),
+                HttpResponse.BodyHandlers.limiting(HttpResponse.BodyHandlers.ofByteArray(), MAX_BYTES));
+        try {
+            HttpResponse<byte[]> response = pending.get(SourceSettings.TIMEOUT_MS, TimeUnit.MILLISECONDS);
+            if (response.statusCode() != 200 && response.statusCode() != 404) {
+                throw new SourceException(action + " failed with status " + response.statusCode() + ".");
+            }
+            return response.statusCode() == 404 ? Optional.empty() : Optional.of(JSON.readTree(response.body()));
+        } catch (ExecutionException | TimeoutException | IOException e) {
+            pending.cancel(true);
+            throw SourceException.of(action, e);
+        } catch (InterruptedException stopping) {
+            Thread.currentThread().interrupt();
+            throw SourceException.of(action, stopping);
+        }
+    }
+
+    /** With those that are soft-deleted. A registry may limit the length of a list, or ignore the offset. */
+    public SortedSet<String> subjects() {
+        SortedSet<String> all = new TreeSet<>();
+        for (boolean hasGrown = true; hasGrown; ) {
+            hasGrown = all.addAll(find("/subjects?deleted=true&offset=" + all.size())
+                    .filter(JsonNode::isArray)
+                    .orElseThrow(() -> new SourceException("There is no schema registry at " + url + "."))
+                    .valueStream()
+                    .map(JsonNode::asText)
+                    .toList());
+        }
+        return all;
+    }
+
+    @Override
+    public void close() {
+        client.shutdownNow();
+    }
+}

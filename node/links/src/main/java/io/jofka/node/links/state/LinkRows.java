@@ -1,0 +1,128 @@
+package io.jofka.node.links.state;
+
+import com.google.common.hash.Hashing;
+import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.Parser;
+import io.jofka.node.access.AclRule;
+import io.jofka.node.links.proto.LinkRow;
+import io.jofka.node.links.proto.ProgressRow;
+import io.jofka.node.metadata.ClusterImage;
+import io.jofka.node.metadata.LinkTables;
+import io.jofka.node.metadata.proto.LinkedTopicRow;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.UUID;
+
+/** Reads the rows of links from an image, and names their keys. */
+public final class LinkRows {
+    private static final String LINK = "link/";
+    private static final String PROGRESS = "progress/";
+    private static final String ACL = "acl/";
+
+    private LinkRows() {}
+
+    /** Sorted by name. */
+    public static List<LinkRow> links(ClusterImage image) {
+        return below(image, LINK).values().stream()
+                .map(row -> parse(LinkRow.parser(), row))
+                .toList();
+    }
+
+    public static Optional<LinkRow> link(ClusterImage image, String name) {
+        return row(image, linkKey(name)).map(row -> parse(LinkRow.parser(), row));
+    }
+
+    /** The rows of a link's topics by name, including those of topics that were deleted here. */
+    public static SortedMap<String, LinkedTopicRow> topics(ClusterImage image, String link) {
+        SortedMap<String, LinkedTopicRow> topics = new TreeMap<>();
+        below(image, LinkTables.TOPIC)
+                .forEach((key, row) -> topics.put(key.substring(LinkTables.TOPIC.length()), LinkTables.decode(row)));
+        topics.values().removeIf(row -> !row.getLink().equals(link));
+        return topics;
+    }
+
+    /** The copies of a link, following or stopped, sorted by name. */
+    public static List<TopicCopy> copies(ClusterImage image, String link) {
+        return topics(image, link).entrySet().stream()
+                .filter(row -> row.getValue().getState() != LinkedTopicRow.State.PROMOTED)
+                .flatMap(row -> image
+                        .topic(UUID.fromString(row.getValue().getTopicId()))
+                        .map(topic -> new TopicCopy(topic, row.getValue()))
+                        .stream())
+                .toList();
+    }
+
+    /** Whether a planned promotion is waiting for the source. */
+    public static boolean isPromoting(ClusterImage image, String link, long nowMs) {
+        return link(image, link)
+                .filter(row -> row.getPromotingUntilMs() > nowMs)
+                .isPresent();
+    }
+
+    public static boolean hasPromoted(ClusterImage image, String link) {
+        return topics(image, link).values().stream().anyMatch(row -> row.getState() == LinkedTopicRow.State.PROMOTED);
+    }
+
+    public static ProgressRow progress(ClusterImage image, String link) {
+        return row(image, progressKey(link))
+                .map(row -> parse(ProgressRow.parser(), row))
+                .orElse(ProgressRow.getDefaultInstance());
+    }
+
+    /** Until when a copy has all that its source had; 0 if it never had. */
+    public static long completeUntilMs(ProgressRow progress, String topic) {
+        return progress.getBehindOrDefault(topic, progress.getCompleteUntilMs());
+    }
+
+    /** The keys of the ACLs that a link has added. */
+    public static Set<String> aclKeys(ClusterImage image, String link) {
+        return below(image, ACL + link + "/").keySet();
+    }
+
+    public static String linkKey(String link) {
+        return LINK + link;
+    }
+
+    public static String topicKey(String topic) {
+        return LinkTables.TOPIC + topic;
+    }
+
+    public static String progressKey(String link) {
+        return PROGRESS + link;
+    }
+
+    public static String aclKey(String link, AclRule acl) {
+        String fields = String.join(
+                "\0",
+                acl.resource().type().name(),
+                acl.resource().name(),
+                acl.pattern().name(),
+                acl.principal(),
+                acl.host(),
+                acl.operation().name(),
+                acl.permission().name());
+        return ACL + link + "/" + Hashing.sha256().hashString(fields, StandardCharsets.UTF_8);
+    }
+
+    private static Optional<ByteString> row(ClusterImage image, String key) {
+        return Optional.ofNullable(image.table(LinkTables.STATE).rows().get(key));
+    }
+
+    private static Map<String, ByteString> below(ClusterImage image, String prefix) {
+        return image.table(LinkTables.STATE).rows().subMap(prefix, prefix + Character.MAX_VALUE);
+    }
+
+    private static <T> T parse(Parser<T> parser, ByteString row) {
+        try {
+            return parser.parseFrom(row);
+        } catch (InvalidProtocolBufferException e) {
+            throw new IllegalStateException("the row of a link is unreadable", e);
+        }
+    }
+}

@@ -1,0 +1,30 @@
+package io.jofka.node.links.state;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** Builds the errors and notes of links, which must stay short for thousands of topics. */
+public final class Sentences {
+    /** How many names a sentence lists, and how many errors of one kind a response has. */
+    public static final int MAX_ITEMS = 10;
+
+    private Sentences() {}
+
+    /** Such as "a, b and 12 more". */
+    public static String list(Collection<?> items) {
+        String first = items.stream().limit(MAX_ITEMS).map(String::valueOf).collect(Collectors.joining(", "));
+        return items.size() > MAX_ITEMS ? first + " and " + (items.size() - MAX_ITEMS) + " more" : first;
+    }
+
+    public static String withFullStop(String text) {
+        return text.endsWith(".") ? text : text + ".";
+    }
+
+    /** Adds the sentence, in which %s stands for the items, unless there are none. */
+    public static void addIfAny(List<String> sentences, String pattern, Collection<?> items) {
+        if (!items.isEmpty()) {
+            sentences.add(pattern.replace("%s", list(items)));
+        }
+    }
+}

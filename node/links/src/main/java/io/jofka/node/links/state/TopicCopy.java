@@ -1,0 +1,21 @@
+package io.jofka.node.links.state;
+
+import io.jofka.node.metadata.TopicImage;
+import io.jofka.node.metadata.proto.LinkedTopicRow;
+import java.util.Locale;
+
+/** A local topic that is a copy, with its row. */
+public record TopicCopy(TopicImage topic, LinkedTopicRow row) {
+    public String name() {
+        return topic.name();
+    }
+
+    public boolean isFollowing() {
+        return row.getState() == LinkedTopicRow.State.FOLLOWING;
+    }
+
+    /** The word for a state in responses, such as {@code source-gone}. */
+    public static String word(LinkedTopicRow.State state) {
+        return state.name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+}

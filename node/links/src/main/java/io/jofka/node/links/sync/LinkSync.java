@@ -1,0 +1,184 @@
+package io.jofka.node.links.sync;
+
+import io.jofka.node.common.PeriodicThread;
+import io.jofka.node.links.kafka.SourceAdmin;
+import io.jofka.node.links.kafka.SourceException;
+import io.jofka.node.links.kafka.SourcePartition;
+import io.jofka.node.links.proto.LinkRow;
+import io.jofka.node.links.proto.ProgressRow;
+import io.jofka.node.links.state.LinkRows;
+import io.jofka.node.links.state.Sentences;
+import io.jofka.node.links.state.TopicCopy;
+import io.jofka.node.metadata.ClusterImage;
+import io.jofka.node.metadata.proto.LinkedTopicRow;
+import io.jofka.node.rest.ProblemException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Copies topics, settings, offsets, ACLs and schemas of one link in rounds, and measures its lag. Only the online broker with the lowest id works. */
+public final class LinkSync implements AutoCloseable {
+    private static final System.Logger LOG = System.getLogger(LinkSync.class.getName());
+
+    /**
+     * The result of the last round; zero on the nodes that do not work.
+     *
+     * @param lagMs how long the copy that is furthest behind has lacked records
+     * @param promotedWrites offsets that the source has got in promoted topics
+     */
+    public record Figures(long lagOffsets, long lagMs, long stoppedTopics, long promotedWrites) {
+        static final Figures NONE = new Figures(0, 0, 0, 0);
+    }
+
+    private final LinkContext context;
+    private final String name;
+    private final PeriodicThread thread;
+    private final Progress progress;
+    private final SchemaSync schemas;
+    private final long periodMs;
+    private volatile boolean closed;
+    private volatile boolean isCommitting;
+    private volatile List<String> errors = List.of();
+    private volatile Figures figures = Figures.NONE;
+    private long lagOffsets;
+    private long promotedWrites;
+
+    public LinkSync(LinkContext context, String name, long periodMs) {
+        this.context = context;
+        this.name = name;
+        this.progress = new Progress(context, name);
+        this.schemas = new SchemaSync(context);
+        this.periodMs = periodMs;
+        this.thread = new PeriodicThread("jofka-link-sync-" + name, this::stepOrEnd);
+    }
+
+    public void start() {
+        thread.start();
+    }
+
+    /** Thread-safe. */
+    public List<String> errors() {
+        return errors;
+    }
+
+    /** Whether it is committing offsets of groups. Thread-safe. */
+    public boolean isCommitting() {
+        return isCommitting;
+    }
+
+    /** Thread-safe. */
+    public Figures figures() {
+        return figures;
+    }
+
+    private long stepOrEnd() {
+        if (closed) {
+            thread.close();
+            context.sources().disconnect(name);
+        } else {
+            step();
+        }
+        return periodMs;
+    }
+
+    private void step() {
+        Optional<LinkRow> link = LinkRows.link(context.image(), name).filter(_ -> isResponsible());
+        List<String> found;
+        try {
+            found = link.map(row -> context.sources().ask(row, source -> round(row, source)))
+                    .orElse(List.of());
+        } catch (SourceException | ProblemException e) {
+            found = List.of(String.valueOf(e.getMessage()));
+        }
+        if (!found.isEmpty() && errors.isEmpty() && !closed) {
+            LOG.log(System.Logger.Level.WARNING, "Link " + name + ": " + found.getFirst());
+        }
+        errors = found.stream().limit(Sentences.MAX_ITEMS).toList();
+        figures = link.isPresent() ? measure() : Figures.NONE;
+    }
+
+    private boolean isResponsible() {
+        return context.image().nodes().stream()
+                .filter(node -> node.broker() && !node.fenced())
+                .findFirst()
+                .filter(node -> node.id() == context.platform().nodeId())
+                .isPresent();
+    }
+
+    private List<String> round(LinkRow link, SourceAdmin admin) {
+        SourceView source = SourceView.read(context, link, admin);
+        List<String> found = new ArrayList<>(link.getPaused() ? List.of() : new TopicSync(context, link, source).run());
+        List<TopicCopy> copies = LinkRows.copies(context.image(), name).stream()
+                .filter(TopicCopy::isFollowing)
+                .toList();
+        var local = context.offsets(copies.stream().map(TopicCopy::topic).toList());
+        lagOffsets = copies.stream()
+                .flatMap(copy -> source
+                        .of(copy.name(), copy.row())
+                        .flatMap(topic ->
+                                source.lag(topic, copy.topic().partitions().size(), local))
+                        .stream())
+                .reduce(0L, Long::sum);
+        promotedWrites = LinkRows.topics(context.image(), name).entrySet().stream()
+                .filter(row -> row.getValue().getState() == LinkedTopicRow.State.PROMOTED)
+                .flatMap(row -> source.writtenSince(row.getKey(), row.getValue()).stream())
+                .reduce(0L, Long::sum);
+        if (link.getPaused()) {
+            return found;
+        }
+        progress.observe(copies, source, local);
+        progress.storeIfDue();
+        if (!copies.isEmpty() && link.getGroupsCount() > 0) {
+            var offsets = admin.offsets(admin.groups(GroupSync.selection(link)), false);
+            found.addAll(commit(new GroupSync(context, copies, local), offsets));
+        }
+        AclSync acls = new AclSync(context, link);
+        if (acls.isActive()) {
+            found.addAll(acls.run(admin.acls()));
+        }
+        if (link.getRegistry()) {
+            found.addAll(schemas.runIfDue(link, admin.registry()).all());
+        }
+        return found;
+    }
+
+    /**
+     * These offsets must not overwrite the newer ones of a promotion. This node announces the commit and then looks for a promotion; a
+     * promotion announces itself and then asks the nodes. So at least one of them sees the other.
+     */
+    private List<String> commit(
+            GroupSync groups, Map<String, Map<SourcePartition, SourceAdmin.CommittedOffset>> offsets) {
+        isCommitting = true;
+        try {
+            return LinkRows.isPromoting(context.table().latest(), name, context.wallMs())
+                    ? List.of()
+                    : groups.run(offsets).errors();
+        } finally {
+            isCommitting = false;
+        }
+    }
+
+    private Figures measure() {
+        ClusterImage image = context.image();
+        ProgressRow stored = LinkRows.progress(image, name);
+        List<TopicCopy> copies = LinkRows.copies(image, name);
+        long lagMs = copies.stream()
+                .filter(TopicCopy::isFollowing)
+                .map(copy ->
+                        context.wallMs() - Math.max(copy.row().getSinceMs(), progress.completeUntilMs(copy, stored)))
+                .reduce(0L, Math::max);
+        return new Figures(
+                lagOffsets,
+                lagMs,
+                copies.stream().filter(copy -> !copy.isFollowing()).count(),
+                promotedWrites);
+    }
+
+    /** The thread disconnects and ends after its current round. */
+    @Override
+    public void close() {
+        closed = true;
+        thread.wake();
+    }
+}

@@ -1,0 +1,109 @@
+package io.jofka.node.links.sync;
+
+import io.jofka.api.model.LinkInfo;
+import io.jofka.api.model.LinkSpec;
+import io.jofka.api.model.LinkedTopic;
+import io.jofka.node.common.Wildcards;
+import io.jofka.node.links.kafka.SourceTopic;
+import io.jofka.node.links.proto.LinkRow;
+import io.jofka.node.links.proto.ProgressRow;
+import io.jofka.node.links.state.LinkRows;
+import io.jofka.node.links.state.Sentences;
+import io.jofka.node.links.state.TopicCopy;
+import io.jofka.node.metadata.ClusterImage;
+import io.jofka.node.metadata.proto.LinkedTopicRow;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Describes a link for its callers. */
+record LinkViews(LinkContext context, LinkRow link) {
+    /** From the metadata alone. */
+    LinkInfo stored(List<String> errors) {
+        return info(storedTopics().values(), errors, List.of());
+    }
+
+    /** With the lag, and the topics that it does not copy yet. */
+    LinkInfo current(SourceView source, List<String> errors) {
+        SortedMap<String, LinkedTopic> topics = storedTopics();
+        ClusterImage image = context.image();
+        List<TopicCopy> copies = LinkRows.copies(image, link.getName());
+        var local = context.offsets(copies.stream().map(TopicCopy::topic).toList());
+        for (TopicCopy copy : copies) {
+            source.of(copy.name(), copy.row())
+                    .flatMap(
+                            topic -> source.lag(topic, copy.topic().partitions().size(), local))
+                    .ifPresent(lag -> topics.computeIfPresent(copy.name(), (_, known) -> withLag(known, lag)));
+        }
+        LinkRows.topics(image, link.getName())
+                .forEach((name, row) -> source.writtenSince(name, row)
+                        .filter(_ -> row.getState() == LinkedTopicRow.State.PROMOTED)
+                        .ifPresent(lag -> topics.computeIfPresent(name, (_, known) -> withLag(known, lag))));
+        NewTopics plan = NewTopics.plan(context, link, source);
+        for (SourceTopic topic : plan.planned()) {
+            String detail = plan.adopted().containsKey(topic) ? "It exists here, and becomes read-only." : null;
+            Long lag = source.lag(topic, 0, Map.of()).orElse(null);
+            topics.put(
+                    topic.name(), new LinkedTopic(topic.name(), "planned", topic.partitionCount(), lag, null, detail));
+        }
+        plan.skipped().forEach((name, reason) -> {
+            int partitions = Objects.requireNonNull(source.topics().get(name)).partitionCount();
+            topics.put(name, new LinkedTopic(name, "skipped", partitions, null, null, reason));
+        });
+        List<String> notes = new ArrayList<>();
+        Sentences.addIfAny(
+                notes,
+                "The link's user sees no topic of the source that matches %s.",
+                link.getTopicsList().stream()
+                        .filter(pattern -> source.topics().keySet().stream()
+                                .noneMatch(name -> Wildcards.matches(List.of(pattern), name)))
+                        .toList());
+        return info(topics.values(), errors, notes);
+    }
+
+    private static LinkedTopic withLag(LinkedTopic topic, long lag) {
+        return new LinkedTopic(
+                topic.name(), topic.state(), topic.partitions(), lag, topic.completeUntil(), topic.detail());
+    }
+
+    SortedMap<String, LinkedTopic> storedTopics() {
+        ClusterImage image = context.image();
+        ProgressRow progress = LinkRows.progress(image, link.getName());
+        SortedMap<String, LinkedTopic> topics = new TreeMap<>();
+        LinkRows.topics(image, link.getName()).forEach((name, row) -> {
+            long completeMs =
+                    row.getState() == LinkedTopicRow.State.PROMOTED ? 0 : LinkRows.completeUntilMs(progress, name);
+            if (NewTopics.isSettled(row, image)) {
+                topics.put(
+                        name,
+                        new LinkedTopic(
+                                name,
+                                TopicCopy.word(row.getState()),
+                                row.getPartitions(),
+                                null,
+                                completeMs == 0 ? null : Instant.ofEpochMilli(completeMs),
+                                row.getDetail().isEmpty() ? null : row.getDetail()));
+            }
+        });
+        return topics;
+    }
+
+    private LinkInfo info(Collection<LinkedTopic> topics, List<String> errors, List<String> notes) {
+        LinkSpec spec = new LinkSpec(
+                link.getName(),
+                link.getTopicsList(),
+                link.getGroupsList(),
+                link.getRegistry(),
+                link.getAcls(),
+                link.getAdopt(),
+                link.getBytesPerSecond(),
+                link.getReplicationFactor() > 0 ? link.getReplicationFactor() : null,
+                link.getConfigsMap());
+        return new LinkInfo(spec, link.getSourceClusterId(), link.getPaused(), List.copyOf(topics), errors, notes);
+    }
+}

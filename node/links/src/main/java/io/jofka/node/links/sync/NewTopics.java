@@ -1,0 +1,76 @@
+package io.jofka.node.links.sync;
+
+import io.jofka.node.broker.PartitionOffsets;
+import io.jofka.node.links.kafka.SourceTopic;
+import io.jofka.node.links.proto.LinkRow;
+import io.jofka.node.metadata.ClusterImage;
+import io.jofka.node.metadata.LinkTables;
+import io.jofka.node.metadata.TopicImage;
+import io.jofka.node.metadata.proto.LinkedTopicRow;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+/**
+ * What happens to the topics of the source that a link selects and does not copy yet.
+ *
+ * @param created those that do not exist here
+ * @param adopted those that exist here and become copies
+ * @param skipped the reason by name
+ */
+record NewTopics(List<SourceTopic> created, Map<SourceTopic, TopicImage> adopted, SortedMap<String, String> skipped) {
+    static NewTopics plan(LinkContext context, LinkRow link, SourceView source) {
+        ClusterImage image = context.image();
+        NewTopics plan = new NewTopics(new ArrayList<>(), new LinkedHashMap<>(), new TreeMap<>());
+        for (SourceTopic topic : source.topics().values()) {
+            Optional<TopicImage> local = image.topic(topic.name());
+            Optional<LinkedTopicRow> row = LinkTables.row(image, topic.name());
+            boolean isNew = SourceView.selects(link, topic.name())
+                    && row.filter(known -> isSettled(known, image)).isEmpty();
+            if (row.isPresent() && !row.get().getLink().equals(link.getName())) {
+                plan.skipped.put(topic.name(), "It belongs to link " + row.get().getLink() + ".");
+            } else if (isNew && local.isEmpty()) {
+                plan.created.add(topic);
+            } else if (isNew) {
+                obstacle(context, link, topic, local.orElseThrow())
+                        .ifPresentOrElse(
+                                reason -> plan.skipped.put(topic.name(), reason),
+                                () -> plan.adopted.put(topic, local.orElseThrow()));
+            }
+        }
+        return plan;
+    }
+
+    /** A copy that was deleted here is copied again. A promoted topic never is. */
+    static boolean isSettled(LinkedTopicRow row, ClusterImage image) {
+        return row.getState() == LinkedTopicRow.State.PROMOTED
+                || image.topic(UUID.fromString(row.getTopicId())).isPresent();
+    }
+
+    private static Optional<String> obstacle(LinkContext context, LinkRow link, SourceTopic topic, TopicImage local) {
+        if (local.partitions().size() > topic.partitionCount()) {
+            return Optional.of("It exists here with more partitions. Delete it here to have it copied.");
+        } else if (link.getAdopt()) {
+            return Optional.empty();
+        }
+        Collection<PartitionOffsets> offsets = context.offsets(List.of(local)).values();
+        if (offsets.stream().anyMatch(one -> one.logEndOffset() > 0)) {
+            return Optional.of("It exists here with records. Delete it here, or create the link with adopt"
+                    + " if the source continues these records.");
+        }
+        return Optional.of("It exists here, and not all its partitions have a leader.")
+                .filter(_ -> offsets.size() < local.partitions().size());
+    }
+
+    /** Those that will be copied. */
+    List<SourceTopic> planned() {
+        return Stream.concat(created.stream(), adopted.keySet().stream()).toList();
+    }
+}

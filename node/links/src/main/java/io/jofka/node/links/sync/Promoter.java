@@ -1,0 +1,237 @@
+package io.jofka.node.links.sync;
+
+import io.jofka.api.fault.Fault;
+import io.jofka.api.model.LinkedTopic;
+import io.jofka.api.model.Promotion;
+import io.jofka.node.broker.PartitionOffsets;
+import io.jofka.node.common.Wildcards;
+import io.jofka.node.links.kafka.SourceAdmin;
+import io.jofka.node.links.kafka.SourcePartition;
+import io.jofka.node.links.proto.LinkRow;
+import io.jofka.node.links.proto.ProgressRow;
+import io.jofka.node.links.state.LinkRows;
+import io.jofka.node.links.state.LinkTable;
+import io.jofka.node.links.state.Sentences;
+import io.jofka.node.links.state.TopicCopy;
+import io.jofka.node.metadata.ClusterImage;
+import io.jofka.node.metadata.CopyEpochs;
+import io.jofka.node.metadata.LinkTables;
+import io.jofka.node.metadata.TopicImage;
+import io.jofka.node.metadata.proto.LinkedTopicRow;
+import io.jofka.node.rest.ProblemException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * One promotion. A single change of the metadata makes all its topics writable, so it happens completely or not at all, whichever node
+ * fails. Blocks.
+ *
+ * @param patterns of the topics
+ */
+record Promoter(LinkContext context, LinkRow link, List<String> patterns, Supplier<NodeReports> reports) {
+    private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+
+    /** How long the response waits for the leaders of the promoted topics. */
+    private static final long OPEN_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+    static List<TopicCopy> selected(ClusterImage image, LinkRow link, List<String> patterns) {
+        return LinkRows.copies(image, link.getName()).stream()
+                .filter(copy -> Wildcards.matches(patterns, copy.name()))
+                .toList();
+    }
+
+    /** Names what a planned promotion would wait for. */
+    Promotion preview() {
+        return context.sources().ask(link, source -> {
+            PromotionCheck check = check(source);
+            List<String> notes = notes(source, check);
+            if (link.getRegistry()) {
+                addSchemas(source, true, check.obstacles(), notes);
+            }
+            return report(check.copies(), check.obstacles(), notes);
+        });
+    }
+
+    /** Waits until the copies equal the source, copies the offsets of groups, and promotes if the source has not changed meanwhile. */
+    Promotion planned(int waitMs) {
+        long deadlineNanos = nanos() + TimeUnit.MILLISECONDS.toNanos(waitMs);
+        try (Announcement announcement = new Announcement(context, link.getName(), context.wallMs() + waitMs)) {
+            announcement.renew();
+            return context.sources().ask(link, source -> {
+                List<String> obstacles = new ArrayList<>();
+                do {
+                    obstacles.clear();
+                    Optional<Promotion> done = attempt(source, announcement, obstacles);
+                    if (done.isPresent()) {
+                        return done.get();
+                    }
+                } while (pause(deadlineNanos));
+                throw new ProblemException(
+                        Fault.PRECONDITION_FAILED, "Nothing was promoted. " + String.join(" ", obstacles));
+            });
+        }
+    }
+
+    private Optional<Promotion> attempt(SourceAdmin source, Announcement announcement, List<String> obstacles) {
+        PromotionCheck check = check(source);
+        obstacles.addAll(check.obstacles());
+        if (!obstacles.isEmpty()) {
+            return Optional.empty();
+        }
+        List<String> notes = notes(source, check);
+        AclSync acls = new AclSync(context, link);
+        if (acls.isActive()) {
+            obstacles.addAll(acls.run(source.acls()));
+        }
+        if (link.getRegistry()) {
+            addSchemas(source, false, obstacles, notes);
+        }
+        if (!obstacles.isEmpty()) {
+            return Optional.empty();
+        }
+        announcement.renew();
+        if (reports.get().mayBeCommitting(link.getName())) {
+            obstacles.add("A node is still copying offsets of groups, or does not answer.");
+            return Optional.empty();
+        }
+        GroupSync.Result groups = new GroupSync(context, check.copies(), check.local()).run(check.offsets());
+        obstacles.addAll(groups.errors());
+        Sentences.addIfAny(notes, "These groups have members here, and keep their own offsets: %s.", groups.active());
+        if (obstacles.isEmpty() && !check.isConfirmedBy(check(source))) {
+            obstacles.add("Clients are still writing or committing at the source.");
+        }
+        return obstacles.isEmpty()
+                ? Optional.of(promote(check.copies(), check.local(), notes, announcement::require))
+                : Optional.empty();
+    }
+
+    private void addSchemas(SourceAdmin source, boolean dryRun, List<String> obstacles, List<String> notes) {
+        SchemaSync.Result schemas = new SchemaSync(context).run(link, source.registry(), dryRun);
+        schemas.conflicts().stream().limit(Sentences.MAX_ITEMS).forEach(obstacles::add);
+        notes.addAll(schemas.unsupported());
+    }
+
+    private PromotionCheck check(SourceAdmin source) {
+        return PromotionCheck.run(
+                context, LinkTable.require(context.table().latest(), link.getName()), patterns, source, reports.get());
+    }
+
+    private List<String> notes(SourceAdmin source, PromotionCheck check) {
+        List<String> notes = new LinkNotes(context, link).of(source, check.sourceTopics());
+        NewTopics.plan(context, link, check.source()).skipped().forEach((name, reason) -> {
+            if (Wildcards.matches(patterns, name)) {
+                notes.add("Topic " + name + " is not copied. " + reason);
+            }
+        });
+        return notes;
+    }
+
+    /** Promotes what is here, without asking the source. */
+    Promotion acceptingLoss(boolean dryRun) {
+        List<TopicCopy> copies = selected(context.image(), link, patterns);
+        var local = context.offsets(copies.stream().map(TopicCopy::topic).toList());
+        ProgressRow progress = LinkRows.progress(context.image(), link.getName());
+        Map<Long, List<String>> byTime = new TreeMap<>();
+        copies.forEach(
+                copy -> byTime.computeIfAbsent(LinkRows.completeUntilMs(progress, copy.name()), _ -> new ArrayList<>())
+                        .add(copy.name()));
+        List<String> notes = new ArrayList<>();
+        byTime.forEach((ms, names) -> notes.add(
+                ms == 0
+                        ? "These copies are not known to have ever had all records of the source: "
+                                + Sentences.list(names) + "."
+                        : "Records that the source got after " + Instant.ofEpochMilli(ms) + " may be missing in "
+                                + Sentences.list(names) + "."));
+        Sentences.addIfAny(
+                notes,
+                "Open transactions are aborted in %s. Other partitions may have committed them.",
+                local.entrySet().stream()
+                        .filter(one -> one.getValue().lastStableOffset()
+                                < one.getValue().highWatermark())
+                        .map(one -> one.getKey() + " (offset " + one.getValue().lastStableOffset() + ")")
+                        .sorted()
+                        .toList());
+        notes.add("Groups continue at the offsets that were copied last, so they may read records again.");
+        notes.addAll(new LinkNotes(context, link).general());
+        return dryRun ? report(copies, List.of(), notes) : promote(copies, local, notes, _ -> {});
+    }
+
+    private Promotion promote(
+            List<TopicCopy> copies,
+            Map<SourcePartition, PartitionOffsets> local,
+            List<String> notes,
+            Consumer<ClusterImage> precondition) {
+        Map<String, Long> ends = new HashMap<>();
+        local.forEach((partition, offsets) -> ends.merge(partition.topic(), offsets.highWatermark(), Long::sum));
+        boolean copiedAcls = new AclSync(context, link).isActive();
+        context.table().change((image, rows) -> {
+            precondition.accept(image);
+            for (TopicCopy copy : copies) {
+                LinkedTopicRow row = LinkTables.row(image, copy.name())
+                        .filter(now -> now.getTopicId().equals(copy.row().getTopicId()))
+                        .filter(now -> NewTopics.isSettled(now, image))
+                        .orElseThrow(() -> new ProblemException(
+                                Fault.PRECONDITION_FAILED,
+                                "Nothing was promoted. Topic " + copy.name() + " was deleted meanwhile."));
+                rows.put(
+                        LinkRows.topicKey(copy.name()),
+                        row.toBuilder()
+                                .setState(LinkedTopicRow.State.PROMOTED)
+                                .clearDetail()
+                                .clearConfigs()
+                                .setPromotedEnds(ends.getOrDefault(copy.name(), 0L))
+                                .build());
+            }
+        });
+        if (copiedAcls) {
+            notes.add("From now on, the link copies no changes of ACLs.");
+        }
+        Sentences.addIfAny(
+                notes, "These topics accept records once their partitions have leaders: %s.", awaitLeaders(copies));
+        return report(copies, List.of(), notes);
+    }
+
+    /** Returns the topics that are not writable in time. */
+    private List<String> awaitLeaders(List<TopicCopy> copies) {
+        long deadlineNanos = nanos() + OPEN_NANOS;
+        List<TopicImage> waiting =
+                new ArrayList<>(copies.stream().map(TopicCopy::topic).toList());
+        do {
+            var offsets = context.offsets(waiting);
+            waiting.removeIf(topic -> topic.partitions().stream()
+                    .map(one -> offsets.get(new SourcePartition(topic.name(), one.partition())))
+                    .allMatch(one -> one != null && !CopyEpochs.isCopy(one.leaderEpoch())));
+        } while (!waiting.isEmpty() && pause(deadlineNanos));
+        return waiting.stream().map(TopicImage::name).toList();
+    }
+
+    private Promotion report(List<TopicCopy> copies, List<String> obstacles, List<String> notes) {
+        Map<String, LinkedTopic> views = new LinkViews(context, link).storedTopics();
+        return new Promotion(
+                copies.stream()
+                        .flatMap(copy -> Optional.ofNullable(views.get(copy.name())).stream())
+                        .toList(),
+                obstacles,
+                notes);
+    }
+
+    /** Returns false if the time is up. */
+    private boolean pause(long deadlineNanos) {
+        long leftNanos = deadlineNanos - nanos();
+        LockSupport.parkNanos(Math.min(POLL_NANOS, leftNanos));
+        return leftNanos > 0 && !Thread.currentThread().isInterrupted();
+    }
+
+    private long nanos() {
+        return context.platform().clock().nanos();
+    }
+}

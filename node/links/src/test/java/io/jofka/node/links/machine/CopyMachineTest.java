@@ -1,0 +1,103 @@
+package io.jofka.node.links.machine;
+
+import static org.hamcrest.MatcherAssert.assertThat;
+import static org.hamcrest.Matchers.contains;
+import static org.hamcrest.Matchers.containsString;
+import static org.hamcrest.Matchers.instanceOf;
+import static org.hamcrest.Matchers.is;
+
+import io.jofka.api.batch.BatchFields;
+import io.jofka.node.metadata.CopyEpochs;
+import io.jofka.node.metadata.proto.LinkedTopicRow;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+final class CopyMachineTest {
+    private static final CopyMachine.Topic PLAIN = new CopyMachine.Topic(false, 1_000, 0);
+    private static final CopyMachine.Topic COMPACTED = new CopyMachine.Topic(true, 1_000, 0);
+
+    private static ByteBuffer batch(long offset, long value, int leaderEpoch) {
+        return new SimBatch(
+                        offset,
+                        offset,
+                        value,
+                        -1,
+                        -1,
+                        false,
+                        Optional.empty(),
+                        List.of(new SimBatch.Entry(offset, 0, value, false)))
+                .bytes((short) -1, 0, leaderEpoch)
+                .slice();
+    }
+
+    /** A log that this cluster has written itself, and that ends at offset 10. */
+    private static CopyMachine adopting() {
+        return new CopyMachine(10, Optional.of(SourceBatch.read(batch(9, 1, 3), 0)));
+    }
+
+    private static LinkedTopicRow.State stateOf(CopyStep step) {
+        assertThat(step, instanceOf(CopyStep.Stop.class));
+        return ((CopyStep.Stop) step).state();
+    }
+
+    @Test
+    void anOwnLogIsAdoptedIfTheSourceHasItsLastBatch() {
+        CopyMachine machine = adopting();
+        assertThat(machine.request(), is(9L));
+        assertThat(machine.fetched(batch(9, 1, 77), 10, 0, 0, PLAIN), is(CopyStep.NOTHING));
+        assertThat(machine.isCompared(), is(true));
+        assertThat(machine.request(), is(10L));
+    }
+
+    @Test
+    void anOwnLogIsNotAdoptedWithoutThatProof() {
+        assertThat(stateOf(adopting().fetched(batch(9, 2, 3), 10, 0, 0, PLAIN)), is(LinkedTopicRow.State.DIVERGED));
+        assertThat(
+                stateOf(adopting().fetched(batch(12, 2, 3), 13, 0, 0, COMPACTED)), is(LinkedTopicRow.State.DIVERGED));
+        CopyMachine machine = adopting();
+        machine.outOfRange();
+        assertThat(stateOf(machine.startFound(50, List.of())), is(LinkedTopicRow.State.DIVERGED));
+        assertThat("its records stay", machine.start(10), is(0L));
+    }
+
+    @Test
+    void aDamagedBatchIsFetchedAgain() {
+        ByteBuffer damaged = batch(0, 1, 0);
+        damaged.put(damaged.limit() - 1, (byte) 9);
+        CopyMachine machine = new CopyMachine(0, Optional.empty());
+        assertThat(
+                machine.fetched(damaged, 1, 0, 0, PLAIN),
+                is(new CopyStep.Retry("the source's batch at offset 0 is damaged")));
+        assertThat(machine.request(), is(0L));
+    }
+
+    @Test
+    void anOldMessageFormatStopsTheCopyAndNamesItsOffset() {
+        ByteBuffer old = ByteBuffer.allocate(34).putLong(0, 7).putInt(8, 22).put(BatchFields.MAGIC, (byte) 1);
+        CopyStep step = new CopyMachine(0, Optional.empty()).fetched(old, 8, 0, 0, PLAIN);
+        assertThat(stateOf(step), is(LinkedTopicRow.State.UNSUPPORTED));
+        assertThat(step.toString(), containsString("offset 7"));
+    }
+
+    @Test
+    void openTransactionsAreAbortedInOffsetsThatTheSourceHasDeleted() {
+        CopyMachine machine = new CopyMachine(10, Optional.of(SourceBatch.read(batch(9, 1, CopyEpochs.asCopy(0)), 0)));
+        machine.outOfRange();
+        assertThat(machine.startFound(12, List.of(7L, 8L, 9L)), is(CopyStep.NOTHING));
+        assertThat(
+                "two offsets cannot take three markers",
+                stateOf(machine.fetched(batch(12, 2, 0), 13, 12, 0, PLAIN)),
+                is(LinkedTopicRow.State.STALE));
+        machine.outOfRange();
+        assertThat(machine.startFound(20, List.of(7L, 8L)), is(CopyStep.NOTHING));
+        CopyStep.Append append = (CopyStep.Append) machine.fetched(batch(20, 2, 0), 21, 20, 0, PLAIN);
+        assertThat(
+                append.headers().stream()
+                        .map(one -> one.baseOffset() + " by " + one.producerId())
+                        .toList(),
+                contains("10 by 7", "11 by 8", "20 by -1"));
+        assertThat(append.expired(), is(10L));
+    }
+}
