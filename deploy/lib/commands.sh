@@ -44,6 +44,7 @@ Work with a running node or cluster (docs/use/cli.md; each command has --help):
   events                              show the events of the cluster
   backup, restore                     save topics, schemas and groups in a folder, and restore them
   tier                                show tiered storage, and adopt the objects of a restored cluster
+  link                                copy topics from Kafka or another cluster, and promote the copies
   perf                                measure write and read performance
   completion                          print a shell completion script
 
@@ -122,7 +123,7 @@ TXT
 
 is_cli_command() {
   case $1 in
-    topic|produce|consume|search|get|schema|group|queue|schedule|transaction|transactions|streams|node|raft|config|user|acl|quota|events|perf|completion|backup|restore|tier|import) return 0 ;;
+    topic|produce|consume|search|get|schema|group|queue|schedule|transaction|transactions|streams|node|raft|config|user|acl|quota|events|perf|completion|backup|restore|tier|link|import) return 0 ;;
   esac
   return 1
 }

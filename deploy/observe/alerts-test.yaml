@@ -220,6 +220,30 @@ tests:
     promql_expr_test:
       - {expr: 'count by (alertname, job) (ALERTS{alertstate="firing"})', eval_time: 7m, exp_samples: [{labels: '{alertname="JofkaBackupOverdue", job="jofka"}', value: 1}]}
 
+  - name: a copy is far behind its source
+    interval: 30s
+    input_series:
+      - {series: 'jofka_links_lag_seconds{job="jofka", instance="a"}', values: '900x20'}
+      - {series: 'jofka_links_lag_seconds{job="jofka-2", instance="b"}', values: '10x20'}
+    promql_expr_test:
+      - {expr: 'count by (alertname, job) (ALERTS{alertstate="firing"})', eval_time: 7m, exp_samples: [{labels: '{alertname="JofkaLinkBehind", job="jofka"}', value: 1}]}
+
+  - name: a copy has stopped
+    interval: 30s
+    input_series:
+      - {series: 'jofka_links_stopped_topics{job="jofka", instance="a"}', values: '1x20'}
+      - {series: 'jofka_links_stopped_topics{job="jofka-2", instance="b"}', values: '0x20'}
+    promql_expr_test:
+      - {expr: 'count by (alertname, job) (ALERTS{alertstate="firing"})', eval_time: 7m, exp_samples: [{labels: '{alertname="JofkaLinkStopped", job="jofka"}', value: 1}]}
+
+  - name: a producer writes to the source of a promoted topic
+    interval: 30s
+    input_series:
+      - {series: 'jofka_links_promoted_source_offsets{job="jofka", instance="a"}', values: '5x20'}
+      - {series: 'jofka_links_promoted_source_offsets{job="jofka-2", instance="b"}', values: '0x20'}
+    promql_expr_test:
+      - {expr: 'count by (alertname, job) (ALERTS{alertstate="firing"})', eval_time: 7m, exp_samples: [{labels: '{alertname="JofkaPromotedTopicWritten", job="jofka"}', value: 1}]}
+
   - name: uploads are long overdue
     interval: 30s
     input_series:

@@ -140,6 +140,30 @@ groups:
           summary: "The last complete backup of {{ $labels.job }} is {{ $value | humanizeDuration }} old"
           description: A restore would lose everything since. The command "jofka backup status" says why.
 
+      - alert: JofkaLinkBehind
+        expr: max by (job) (jofka_links_lag_seconds) > 300
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "A copy in {{ $labels.job }} is {{ $value | humanizeDuration }} behind its source"
+          description: A failover would lose everything since. The command "jofka link status NAME" says why.
+
+      - alert: JofkaLinkStopped
+        expr: max by (job) (jofka_links_stopped_topics) > 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $value }} copies in {{ $labels.job }} no longer follow their source"
+          description: They keep their records. The command "jofka link status NAME" says why.
+
+      - alert: JofkaPromotedTopicWritten
+        expr: max by (job) (jofka_links_promoted_source_offsets) > 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "The source of a link of {{ $labels.job }} has records that a promoted topic lacks"
+          description: A producer has not moved, or a failover has left them behind. The command "jofka link status NAME" names the topics.
+
       - alert: JofkaUploadsOverdue
         expr: jofka_tier_overdue_seconds > 900
         for: 5m

@@ -46,6 +46,7 @@ const screens: [name: string, path: string][] = [
   ['application-row', '/streams/word-count?key=absent'],
   ['nodes', '/nodes'],
   ['node', '/nodes/1'],
+  ['links', '/links'],
   ['raft', '/raft'],
   ['metrics', '/metrics'],
   ['about', '/about'],

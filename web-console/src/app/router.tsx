@@ -215,6 +215,12 @@ const access = createRoute({
   component: lazyRouteComponent(() => import('../access/AccessScreen'), 'AccessScreen'),
 });
 
+const links = createRoute({
+  getParentRoute: () => root,
+  path: '/links',
+  component: lazyRouteComponent(() => import('../links/LinksScreen'), 'LinksScreen'),
+});
+
 const quotas = createRoute({
   getParentRoute: () => root,
   path: '/quotas',
@@ -250,6 +256,7 @@ export const router = createRouter({
     users,
     access,
     quotas,
+    links,
     about,
   ]),
   basepath: `${nodeRoot}/console`,

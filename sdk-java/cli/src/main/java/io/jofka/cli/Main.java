@@ -69,6 +69,7 @@ final class Main {
         COMMANDS.put("backup", BackupCommand::new);
         COMMANDS.put("restore", RestoreCommand::new);
         COMMANDS.put("tier", TierCommands::new);
+        COMMANDS.put("link", LinkCommands::new);
         COMMANDS.put("import", ImportCommands::new);
         COMMANDS.put("perf", PerfCommands::new);
         COMMANDS.put("completion", CompletionCommand::new);

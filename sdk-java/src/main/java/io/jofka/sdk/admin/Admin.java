@@ -17,6 +17,7 @@ public final class Admin {
     private final QueueAdmin queues;
     private final TierAdmin tier;
     private final BackupAdmin backups;
+    private final LinkAdmin links;
     private final NodeAdmin nodes;
     private final QuorumAdmin quorum;
     private final ReassignmentAdmin reassignments;
@@ -37,6 +38,7 @@ public final class Admin {
         this.queues = new QueueAdmin(calls);
         this.tier = new TierAdmin(calls);
         this.backups = new BackupAdmin(calls);
+        this.links = new LinkAdmin(calls);
         this.nodes = new NodeAdmin(calls);
         this.quorum = new QuorumAdmin(calls);
         this.reassignments = new ReassignmentAdmin(calls);
@@ -68,6 +70,10 @@ public final class Admin {
 
     public BackupAdmin backups() {
         return backups;
+    }
+
+    public LinkAdmin links() {
+        return links;
     }
 
     public TierAdmin tier() {
