@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 
 /** The same certificate and the same login for all servers: SASL_SSL with PLAIN. */
-final class SecureListeners {
+public final class SecureListeners {
     private static final String PASSWORD = "benchmark-only";
     private static final String LOGIN =
             "org.apache.kafka.common.security.plain.PlainLoginModule required username=\"admin\" password=\"" + PASSWORD
@@ -20,7 +20,7 @@ final class SecureListeners {
 
     private final Path keys;
 
-    SecureListeners(Path scratch) {
+    public SecureListeners(Path scratch) {
         this.keys = scratch.resolve("keys");
         Commands.run(
                         Duration.ofMinutes(1),
@@ -35,7 +35,7 @@ final class SecureListeners {
     }
 
     /** Settings of clients. */
-    Map<String, String> client() {
+    public Map<String, String> client() {
         return Map.of(
                 "security.protocol",
                 "SASL_SSL",
@@ -47,6 +47,16 @@ final class SecureListeners {
                 "PEM",
                 "ssl.truststore.location",
                 keys.resolve("ca.crt").toString());
+    }
+
+    /** The same for librdkafka, as KEY=VALUE. */
+    public List<String> librdkafka() {
+        return List.of(
+                "security.protocol=SASL_SSL",
+                "sasl.mechanism=PLAIN",
+                "sasl.username=admin",
+                "sasl.password=" + PASSWORD,
+                "ssl.ca.location=" + keys.resolve("ca.crt"));
     }
 
     NodeOptions of(NodeOptions node) {
@@ -61,7 +71,7 @@ final class SecureListeners {
     }
 
     /** Settings of Apache Kafka, whose listener for clients is named PLAINTEXT. */
-    Map<String, String> ofKafka() {
+    public Map<String, String> ofKafka() {
         try {
             Path own = keys.resolve("node-1");
             String password = Files.readString(own.resolve("tls.password")).strip();

@@ -45,7 +45,7 @@ public final class KafkaCluster implements Cluster {
                     "advertised.listeners=PLAINTEXT://" + clients.get(id),
                     "controller.listener.names=CONTROLLER",
                     "listener.security.protocol.map=PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT",
-                    "log.dirs=" + folder.resolve("data-" + id),
+                    "log.dirs=" + data(id),
                     "offsets.topic.replication.factor=3",
                     "transaction.state.log.replication.factor=3",
                     "share.coordinator.state.topic.replication.factor=3",
@@ -94,6 +94,11 @@ public final class KafkaCluster implements Cluster {
     @Override
     public Set<Integer> nodes() {
         return commands.keySet();
+    }
+
+    /** The directory with the partitions of a node. */
+    public Path data(int node) {
+        return folder.resolve("data-" + node);
     }
 
     private ServerProcess process(int node) {

@@ -41,7 +41,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Follows docs/use/moving.md from a real Kafka to a node and back, with aborted transactions and a compacted topic. */
+/** Follows docs/use/mirror-maker.md from a real Kafka to a node and back, with aborted transactions and a compacted topic. */
 @Tag("cluster")
 @Tag("share-5")
 class MirrorMakerIT {

@@ -12,9 +12,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
-/** A folder like a download of Kafka, with the files that docs/use/moving.md prints. Only the addresses differ. */
+/** A folder like a download of Kafka, with the files that docs/use/mirror-maker.md prints. Only the addresses differ. */
 final class MovingGuide {
-    private static final String PAGE = "docs/use/moving.md";
+    private static final String PAGE = "docs/use/mirror-maker.md";
     private static final Duration DEADLINE = Duration.ofMinutes(5);
 
     private final Path folder;
