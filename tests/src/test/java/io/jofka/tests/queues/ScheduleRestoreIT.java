@@ -2,6 +2,7 @@ package io.jofka.tests.queues;
 
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.allOf;
+import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.everyItem;
 import static org.hamcrest.Matchers.in;
@@ -103,7 +104,7 @@ class ScheduleRestoreIT {
 
         assertThat(
                 cli("queue pause " + name, "topic delete " + name, "restore " + source),
-                allOf(containsString("Schedule deleted of queue " + name), containsString("Queue " + later.name())));
+                allOf(containsString("Schedule deleted of queue " + name), containsString("queue " + later.name())));
         assertThat(List.of(isPaused(name, "tick"), isPaused(name, "resumed")), is(List.of(true, false)));
         long pausedMs = System.currentTimeMillis();
         Await.until(TestQueue.DEADLINE, "a time in the pause", () -> System.currentTimeMillis() > pausedMs + 1_000);
@@ -139,5 +140,29 @@ class ScheduleRestoreIT {
         assertThat(
                 cli("backup DIR/intact --topic intact", "restore DIR/intact"),
                 containsString("Queue intact exists and keeps its jobs and schedules"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"laterA, backup DIR/later --topic laterA, DIR/later", "laterB, backup, file:DIR/store --topic laterB"})
+    void queuesThatSubscribedAfterTheBackupStartWhereTheyAreConfiguredTo(String topic, String backup, String source) {
+        node.api().createTopic(topic, 1, Map.of());
+        TestQueue writer = new TestQueue(node.api(), topic);
+        writer.produce(1, _ -> "{'value':'history'}");
+        cli(backup);
+        for (String start : List.of("earliest", "latest")) {
+            new TestQueue(node.api(), topic + "-" + start)
+                    .put("", "{'topics':['%s'],'configs':{'share.auto.offset.reset':'%s'}}".formatted(topic, start))
+                    .orFail();
+            cli("queue pause " + topic + "-" + start);
+        }
+
+        assertThat(
+                cli("topic delete " + topic, "restore " + source),
+                allOf(containsString("skips the restored records"), containsString("delivers the restored records")));
+        cli("queue resume " + topic + "-earliest", "queue resume " + topic + "-latest");
+        writer.produce(1, _ -> "{'value':'new'}");
+        assertThat(TestQueue.valuesOf(new TestQueue(node.api(), topic + "-latest").receive(1)), contains("new"));
+        assertThat(TestQueue.valuesOf(new TestQueue(node.api(), topic + "-earliest").receive(1)), contains("history"));
+        cli("queue delete " + topic + "-earliest", "queue delete " + topic + "-latest");
     }
 }

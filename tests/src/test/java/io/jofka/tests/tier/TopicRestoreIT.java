@@ -128,7 +128,7 @@ class TopicRestoreIT {
                 "topic create events",
                 "group reset audit --topic events --to earliest");
         node.api().put("/queues/later", "{\"topics\":[\"events\"]}").orFail();
-        assertThat(cli("restore DIR/events").err(), containsString("Queue later gets no saved state"));
+        assertThat(cli("restore DIR/events").err(), containsString("Queue later reads a restored topic"));
         run("queue pause later", "restore DIR/events");
         assertThat(node.api().get("/groups/audit/lag").json().get("lagRecords").asInt(), is(0));
     }

@@ -1,7 +1,6 @@
 package io.jofka.cli.backup;
 
 import io.jofka.api.fault.Fault;
-import io.jofka.api.model.QueueInfo;
 import io.jofka.api.model.Quota;
 import io.jofka.api.model.Topic;
 import io.jofka.api.model.TopicSpec;
@@ -84,7 +83,7 @@ public final class ClusterRestore {
                 .map(group -> GroupRestore.check(admin, group, options.prefix(), written, errors))
                 .toList();
         List<QueueRestore> queues =
-                options.withGroups() ? checkQueues(backup, options.prefix(), written, errors) : List.of();
+                options.withGroups() ? checkQueues(backup, options.prefix(), topics, written, errors) : List.of();
         Optional<SavedAccess> access = checkAccess(files, options, errors);
         if (isInRecoveryMode()) {
             errors.add("The cluster is in recovery mode, in which new topics skip offsets. Finish the recovery first.");
@@ -115,39 +114,21 @@ public final class ClusterRestore {
     }
 
     private List<QueueRestore> checkQueues(
-            Manifest backup, String prefix, Set<String> written, PreflightErrors errors) {
-        List<QueueRestore> queues = Stream.ofNullable(backup.queues())
+            Manifest backup, String prefix, List<TopicRestore> topics, Set<String> written, PreflightErrors errors) {
+        List<QueueRestore> saved = Stream.ofNullable(backup.queues())
                 .flatMap(List::stream)
                 .map(queue -> QueueRestore.check(admin, queue, prefix, written, errors))
                 .toList();
-        for (QueueInfo other : existingQueues()) {
-            if (other.topics().stream().anyMatch(written::contains)
-                    && queues.stream()
-                            .map(QueueRestore::queue)
-                            .noneMatch(saved -> saved.name().equals(other.name())
-                                    && !saved.offsets().isEmpty())) {
-                String fault =
-                        "Queue " + other.name() + " gets no saved state, and would deliver all restored records. ";
-                if (other.paused()) {
-                    notes.add(fault + "Reset it before you run 'jofka queue resume'.");
-                } else {
-                    errors.add(fault + "Pause it, or add --no-groups if it should.");
-                }
-            }
-        }
-        return queues;
-    }
-
-    private List<QueueInfo> existingQueues() {
-        try {
-            return admin.queues().list();
-        } catch (ProblemException e) {
-            // earlier versions have no queues
-            if (e.is(Fault.NOT_FOUND)) {
-                return List.of();
-            }
-            throw e;
-        }
+        Stream<QueueRestore> unsaved =
+                UnsavedQueues.states(
+                                admin,
+                                topics,
+                                saved.stream().map(QueueRestore::queue).toList(),
+                                notes)
+                        .stream()
+                        .map(queue -> QueueRestore.check(admin, queue, "", written, errors));
+        // the saved ones come last, since they may add topics to the same queues
+        return Stream.concat(unsaved, saved.stream()).toList();
     }
 
     private static List<SavedTopic> written(List<TopicRestore> topics) {

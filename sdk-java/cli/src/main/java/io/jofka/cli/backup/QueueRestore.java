@@ -74,8 +74,9 @@ record QueueRestore(Admin admin, Manifest.SavedQueue queue, Optional<QueueInfo> 
                             .map(QueueRestore::withoutSecrets)
                             .orElse(null)));
             if (!positions.isEmpty() && queue.push() != null) {
-                notes.add("The URL, secret and headers of the push of queue " + queue.name()
-                        + " are not saved: keep them elsewhere.");
+                notes.add(
+                        "The URL, secret and headers of the push of queue " + queue.name()
+                                + " are not saved, because a folder holds no secrets of webhooks. Keep them elsewhere, or back up to a store, which has them.");
             }
         }
         return saved;
@@ -99,9 +100,9 @@ record QueueRestore(Admin admin, Manifest.SavedQueue queue, Optional<QueueInfo> 
         if (!offsets.isEmpty()
                 && existing.filter(queue -> !queue.paused() || queue.members() + queue.locked() > 0)
                         .isPresent()) {
-            errors.add(
-                    "Queue " + name + " exists and needs the saved offsets, or it would repeat finished jobs. Pause it"
-                            + " and stop its workers. To leave it as it is, add --no-groups.");
+            errors.add("Queue " + name
+                    + " reads a restored topic and needs new offsets, or it would repeat finished jobs. Pause it"
+                    + " and stop its workers. To leave it as it is, add --no-groups.");
         }
         if (!offsets.isEmpty()) {
             checkRights(admin, name, offsets, errors);
@@ -175,7 +176,7 @@ record QueueRestore(Admin admin, Manifest.SavedQueue queue, Optional<QueueInfo> 
         if (existing.isPresent() && !queue.offsets().isEmpty()) {
             setOffsets(existing.get().topics(), new HashMap<>());
             rewindSchedules(savedAt, notes);
-            notes.add("Queue " + queue.name() + " has the saved offsets of the restored topics, and is still paused."
+            notes.add("Queue " + queue.name() + " has its offsets in the restored topics, and is still paused."
                     + REPEATS);
         } else if (existing.isPresent()) {
             notes.add(

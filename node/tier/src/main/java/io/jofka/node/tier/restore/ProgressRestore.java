@@ -39,7 +39,7 @@ final class ProgressRestore {
     private final Map<String, TopicPlan> topics = new HashMap<>();
     private final Map<String, List<SavedProgress>> groups;
     private final List<QueueRef> queues;
-    /** Queues of this cluster that would read the topics from their start. */
+    /** Queues of this cluster that read the topics. */
     private final List<QueueRef> affected;
 
     ProgressRestore(BackupContext cluster, RestorePlan plan) {
@@ -94,12 +94,7 @@ final class ProgressRestore {
                         + " has members, so its offsets cannot be set. Stop them, and repeat the restore.");
             }
         }
-        affected.stream()
-                .filter(queue -> queues.stream().noneMatch(saved -> saved.name().equals(queue.name())))
-                .forEach(
-                        queue -> plan.notes.add(
-                                "Queue " + queue.name()
-                                        + " is paused, because it gets no saved state and would deliver all restored records. Reset it, and run 'jofka queue resume'."));
+        affected.forEach(this::noteUnsavedTopics);
         queues.forEach(this::noteOmittedSchedules);
         queues.stream()
                 .filter(this::staysPaused)
@@ -110,6 +105,65 @@ final class ProgressRestore {
                                         + (queue.definition().getSchedulesCount() == 0
                                                 ? ""
                                                 : " A schedule whose expression was changed since then repeats only the times after its change.")));
+    }
+
+    private void noteUnsavedTopics(QueueRef queue) {
+        if (!plan.hasGroups()) {
+            plan.notes.add(
+                    "Queue " + queue.name()
+                            + " is paused, because it gets no saved state and would deliver all restored records. Reset it, and run 'jofka queue resume'.");
+        }
+        boolean skips = startsAtEnd(queue);
+        for (TopicPlan topic : unsavedTopics(queue)) {
+            plan.notes.add("The backup has no state of queue " + queue.name() + " in topic " + topic.name()
+                    + ". The queue " + (skips ? "skips" : "delivers") + " the restored records, because its "
+                    + QueueConfigs.OFFSET_RESET.name() + " is " + (skips ? "" : "not ")
+                    + "latest. It is paused until 'jofka queue resume'.");
+        }
+    }
+
+    /** Returns the restored topics that a queue of this cluster reads, but did not read at the backup. */
+    private List<TopicPlan> unsavedTopics(QueueRef queue) {
+        return topics.values().stream()
+                .filter(topic -> plan.hasGroups() && queue.topics().contains(topic.name()))
+                .filter(topic -> queues.stream()
+                        .noneMatch(saved -> saved.name().equals(queue.name())
+                                && saved.topics().contains(topic.name())))
+                .toList();
+    }
+
+    private boolean startsAtEnd(QueueRef queue) {
+        return cluster.platform()
+                .metadata()
+                .configs()
+                .groupValue(plan.targetImage, queue.name(), QueueConfigs.OFFSET_RESET)
+                .orElse(QueueConfigs.OFFSET_RESET.defaultValue())
+                .strip()
+                .equalsIgnoreCase("latest");
+    }
+
+    /** The queue continues as if it had subscribed to these topics at the time of the backup. */
+    private void startInUnsavedTopics(QueueRef queue) {
+        List<TopicPlan> unsaved = unsavedTopics(queue);
+        List<QueueStates.Progress> starts = new ArrayList<>();
+        boolean skips = startsAtEnd(queue);
+        for (TopicPlan topic : unsaved) {
+            for (int number = 0; number < topic.logs().size(); number++) {
+                SavedLog log = topic.logs().get(number);
+                starts.add(new QueueStates.Progress(
+                        new TopicPartition(topic.id(), number),
+                        skips ? log.getEndOffset() : log.getStartOffset(),
+                        List.of()));
+            }
+        }
+        if (!unsaved.isEmpty()) {
+            cluster.queues()
+                    .restore(
+                            queue,
+                            unsaved.stream().map(TopicPlan::name).toList(),
+                            starts,
+                            plan.source.listed().timeMs());
+        }
     }
 
     /** Names the saved schedules that the queue will lack. */
@@ -179,6 +233,7 @@ final class ProgressRestore {
 
     void run() {
         groups.forEach(this::commit);
+        affected.forEach(this::startInUnsavedTopics);
         Map<String, List<SavedProgress>> progress = byName(plan.source.backup().getQueuesList());
         for (QueueRef queue : queues) {
             cluster.queues()
