@@ -149,9 +149,11 @@ class LinkCommandsIT {
         west.awaitCopied("copy", "copy-2");
         Await.until(Site.DEADLINE, "the start follows", () -> west.site.offset("copy", OffsetSpec.earliest()) == 2);
         assertThat(west.site.read("copy"), contains("2=c", "0=d"));
-        assertThat(
-                west.node.api().get("/topics/copy/configs").text().replace(" ", ""),
-                stringContainsInOrder("\"durability\"", "\"replicated\"", "\"retention.ms\"", "\"-1\""));
+        Await.until(
+                Site.DEADLINE,
+                "the configuration follows",
+                () -> stringContainsInOrder("\"durability\"", "\"replicated\"", "\"retention.ms\"", "\"-1\"")
+                        .matches(west.node.api().get("/topics/copy/configs").text()));
         remove(west, "copy");
     }
 
