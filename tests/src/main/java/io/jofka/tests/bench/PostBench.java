@@ -24,7 +24,11 @@ public final class PostBench {
     private static final int FIRST_SECONDS = 8;
     private static final List<String> DURABILITIES = List.of("forced", "replicated");
 
+    private static final String PROXY_JSON = "application/vnd.kafka.json.v2+json";
+
     private record Target(String name, URI url, long pid) {}
+
+    private record Body(int records, String type) {}
 
     private final BenchOptions options;
     private final Path scratch = Folders.temporary("bench");
@@ -44,6 +48,9 @@ public final class PostBench {
             }
             if (bench.options.has("connections")) {
                 bench.connections(targets.getFirst());
+            }
+            if (bench.options.has("proxy")) {
+                bench.proxy(targets.getFirst());
             }
             if (bench.options.has("new")) {
                 bench.newNodes(node, targets.getFirst());
@@ -150,6 +157,19 @@ public final class PostBench {
                 "bytes per post");
     }
 
+    /** The same bodies, posted to the native API and to version 2 of the REST Proxy's. */
+    private void proxy(Target own) {
+        Target proxy = new Target("proxy-v2", own.url().resolve("/topics/forced"), own.pid());
+        for (int run = -options.number("warm", 2); run < options.number("runs", 7); run++) {
+            figures.recording(run >= 0);
+            for (int records : List.of(1, 100)) {
+                int seconds = options.number("seconds", 8);
+                post(own, "records=" + records, seconds, CONNECTIONS, new Body(records, "application/json"));
+                post(proxy, "records=" + records, seconds, CONNECTIONS, new Body(records, PROXY_JSON));
+            }
+        }
+    }
+
     private void connections(Target target) {
         for (int run = 0; run < options.number("runs", 7); run++) {
             for (int count : options.numbers("counts", "10,100,1000")) {
@@ -170,13 +190,21 @@ public final class PostBench {
 
     /** Returns the number of posts. */
     private double post(Target target, String config, int seconds, int connections) {
+        return post(target, config, seconds, connections, new Body(1, "application/json"));
+    }
+
+    private double post(Target target, String config, int seconds, int connections, Body body) {
         Bench.sync();
         ProcessCounters before = ProcessCounters.of(List.of(target.pid()));
         Map<String, Double> seen = new RestLoad(figures, scratch, seconds)
                 .wrk(
                         target.url(),
                         connections,
-                        Map.of("BODY", Payloads.jsonBody(scratch, 100, 1).toString(), "TYPE", "application/json"),
+                        Map.of(
+                                "BODY",
+                                Payloads.jsonBody(scratch, 100, body.records()).toString(),
+                                "TYPE",
+                                body.type()),
                         "post.lua");
         ProcessCounters after = ProcessCounters.of(List.of(target.pid()));
         if (seen.getOrDefault("errors", 0.0) > 0) {
