@@ -4286,6 +4286,7 @@ components:
         lastTime: {type: string, format: date-time, description: "The due time of its last record"}
         nextTime: {type: string, format: date-time}
         error: {type: string, description: "Why it cannot produce the next record. It keeps trying"}
+        rewindLimit: {type: string, format: date-time, description: "Its start, or the time before which it has forgotten its pauses and expressions"}
     ScheduleList:
       type: object
       required: [items]
@@ -4619,6 +4620,7 @@ components:
         offset: {type: integer, format: int64, description: "The committed offset, or the first that a queue has not taken"}
         open: {type: array, items: {type: string}, description: "Opaque pages with the earlier records of a queue that are not done"}
         metadata: {type: string, description: "What a client has stored with its offset"}
+        schedules: {type: object, additionalProperties: {type: string}, description: "In the first partition: the time in RFC 3339 up to which the topic has the records of each schedule of the queue"}
     OpenRecordsPage:
       type: object
       description: Records of a queue that are not done

@@ -8,10 +8,12 @@ import org.jspecify.annotations.Nullable;
  *
  * @param lastTime the due time of its last record
  * @param error why it cannot produce the next one
+ * @param rewindLimit its start, or the time before which it has forgotten its pauses and expressions
  */
 public record ScheduleInfo(
         String name,
         ScheduleSpec spec,
         @Nullable Instant lastTime,
         @Nullable Instant nextTime,
-        @Nullable String error) {}
+        @Nullable String error,
+        @Nullable Instant rewindLimit) {}

@@ -423,9 +423,7 @@ class JobsIT {
         assertThat(queue.post("/discard", "{'key':'k'}").text(), containsString("Restore it first"));
         assertThat(
                 new EmbeddedCli(node.rest(), folder).run("restore DIR/billing").toString(),
-                allOf(
-                        containsString("close of queue billing was set after the backup"),
-                        containsString("are open again")));
+                allOf(not(containsString("close of queue billing")), containsString("are open again")));
         assertThat(node.api().get("/queues/billing/schedules").text(), not(containsString("since")));
     }
 

@@ -17,9 +17,11 @@ import io.jofka.tests.harness.TestNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -27,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A restore keeps the pauses of schedules, and names what it leaves out. */
+/** Restores and rewinds repeat exactly the lost times of schedules, keep their pauses, and name what they leave out. */
 class ScheduleRestoreIT {
     private static final String YEARLY = "{'cron':'@yearly'}";
 
@@ -164,5 +166,72 @@ class ScheduleRestoreIT {
         assertThat(TestQueue.valuesOf(new TestQueue(node.api(), topic + "-latest").receive(1)), contains("new"));
         assertThat(TestQueue.valuesOf(new TestQueue(node.api(), topic + "-earliest").receive(1)), contains("history"));
         cli("queue delete " + topic + "-earliest", "queue delete " + topic + "-latest");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "behindA, backup DIR/behind --topic behindA, DIR/behind",
+        "behindB, backup, file:DIR/store --topic behindB"
+    })
+    void aScheduleThatWasCatchingUpAtTheBackupFiresEachTimeOnce(String name, String backup, String source) {
+        TestQueue queue = TestQueue.create(node.api(), name, 1, "");
+        long firstMs = (System.currentTimeMillis() / 60_000 - 300) * 60_000;
+        queue.put("/schedules/tick", "{'cron':'* * * * *','since':'" + Instant.ofEpochMilli(firstMs - 1) + "'}")
+                .orFail();
+        cli(backup);
+        queue.put("/schedules/tick", YEARLY).orFail();
+        cli("queue pause " + name, "topic delete " + name, "restore " + source);
+
+        Await.until(TestQueue.DEADLINE, "all times", () -> dueTimes(name).size() >= 300);
+        assertThat(
+                dueTimes(name).subList(0, 300),
+                is(LongStream.range(0, 300).mapToObj(i -> firstMs + i * 60_000).toList()));
+        cli("queue delete " + name);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"anewA, backup DIR/anew --topic anewA, DIR/anew", "anewB, backup, file:DIR/store --topic anewB"})
+    void aRestoreNamesTheTimesOfAScheduleThatWasSetAnew(String name, String backup, String source) {
+        TestQueue.create(node.api(), name, 1, "");
+        String set = "schedule set " + name + " close @yearly x";
+        cli(set, backup, "schedule delete " + name + " close", set, "queue pause " + name, "topic delete " + name);
+        assertThat(
+                cli("restore " + source), containsString("close of queue " + name + " cannot repeat its times from"));
+    }
+
+    @Test
+    void neitherARewindNorANewExpressionSkipsOwedTimes() {
+        TestQueue queue = TestQueue.create(node.api(), "owing", 1, "");
+        cli("config set --topic owing retention.ms=-1");
+        queue.put("/schedules/close", "{'cron':'@yearly','since':'2020-06-01T00:00:00Z','missed':'latest'}")
+                .orFail();
+        Await.until(
+                TestQueue.DEADLINE, "the latest time", () -> dueTimes("owing").size() == 1);
+        long latestMs = dueTimes("owing").getFirst();
+        cli("config set --topic owing max.message.bytes=70");
+        queue.patch("/schedules/close", "{'rewindTo':'2020-06-01T00:00:00Z'}").orFail();
+        queue.patch("/schedules/close", "{'rewindTo':'2024-06-01T00:00:00Z'}").orFail();
+        queue.put("/schedules/close", "{'cron':'0 0 29 2 *','missed':'latest'}").orFail();
+        cli("config set --topic owing max.message.bytes=100000");
+
+        List<Long> expected = new ArrayList<>(List.of(latestMs));
+        for (int year = 2021; expected.size() == 1 || expected.getLast() < latestMs; year++) {
+            expected.add(Instant.parse(year + "-01-01T00:00:00Z").toEpochMilli());
+        }
+        Await.until(TestQueue.DEADLINE, "all times", () -> dueTimes("owing").size() >= expected.size());
+        assertThat(dueTimes("owing"), is(expected));
+    }
+
+    @Test
+    void aRewindBeyondTheRememberedPausesIsRejected() {
+        TestQueue queue = TestQueue.create(node.api(), "forgetful", 1, "");
+        queue.put("/schedules/close", YEARLY).orFail();
+        for (int i = 0; i < 22; i++) {
+            queue.patch("/schedules/close", "{'paused':" + (i % 2 == 0) + "}").orFail();
+        }
+        assertThat(
+                queue.patch("/schedules/close", "{'rewindTo':'2020-06-01T00:00:00Z'}")
+                        .text(),
+                containsString("remembers only its last 10"));
     }
 }

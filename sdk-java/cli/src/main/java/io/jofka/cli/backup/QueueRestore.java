@@ -14,12 +14,12 @@ import io.jofka.api.model.ScheduleSpec;
 import io.jofka.sdk.admin.Admin;
 import io.jofka.sdk.error.ProblemException;
 import java.net.URI;
+import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -62,6 +62,8 @@ record QueueRestore(Admin admin, Manifest.SavedQueue queue, Optional<QueueInfo> 
                     .flatMap(one ->
                             one.open().stream().map(page -> new OpenRecordsPage(one.topic(), one.partition(), page)))
                     .toList();
+            Map<String, String> schedulesUntil = new TreeMap<>();
+            positions.forEach(one -> Optional.ofNullable(one.schedules()).ifPresent(schedulesUntil::putAll));
             saved.add(new Manifest.SavedQueue(
                     queue.name(),
                     portable(queue.configs()),
@@ -70,6 +72,7 @@ record QueueRestore(Admin admin, Manifest.SavedQueue queue, Optional<QueueInfo> 
                             .toList(),
                     open.isEmpty() ? null : open,
                     positions.isEmpty() ? null : schedules(admin, queue.name(), notes),
+                    schedulesUntil.isEmpty() ? null : schedulesUntil,
                     Optional.ofNullable(queue.push())
                             .map(QueueRestore::withoutSecrets)
                             .orElse(null)));
@@ -129,6 +132,7 @@ record QueueRestore(Admin admin, Manifest.SavedQueue queue, Optional<QueueInfo> 
                                         .anyMatch(at ->
                                                 at.topic().equals(one.spec().topic())))
                                 .toList(),
+                        saved.schedulesUntil(),
                         saved.push()),
                 existing);
     }
@@ -189,14 +193,23 @@ record QueueRestore(Admin admin, Manifest.SavedQueue queue, Optional<QueueInfo> 
     private void rewindSchedules(String savedAt, List<String> notes) {
         List<ScheduleInfo> surviving = survivingSchedules(notes);
         for (ScheduleInfo one : surviving) {
+            Optional<String> until = savedUntil(one.name());
             try {
-                admin.queues().updateSchedule(queue.name(), one.name(), new SchedulePatch(null, savedAt));
+                rewind(one, until.orElse(savedAt));
             } catch (ProblemException e) {
                 notes.add(omission(one.name(), e));
             }
-            if (savedSchedules().noneMatch(saved -> hasSameTimes(saved, one))) {
+            Instant limit = one.rewindLimit();
+            if (until.isEmpty()) {
                 notes.add("Schedule " + one.name() + " of queue " + queue.name()
                         + " was set after the backup, so only its times since then are produced again.");
+            } else if (limit != null
+                    && limit.isAfter(Instant.parse(until.get()))
+                    && savedSchedules()
+                            .noneMatch(was -> was.name().equals(one.name()) && limit.equals(was.rewindLimit()))) {
+                notes.add("Schedule " + one.name() + " of queue " + queue.name() + " cannot repeat its times from "
+                        + until.get() + " to " + limit
+                        + ", because it was deleted, or changed too often, after the backup.");
             }
         }
         savedSchedules()
@@ -206,10 +219,21 @@ record QueueRestore(Admin admin, Manifest.SavedQueue queue, Optional<QueueInfo> 
                         + " was deleted after the backup, and is not restored."));
     }
 
-    private static boolean hasSameTimes(ScheduleInfo one, ScheduleInfo other) {
-        return one.name().equals(other.name())
-                && one.spec().cron().equals(other.spec().cron())
-                && Objects.equals(one.spec().timeZone(), other.spec().timeZone());
+    /** Goes back as far as the schedule can. */
+    private void rewind(ScheduleInfo schedule, String to) {
+        try {
+            admin.queues().updateSchedule(queue.name(), schedule.name(), new SchedulePatch(null, to));
+        } catch (ProblemException e) {
+            Instant limit = schedule.rewindLimit();
+            if (!e.is(Fault.INVALID_BODY) || limit == null || !limit.isAfter(Instant.parse(to))) {
+                throw e;
+            }
+            admin.queues().updateSchedule(queue.name(), schedule.name(), new SchedulePatch(null, limit.toString()));
+        }
+    }
+
+    private Optional<String> savedUntil(String schedule) {
+        return Optional.ofNullable(queue.schedulesUntil()).map(times -> times.get(schedule));
     }
 
     private Stream<ScheduleInfo> savedSchedules() {
@@ -324,14 +348,20 @@ record QueueRestore(Admin admin, Manifest.SavedQueue queue, Optional<QueueInfo> 
                         spec.paused()),
                 null,
                 null,
-                null);
+                null,
+                saved.rewindLimit());
     }
 
-    /** It starts at the time of the backup, unless it had not begun then. */
+    /** It continues after its last saved record, unless it had not begun then. */
     private void restore(ScheduleInfo saved, String savedAt, List<String> notes) {
         ScheduleSpec spec = saved.spec();
         String since = spec.since();
-        boolean startsLater = since != null && OffsetDateTime.parse(since).isAfter(OffsetDateTime.parse(savedAt));
+        String until = savedUntil(saved.name()).orElse(savedAt);
+        boolean startsLater = since != null && OffsetDateTime.parse(since).isAfter(OffsetDateTime.parse(until));
+        if (Boolean.TRUE.equals(spec.paused()) && Instant.parse(until).isBefore(Instant.parse(savedAt))) {
+            notes.add("Schedule " + saved.name() + " of queue " + queue.name()
+                    + " is paused, and skips the times after " + until + " that it still owed at the backup.");
+        }
         try {
             admin.queues()
                     .setSchedule(
@@ -345,7 +375,7 @@ record QueueRestore(Admin admin, Manifest.SavedQueue queue, Optional<QueueInfo> 
                                     spec.key(),
                                     spec.value(),
                                     spec.headers(),
-                                    startsLater ? since : savedAt,
+                                    startsLater ? since : until,
                                     spec.paused()));
         } catch (ProblemException e) {
             notes.add(omission(saved.name(), e));

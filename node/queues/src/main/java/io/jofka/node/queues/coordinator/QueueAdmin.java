@@ -22,6 +22,7 @@ import io.jofka.node.queues.machine.Ids;
 import io.jofka.node.queues.proto.Definition;
 import io.jofka.node.queues.proto.Description;
 import io.jofka.node.queues.proto.PartitionProgress;
+import io.jofka.node.queues.proto.ScheduleStatus;
 import io.jofka.node.queues.proto.Seek;
 import io.jofka.node.queues.proto.Source;
 import io.jofka.node.queues.proto.Start;
@@ -133,6 +134,12 @@ public record QueueAdmin(Platform platform, QueueCoordination queues, ConsumerGr
                 .setTopicLow(topic.id().getLeastSignificantBits());
         partitions.forEach(progress -> source.addStartsBuilder().setOffset(progress.getPosition()));
         var _ = change(name, false, next -> keepRemoved(next.addRemoved(0, source), _ -> true));
+    }
+
+    /** By the ids of the schedules. */
+    public Map<Long, ScheduleStatus> scheduleStatuses(QueueRef queue) {
+        return ProblemException.valueOrThrow(queues.describe(queue).join()).getSchedulesList().stream()
+                .collect(Collectors.toMap(ScheduleStatus::getId, one -> one));
     }
 
     private static void keepRemoved(Definition.Builder queue, Predicate<Source> keeps) {

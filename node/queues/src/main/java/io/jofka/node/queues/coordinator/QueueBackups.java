@@ -13,11 +13,14 @@ import io.jofka.node.queues.proto.Reply;
 import io.jofka.node.queues.proto.RestoreOpen;
 import io.jofka.node.queues.proto.SaveOpen;
 import io.jofka.node.queues.proto.Schedule;
+import io.jofka.node.queues.proto.ScheduleStatus;
 import io.jofka.node.queues.proto.Seek;
 import io.jofka.node.rest.ProblemException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 
 /** Saves and restores the whole state of queues. Thread-safe; blocks, and throws problems. */
@@ -53,8 +56,20 @@ public record QueueBackups(QueueAdmin admin) implements QueueStates {
     }
 
     @Override
-    public void restore(QueueRef saved, List<String> topics, List<Progress> progress, long savedAtMs) {
+    public List<ScheduleStatus> holdSchedules(QueueRef queue, int holdMs) {
+        return admin.queues()
+                .ask(queue.request().setHoldSchedulesMs(holdMs))
+                .getDescription()
+                .getSchedulesList();
+    }
+
+    @Override
+    public void restore(
+            QueueRef saved, List<String> topics, List<Progress> progress, ToLongFunction<String> savedUntilMs) {
         boolean isNew = !admin.has(saved.name());
+        Map<Long, ScheduleStatus> statuses = isNew
+                ? Map.of()
+                : admin.scheduleStatuses(admin.queues().catalog().get(saved.name()));
         if (isNew) {
             admin.requireCreatable(saved.name());
         }
@@ -78,11 +93,16 @@ public record QueueBackups(QueueAdmin admin) implements QueueStates {
                     .forEach(next::addSchedules);
             // the topics lack the records of later times
             for (int i = 0; i < next.getSchedulesCount(); i++) {
-                if (topics.contains(next.getSchedules(i).getTopic())) {
+                Schedule one = next.getSchedules(i);
+                if (topics.contains(one.getTopic())) {
                     next.setSchedules(
                             i,
                             ScheduleTimes.rewound(
-                                    next.getSchedules(i), next.getRevision() * Ids.MAX_SCHEDULES + i, savedAtMs));
+                                    one,
+                                    next.getRevision() * Ids.MAX_SCHEDULES + i,
+                                    savedUntilMs.applyAsLong(one.getName()),
+                                    statuses.getOrDefault(one.getId(), ScheduleStatus.getDefaultInstance())
+                                            .getReachedMs()));
                 }
             }
             topics.stream()

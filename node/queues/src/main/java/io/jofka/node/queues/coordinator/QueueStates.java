@@ -2,7 +2,9 @@ package io.jofka.node.queues.coordinator;
 
 import com.google.protobuf.ByteString;
 import io.jofka.node.common.TopicPartition;
+import io.jofka.node.queues.proto.ScheduleStatus;
 import java.util.List;
+import java.util.function.ToLongFunction;
 
 /** What backups need of a cluster's queues. Thread-safe; blocks, and throws problems. */
 public interface QueueStates {
@@ -15,6 +17,13 @@ public interface QueueStates {
     /** Each record has a state that it had during the call. */
     Progress save(QueueRef queue, TopicPartition partition);
 
-    /** Creates a paused queue as it was saved, or adds the topics to the existing one, and sets their progress. */
-    void restore(QueueRef saved, List<String> topics, List<Progress> progress, long savedAtMs);
+    /** No schedule of the queue begins to fire for this time; 0 ends that. */
+    List<ScheduleStatus> holdSchedules(QueueRef queue, int holdMs);
+
+    /**
+     * Creates a paused queue as it was saved, or adds the topics to the existing one, and sets their progress.
+     *
+     * @param savedUntilMs maps the name of a schedule to the time up to which the topics have its records
+     */
+    void restore(QueueRef saved, List<String> topics, List<Progress> progress, ToLongFunction<String> savedUntilMs);
 }

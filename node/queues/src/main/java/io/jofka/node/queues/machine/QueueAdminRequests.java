@@ -59,7 +59,7 @@ record QueueAdminRequests(QueueState queue, long nowMs) {
 
     Description describe(String problem) {
         Description.Builder description =
-                counts(problem).addAllSchedules(queue.schedules.statuses()).addAllMembers(queue.members.all());
+                counts(problem).addAllSchedules(queue.schedules.statuses(nowMs)).addAllMembers(queue.members.all());
         for (PartitionState partition : queue.partitions.values()) {
             description.addPartitions(PartitionProgress.newBuilder()
                     .setPartition(partition.message)

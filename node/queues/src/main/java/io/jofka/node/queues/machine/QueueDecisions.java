@@ -75,6 +75,11 @@ final class QueueDecisions<T> {
                 queue.schedules.fired(request.getFired(), now.ms());
                 yield new Outcome.Ok<>(reply);
             }
+            case HOLD_SCHEDULES_MS -> {
+                queue.schedules.holdUntil(now.ms() + request.getHoldSchedulesMs());
+                reply.getDescriptionBuilder().addAllSchedules(queue.schedules.statuses(now.wallMs()));
+                yield new Outcome.Ok<>(reply);
+            }
             case SEEK -> new Resets(queue, request.getSeek(), now.wallMs()).apply();
             case RESEND -> new Resends(queue, request.getResend()).apply();
             case SAVE_OPEN -> new OpenPages(queue).save(request.getSaveOpen());

@@ -46,6 +46,9 @@ final class Schedules {
     private final Map<String, Integer> partitions = new HashMap<>();
     private final Set<Long> changed = new TreeSet<>();
 
+    /** Monotonic. */
+    private long heldUntilMs = Long.MIN_VALUE;
+
     void replay(long id, @Nullable StoredValue value) {
         states.compute(id, (_, _) -> value == null ? null : value.getSchedule());
     }
@@ -58,7 +61,7 @@ final class Schedules {
             topics.named(schedule.getTopic()).ifPresent(topic -> partitions.put(topic.name(), topic.partitions()));
             Timer known = timers.get(schedule.getId());
             if (known == null || !known.schedule.equals(schedule)) {
-                LongUnaryOperator dueTimes = ScheduleTimes.dueTimes(schedule, topics.dueTimes(schedule));
+                LongUnaryOperator dueTimes = ScheduleTimes.dueTimes(schedule, topics::dueTimes);
                 Timer timer = timers.computeIfAbsent(schedule.getId(), _ -> new Timer(schedule, dueTimes));
                 timer.schedule = schedule;
                 timer.dueTimes = dueTimes;
@@ -85,11 +88,16 @@ final class Schedules {
         changed.add(timer.schedule.getId());
     }
 
+    void holdUntil(long monotonicMs) {
+        heldUntilMs = monotonicMs;
+    }
+
     /** Returns the monotonic time of the next step. */
     long advance(ClockReading now, BiConsumer<Schedule, ScheduleState> fire) {
         long waitMs = QueueMachine.TICK_MS;
         for (Timer timer : timers.values()) {
-            if (timer.isFiring) {
+            boolean isPaused = state(timer).getPendingMs() == 0 && ScheduleTimes.isPaused(timer.schedule);
+            if (timer.isFiring || isPaused || now.ms() < heldUntilMs) {
                 continue;
             }
             if (state(timer).getPendingMs() == 0 && timer.nextMs <= now.wallMs()) {
@@ -111,7 +119,9 @@ final class Schedules {
         for (int i = 0; i < MAX_SKIPPED_IN_A_STEP; i++) {
             long dueMs = timer.nextMs;
             timer.nextMs = timer.dueTimes.applyAsLong(dueMs);
-            if (!timer.schedule.getSkipsMissed() || timer.nextMs > wallMs) {
+            if (!timer.schedule.getSkipsMissed()
+                    || dueMs <= timer.schedule.getRepeatsUntilMs()
+                    || timer.nextMs > wallMs) {
                 ScheduleState.Builder next = state(timer).toBuilder()
                         .setPendingMs(dueMs)
                         .setEpoch(state(timer).getEpoch() + 1)
@@ -149,18 +159,22 @@ final class Schedules {
                 .orElse("");
     }
 
-    List<ScheduleStatus> statuses() {
-        return timers.values().stream()
-                .map(timer -> ScheduleStatus.newBuilder()
-                        .setId(timer.schedule.getId())
-                        .setLastMs(state(timer).getLastMs())
-                        .setNextMs(
-                                state(timer).getPendingMs() > 0 || timer.nextMs == Long.MAX_VALUE
-                                        ? state(timer).getPendingMs()
-                                        : timer.nextMs)
-                        .setProblem(timer.problem)
-                        .build())
-                .toList();
+    List<ScheduleStatus> statuses(long wallMs) {
+        return timers.values().stream().map(timer -> status(timer, wallMs)).toList();
+    }
+
+    private ScheduleStatus status(Timer timer, long wallMs) {
+        ScheduleState state = state(timer);
+        long owedMs = state.getPendingMs() > 0 ? state.getPendingMs() : timer.nextMs;
+        boolean hasNext = timer.nextMs != Long.MAX_VALUE && !ScheduleTimes.isPaused(timer.schedule);
+        return ScheduleStatus.newBuilder()
+                .setId(timer.schedule.getId())
+                .setLastMs(state.getLastMs())
+                .setNextMs(hasNext ? owedMs : state.getPendingMs())
+                .setProblem(timer.problem)
+                .setReachedMs(Math.max(state.getLastMs(), Math.min(wallMs, owedMs - 1)))
+                .setIsFiring(timer.isFiring)
+                .build();
     }
 
     /** Adds the records that store the changes since the last call. */

@@ -47,7 +47,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Lists, checks and changes the schedules of a queue. Thread-safe; throws problems. */
@@ -58,9 +57,7 @@ record ScheduleChanges(Platform platform, QueueAdmin admin) {
     private static final Jsonb JSON = JsonbBuilder.create(new JsonbConfig().withNullValues(true));
 
     List<ScheduleInfo> list(QueueRef queue) {
-        Map<Long, ScheduleStatus> statuses =
-                valueOrThrow(admin.queues().describe(queue).join()).getSchedulesList().stream()
-                        .collect(Collectors.toMap(ScheduleStatus::getId, one -> one));
+        Map<Long, ScheduleStatus> statuses = admin.scheduleStatuses(queue);
         return queue.definition().getSchedulesList().stream()
                 .sorted(Comparator.comparing(Schedule::getName))
                 .map(schedule -> {
@@ -82,7 +79,8 @@ record ScheduleChanges(Platform platform, QueueAdmin admin) {
                                     ScheduleTimes.isPaused(schedule)),
                             QueueViews.time(status.getLastMs()),
                             QueueViews.time(status.getNextMs()),
-                            QueueViews.text(status.getProblem()));
+                            QueueViews.text(status.getProblem()),
+                            QueueViews.time(schedule.getSinceMs()));
                 })
                 .toList();
     }
@@ -95,7 +93,8 @@ record ScheduleChanges(Platform platform, QueueAdmin admin) {
         }
         Schedule wanted = parseSchedule(queue, name, given);
         admin.requireUpgradedNodes();
-        return named(change("setSchedule", queue, name, next -> add(next, wanted, given)), name);
+        Map<Long, ScheduleStatus> statuses = admin.scheduleStatuses(queue);
+        return named(change("setSchedule", queue, name, next -> add(next, wanted, given, statuses)), name);
     }
 
     /** Returns when the coordinator knows the change, so no time fires after a pause. */
@@ -117,15 +116,48 @@ record ScheduleChanges(Platform platform, QueueAdmin admin) {
                             ResourceType.TOPIC,
                             removeExisting(queue.definition().toBuilder(), name).getTopic());
         }
+        Map<Long, ScheduleStatus> statuses = admin.scheduleStatuses(queue);
         return named(
                 change("updateSchedule", queue, name, next -> {
-                    Schedule schedule = removeExisting(next, name);
-                    if (rewindTo != null) {
-                        schedule = ScheduleTimes.rewound(schedule, next.getRevision() * Ids.MAX_SCHEDULES, toMs);
-                    }
-                    next.addSchedules(paused == null ? schedule : ScheduleTimes.withPaused(schedule, paused, nowMs));
+                    Schedule old = removeExisting(next, name);
+                    Schedule changed = paused == null ? old : ScheduleTimes.withPaused(old, paused, nowMs);
+                    requireNothingOwed(old, changed, statuses);
+                    next.addSchedules(
+                            rewindTo == null
+                                    ? changed
+                                    : rewound(changed, next.getRevision(), toMs, reachedMs(old, statuses)));
                 }),
                 name);
+    }
+
+    /** A rewind never moves a schedule forward. */
+    private static Schedule rewound(Schedule schedule, long revision, long toMs, long reachedMs) {
+        if (schedule.getHasForgotten() && toMs < schedule.getSinceMs()) {
+            throw BodyFields.invalid(
+                    "/rewindTo",
+                    "The schedule remembers only its last " + ScheduleTimes.MAX_HISTORY
+                            + " pauses and expressions, so it can go back to " + TimeText.of(schedule.getSinceMs())
+                            + " at most.");
+        }
+        return toMs < reachedMs
+                ? ScheduleTimes.rewound(schedule, revision * Ids.MAX_SCHEDULES, toMs, reachedMs)
+                : schedule;
+    }
+
+    /** A schedule without a status was created or rewound a moment ago. */
+    private static long reachedMs(Schedule schedule, Map<Long, ScheduleStatus> statuses) {
+        ScheduleStatus status = statuses.get(schedule.getId());
+        return status == null ? Math.max(schedule.getSinceMs(), schedule.getRewoundMs()) : status.getReachedMs();
+    }
+
+    /** The oldest pause or expression may be forgotten only when its times have fired. */
+    private static void requireNothingOwed(Schedule old, Schedule changed, Map<Long, ScheduleStatus> statuses) {
+        if (changed.getSinceMs() > Math.max(old.getSinceMs(), reachedMs(old, statuses))) {
+            throw new ProblemException(
+                    Fault.PRECONDITION_FAILED,
+                    "The schedule still owes times from before its last " + ScheduleTimes.MAX_HISTORY
+                            + " pauses or expressions. Let it catch up first, or delete it.");
+        }
     }
 
     private List<ScheduleInfo> change(
@@ -246,7 +278,8 @@ record ScheduleChanges(Platform platform, QueueAdmin admin) {
     }
 
     /** Adds or replaces a schedule. */
-    private void add(Definition.Builder queue, Schedule wanted, ScheduleSpec given) {
+    private void add(
+            Definition.Builder queue, Schedule wanted, ScheduleSpec given, Map<Long, ScheduleStatus> statuses) {
         long nowMs = platform.clock().wallMs();
         Schedule old = remove(queue, wanted.getName()).orElse(null);
         Schedule.Builder next = wanted.toBuilder().setId(queue.getRevision() * Ids.MAX_SCHEDULES);
@@ -255,23 +288,30 @@ record ScheduleChanges(Platform platform, QueueAdmin admin) {
                 throw BodyFields.invalid("/topic", "A schedule keeps its topic. For another one, delete it first.");
             }
             // with its id, it keeps the last time that has fired
-            next.setId(old.getId()).setRewoundMs(old.getRewoundMs()).addAllPauses(old.getPausesList());
+            next.setId(old.getId())
+                    .setRewoundMs(old.getRewoundMs())
+                    .setRepeatsUntilMs(old.getRepeatsUntilMs())
+                    .addAllPauses(old.getPausesList());
         }
-        if (old != null && old.getSinceMs() <= nowMs) {
+        Optional<Schedule> begun = Optional.ofNullable(old).filter(one -> one.getSinceMs() <= nowMs);
+        if (begun.isPresent()) {
             if (given.since() != null && wanted.getSinceMs() > nowMs) {
                 throw BodyFields.invalid(
                         "/since",
                         "The schedule has begun, so it cannot start later. To stop it for a while, set 'paused'.");
             }
-            boolean keepsTimes =
-                    old.getCron().equals(wanted.getCron()) && old.getZone().equals(wanted.getZone());
-            next.setSinceMs(keepsTimes ? old.getSinceMs() : nowMs);
+            Schedule times = ScheduleTimes.withExpression(begun.get(), wanted.getCron(), wanted.getZone(), nowMs);
+            next.setSinceMs(times.getSinceMs())
+                    .setHasForgotten(times.getHasForgotten())
+                    .addAllEarlier(times.getEarlierList());
         } else if (given.since() != null) {
             rejectRepeatedTimes(queue, wanted);
         }
         Boolean paused = given.paused();
         long changeMs = old == null ? Math.min(nowMs, wanted.getSinceMs()) : nowMs;
-        queue.addSchedules(paused == null ? next.build() : ScheduleTimes.withPaused(next.build(), paused, changeMs));
+        Schedule changed = paused == null ? next.build() : ScheduleTimes.withPaused(next.build(), paused, changeMs);
+        begun.ifPresent(before -> requireNothingOwed(before, changed, statuses));
+        queue.addSchedules(changed);
         if (queue.getSchedulesCount() > MAX_SCHEDULES
                 || queue.getSchedulesList().stream()
                                 .mapToLong(Schedule::getSerializedSize)

@@ -11,12 +11,19 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 class ScheduleTimesTest {
-    private static final Schedule NEW = Schedule.newBuilder().setSinceMs(15).build();
+    private static final Schedule NEW =
+            Schedule.newBuilder().setSinceMs(15).setCron("10").build();
 
-    /** The first four, of a schedule that is due every 10 ms. */
+    /** The first four. An expression is a period in milliseconds. */
     private static List<Long> times(Schedule schedule) {
-        LongUnaryOperator next = ScheduleTimes.dueTimes(schedule, ms -> ms / 10 * 10 + 10);
-        return LongStream.iterate(next.applyAsLong(0), next).limit(4).boxed().toList();
+        LongUnaryOperator next = ScheduleTimes.dueTimes(schedule, one -> {
+            long period = Long.parseLong(one.getCron());
+            return ms -> ms / period * period + period;
+        });
+        return LongStream.iterate(next.applyAsLong(0), ms -> ms != Long.MAX_VALUE, next)
+                .limit(4)
+                .boxed()
+                .toList();
     }
 
     private static Schedule pausedBetween(Schedule schedule, long fromMs, long untilMs) {
@@ -29,26 +36,33 @@ class ScheduleTimesTest {
     }
 
     @Test
-    void nothingFiresDuringAPauseAndASecondRequestKeepsItsStart() {
+    void aPauseEndsTheTimesAndASecondRequestKeepsItsStart() {
         Schedule paused = ScheduleTimes.withPaused(NEW, true, 35);
-        assertThat(times(paused).getFirst(), is(Long.MAX_VALUE));
+        assertThat(times(paused), contains(20L, 30L));
         assertThat(times(pausedBetween(paused, 45, 55)), contains(20L, 30L, 60L, 70L));
     }
 
     @Test
     void aSecondRewindGoesFurtherBackButNotBeforeTheStart() {
-        Schedule rewound = ScheduleTimes.rewound(NEW, 1, 55);
+        Schedule rewound = ScheduleTimes.rewound(NEW, 1, 55, 70);
         assertThat(times(rewound).getFirst(), is(60L));
-        assertThat(times(ScheduleTimes.rewound(rewound, 2, 5)).getFirst(), is(20L));
+        assertThat(times(ScheduleTimes.rewound(rewound, 2, 5, 60)).getFirst(), is(20L));
     }
 
     @Test
     void theTimesOfAForgottenPauseStaySkipped() {
         Schedule schedule = NEW;
-        for (int i = 0; i <= ScheduleTimes.MAX_PAUSES; i++) {
+        for (int i = 0; i <= ScheduleTimes.MAX_HISTORY; i++) {
             schedule = pausedBetween(schedule, 20L * i + 15, 20L * i + 25);
         }
-        assertThat(schedule.getPausesCount(), is(ScheduleTimes.MAX_PAUSES));
+        assertThat(schedule.getPausesCount(), is(ScheduleTimes.MAX_HISTORY));
         assertThat(times(schedule), contains(30L, 50L, 70L, 90L));
+    }
+
+    @Test
+    void eachExpressionKeepsTheTimesOfItsPeriod() {
+        Schedule changed = ScheduleTimes.withExpression(ScheduleTimes.withExpression(NEW, "7", "", 30), "25", "", 40);
+        assertThat(times(changed), contains(20L, 30L, 35L, 50L));
+        assertThat(times(pausedBetween(changed, 25, 36)), contains(20L, 50L, 75L, 100L));
     }
 }

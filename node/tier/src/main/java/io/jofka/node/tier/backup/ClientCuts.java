@@ -1,5 +1,6 @@
 package io.jofka.node.tier.backup;
 
+import com.google.common.collect.Maps;
 import com.google.protobuf.ByteString;
 import io.jofka.api.model.BackupCut;
 import io.jofka.api.model.BackupCutSpec;
@@ -137,7 +138,12 @@ public record ClientCuts(Cuts cuts) {
                                         : QueueBackups.withoutReasons(page))
                                 .map(page -> Base64.getEncoder().encodeToString(page.toByteArray()))
                                 .toList(),
-                        one.getMetadata().isEmpty() ? null : one.getMetadata()))
+                        one.getMetadata().isEmpty() ? null : one.getMetadata(),
+                        one.getSchedulesCount() == 0
+                                ? null
+                                : Map.copyOf(Maps.transformValues(
+                                        one.getSchedulesMap(),
+                                        ms -> Instant.ofEpochMilli(ms).toString()))))
                 .toList();
     }
 }

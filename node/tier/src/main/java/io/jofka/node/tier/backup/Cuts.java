@@ -35,6 +35,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -99,21 +100,16 @@ public record Cuts(BackupContext cluster, MarkerHolds holds) {
                 readablePartitions(before.topic(IdempotencyConfig.TOPIC).filter(selection).stream());
         List<SavedProgress> queues = queues(before, topics.keySet());
         Map<String, List<SavedProgress>> groups = new TreeMap<>();
-        GroupCalls calls = new GroupCalls(cluster.groups());
         List<Part> settledKeys = ends(before, keys);
-        List<Part> parts = holds.readWhileHeld(
-                before,
-                holdMs.getAndUpdate(ms -> Math.min(MAX_HOLD_MS, 2 * ms)),
-                () -> readOffsets(
-                        calls.list(new GroupRequest.ListGroups(Set.of(), Set.of())).stream()
-                                .map(GroupResponse.Listed::group)
-                                .toList(),
-                        topics,
-                        groups),
-                changed -> {
-                    readOffsets(changed, topics, groups);
-                    return ends(before, topics);
-                });
+        List<Part> parts;
+        try (HeldSchedules schedules = new HeldSchedules(
+                cluster.queues(), topics.values().stream().map(TopicImage::name).collect(Collectors.toSet()))) {
+            schedules.hold(QueueBackups.in(before));
+            parts = readEndsAndOffsets(
+                    before, topics, groups, holdMs.getAndUpdate(ms -> Math.min(MAX_HOLD_MS, 2 * ms)));
+            schedules.release();
+            queues = queues.stream().map(schedules::addTo).toList();
+        }
         List<Part> begunKeys = ends(before, keys);
         GroupStarts starts = new GroupStarts(cluster, parts);
         List<List<SavedProgress>> positions =
@@ -133,6 +129,28 @@ public record Cuts(BackupContext cluster, MarkerHolds holds) {
                         .toList(),
                 positions.stream().flatMap(List::stream).toList(),
                 queues);
+    }
+
+    /** @param groups receives the offsets */
+    private List<Part> readEndsAndOffsets(
+            MetadataImage before,
+            Map<TopicPartition, TopicImage> topics,
+            Map<String, List<SavedProgress>> groups,
+            int holdMs) {
+        GroupCalls calls = new GroupCalls(cluster.groups());
+        return holds.readWhileHeld(
+                before,
+                holdMs,
+                () -> readOffsets(
+                        calls.list(new GroupRequest.ListGroups(Set.of(), Set.of())).stream()
+                                .map(GroupResponse.Listed::group)
+                                .toList(),
+                        topics,
+                        groups),
+                changed -> {
+                    readOffsets(changed, topics, groups);
+                    return ends(before, topics);
+                });
     }
 
     private Map<TopicPartition, TopicImage> readablePartitions(Stream<TopicImage> topics) {

@@ -18,6 +18,7 @@ import io.jofka.node.queues.proto.Schedule;
 import io.jofka.node.tier.backup.BackupContext;
 import io.jofka.node.tier.proto.SavedLog;
 import io.jofka.node.tier.proto.SavedProgress;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -96,15 +97,13 @@ final class ProgressRestore {
         }
         affected.forEach(this::noteUnsavedTopics);
         queues.forEach(this::noteOmittedSchedules);
+        queues.forEach(this::noteForgottenTimes);
         queues.stream()
                 .filter(this::staysPaused)
                 .forEach(
                         queue -> plan.notes.add(
                                 "Queue " + queue.name() + (queue.definition().hasPush() ? " has a webhook, and" : "")
-                                        + " is paused until 'jofka queue resume'. Jobs that were finished or cancelled after the backup are open again."
-                                        + (queue.definition().getSchedulesCount() == 0
-                                                ? ""
-                                                : " A schedule whose expression was changed since then repeats only the times after its change.")));
+                                        + " is paused until 'jofka queue resume'. Jobs that were finished or cancelled after the backup are open again."));
     }
 
     private void noteUnsavedTopics(QueueRef queue) {
@@ -162,7 +161,7 @@ final class ProgressRestore {
                             queue,
                             unsaved.stream().map(TopicPlan::name).toList(),
                             starts,
-                            plan.source.listed().timeMs());
+                            _ -> plan.source.listed().timeMs());
         }
     }
 
@@ -185,6 +184,31 @@ final class ProgressRestore {
                                         : "its topic " + schedule.getTopic() + " is not."));
             }
         }
+    }
+
+    private Optional<Long> savedUntilMs(QueueRef queue, String schedule) {
+        return plan.source.backup().getQueuesList().stream()
+                .filter(one -> one.getName().equals(queue.name()) && one.containsSchedules(schedule))
+                .map(one -> one.getSchedulesOrThrow(schedule))
+                .findFirst();
+    }
+
+    /** Names the times after the backup that the schedules of this cluster can no longer repeat. */
+    private void noteForgottenTimes(QueueRef saved) {
+        List<Schedule> before = saved.definition().getSchedulesList();
+        affected.stream()
+                .filter(queue -> queue.name().equals(saved.name()))
+                .flatMap(queue -> queue.definition().getSchedulesList().stream())
+                .filter(now -> topics.containsKey(now.getTopic())
+                        && before.stream()
+                                .noneMatch(was ->
+                                        was.getName().equals(now.getName()) && was.getSinceMs() == now.getSinceMs()))
+                .forEach(now -> savedUntilMs(saved, now.getName())
+                        .filter(untilMs -> untilMs < now.getSinceMs())
+                        .ifPresent(untilMs -> plan.notes.add("Schedule " + now.getName() + " of queue " + saved.name()
+                                + " cannot repeat its times from " + Instant.ofEpochMilli(untilMs) + " to "
+                                + Instant.ofEpochMilli(now.getSinceMs())
+                                + ", because it was deleted, or changed too often, after the backup.")));
     }
 
     private List<String> restoredTopics(QueueRef queue) {
@@ -244,7 +268,8 @@ final class ProgressRestore {
                                     .map(one ->
                                             new QueueStates.Progress(partition(one), offset(one), one.getOpenList()))
                                     .toList(),
-                            plan.source.listed().timeMs());
+                            schedule -> savedUntilMs(queue, schedule)
+                                    .orElse(plan.source.listed().timeMs()));
         }
     }
 

@@ -13,6 +13,7 @@ import io.jofka.node.groups.message.GroupState;
 import io.jofka.node.groups.message.GroupType;
 import io.jofka.node.queues.coordinator.QueueRef;
 import io.jofka.node.queues.coordinator.QueueStates;
+import io.jofka.node.queues.proto.ScheduleStatus;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.tier.backup.BackupContext;
 import java.util.HashMap;
@@ -24,6 +25,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 /** The groups, the one queue and the restored idempotency keys of a cluster. All groups read the same partition. */
@@ -94,7 +96,16 @@ final class ModelProgress implements QueueStates, BackupContext.IdempotencyKeys 
     }
 
     @Override
-    public void restore(QueueRef saved, List<String> topics, List<QueueStates.Progress> progress, long savedAtMs) {
+    public List<ScheduleStatus> holdSchedules(QueueRef queue, int holdMs) {
+        throw new AssertionError("the queue has no schedules");
+    }
+
+    @Override
+    public void restore(
+            QueueRef saved,
+            List<String> topics,
+            List<QueueStates.Progress> progress,
+            ToLongFunction<String> savedUntilMs) {
         for (QueueStates.Progress one : progress) {
             nextJob = one.position();
             openJobs.clear();
