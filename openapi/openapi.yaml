@@ -4463,6 +4463,7 @@ components:
       description: Which copies become writable
       properties:
         topics: {type: array, minItems: 1, maxItems: 1000, items: {type: string, minLength: 1, maxLength: 249}, description: "* stands for any text. Default: all copies of the link"}
+        groups: {type: array, minItems: 1, maxItems: 1000, items: {type: string, minLength: 1, maxLength: 249}, description: "Moves only these groups, and leaves the topics read-only. Not with topics or acceptLoss"}
         acceptLoss: {type: boolean, description: "Do not ask the source, and abort the open transactions"}
       example: {topics: [orders]}
     Promotion:

@@ -151,6 +151,13 @@ final class LinkCommands {
             @Option(names = "--topics", paramLabel = "NAMES", split = ",", description = TOPICS + " Default: all.")
                     @Nullable
                     List<String> topics,
+            @Option(
+                            names = "--groups",
+                            paramLabel = "NAMES",
+                            split = ",",
+                            description = "Move only these groups, and leave the topics read-only.")
+                    @Nullable
+                    List<String> groups,
             @Option(names = "--accept-loss", description = "Do not ask the source, and abort the open transactions.")
                     boolean acceptsLoss,
             @Option(
@@ -165,11 +172,16 @@ final class LinkCommands {
         Usage.rejectIf(
                 within != null && (acceptsLoss || dryRun),
                 "--accept-loss and --dry-run do not wait, so --within has no effect");
-        PromotionSpec spec = new PromotionSpec(topics, acceptsLoss);
+        Usage.rejectIf(
+                groups != null && (topics != null || acceptsLoss),
+                "--groups goes with neither --topics nor --accept-loss");
+        PromotionSpec spec = new PromotionSpec(topics, groups, acceptsLoss);
         Promotion promotion = dryRun
                 ? links().planPromote(name, spec)
                 : links().promote(name, spec, Objects.requireNonNullElse(within, Duration.ofSeconds(30)));
-        show(promotion, promotion.topics());
+        if (groups == null || main.out().json()) {
+            show(promotion, promotion.topics());
+        }
         print("Not ready: ", promotion.obstacles());
         print("Note: ", promotion.notes());
         main.out().printMessage(dryRun ? "Nothing was changed." : "Promoted. Start the clients at this cluster.");

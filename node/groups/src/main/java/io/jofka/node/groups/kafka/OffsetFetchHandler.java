@@ -193,7 +193,7 @@ record OffsetFetchHandler(GroupService service, MetadataImages images) {
         return offset == null
                 ? answer
                 : answer.setCommittedOffset(offset.offset())
-                        .setCommittedLeaderEpoch(offset.leaderEpoch().orElse(NONE))
+                        .setCommittedLeaderEpoch(offset.knownEpoch().orElse(NONE))
                         .setMetadata(offset.metadata());
     }
 

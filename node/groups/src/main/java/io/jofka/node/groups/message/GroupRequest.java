@@ -233,7 +233,19 @@ public sealed interface GroupRequest<A extends GroupResponse> {
             implements GroupRequest<GroupResponse.Acknowledged> {}
 
     /** @param leaderEpoch of the last consumed record; empty: unknown */
-    record NewOffset(TopicPartition partition, long offset, OptionalInt leaderEpoch, String metadata) {}
+    record NewOffset(TopicPartition partition, long offset, OptionalInt leaderEpoch, String metadata) {
+        /** In place of the leader epoch of an offset that a link has copied, since the epochs of its source mean nothing here. */
+        public static final OptionalInt COPIED = OptionalInt.of(Integer.MIN_VALUE);
+
+        public boolean isCopied() {
+            return leaderEpoch.equals(COPIED);
+        }
+
+        /** The leader epoch as clients see it. */
+        public OptionalInt knownEpoch() {
+            return isCopied() ? OptionalInt.empty() : leaderEpoch;
+        }
+    }
 
     /**
      * Fetches committed offsets. The answer omits partitions without one; a group that does not exist has none.

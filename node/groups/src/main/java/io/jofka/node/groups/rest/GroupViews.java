@@ -110,8 +110,8 @@ public record GroupViews(MetadataImages images) {
                             topic,
                             offset.partition().partition(),
                             offset.offset(),
-                            offset.leaderEpoch().isPresent()
-                                    ? offset.leaderEpoch().getAsInt()
+                            offset.knownEpoch().isPresent()
+                                    ? offset.knownEpoch().getAsInt()
                                     : null,
                             nullIfEmpty(offset.metadata()),
                             Instant.ofEpochMilli(entry.committedAtMs()).toString())));

@@ -12,6 +12,8 @@ import io.jofka.node.links.kafka.SourceRequest;
 import io.jofka.node.links.machine.CopyMachine;
 import io.jofka.node.links.machine.CopyStep;
 import io.jofka.node.links.machine.SourceBatch;
+import io.jofka.node.links.proto.LinkRow;
+import io.jofka.node.links.state.LinkRows;
 import io.jofka.node.links.state.TopicCopy;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -118,7 +120,11 @@ final class PartitionCopy implements SourceRequest {
     private @Nullable CopyMachine load(PartitionOffsets at) {
         long end = at.logEndOffset();
         if (at.logStartOffset() == end) {
-            return new CopyMachine(end, Optional.empty());
+            boolean adopts = LinkRows.link(
+                            context.platform().images().current(), copy.row().getLink())
+                    .filter(LinkRow::getAdopt)
+                    .isPresent();
+            return adopts ? CopyMachine.adoptingEmpty(end) : new CopyMachine(end, Optional.empty());
         }
         List<FetchOutcome> outcomes = context.broker()
                 .fetch()

@@ -58,6 +58,16 @@ public final class CopyMachine {
     private long completeUntilMs;
     private boolean compared;
 
+    /** Whether the log is empty, but may have ended with records of its own. */
+    private boolean hasUnknownPast;
+
+    /** For a log that has no records, and that this cluster may have written itself. */
+    public static CopyMachine adoptingEmpty(long end) {
+        CopyMachine machine = new CopyMachine(end, Optional.empty());
+        machine.hasUnknownPast = end > 0;
+        return machine;
+    }
+
     /** @param last the batch that ends the local log; empty if it has no records */
     public CopyMachine(long end, Optional<SourceBatch> last) {
         this.end = end;
@@ -82,7 +92,7 @@ public final class CopyMachine {
 
     /** Whether the source has confirmed, since the last interruption, that its log continues the records of the copy. */
     public boolean isCompared() {
-        return compared || last.isEmpty();
+        return compared || (last.isEmpty() && !hasUnknownPast);
     }
 
     /** The offset before which the copy may delete its records. */
@@ -127,6 +137,10 @@ public final class CopyMachine {
             phase = Phase.COMPARE;
             return CopyStep.NOTHING;
         }
+        if (hasUnknownPast && start < end) {
+            return diverged(
+                    "the source has records before offset " + end + ", where the empty log of this cluster ends");
+        }
         FetchedBatches fetched = FetchedBatches.parse(bytes);
         List<SourceBatch> batches = fetched.valid();
         if (batches.isEmpty() && !fetched.obstacle().equals(CopyStep.NOTHING)) {
@@ -141,7 +155,8 @@ public final class CopyMachine {
             SourceBatch first = batches.getFirst();
             boolean overlaps = first.header().baseOffset() < end;
             if (overlaps ? !first.matches(last.orElseThrow()) : adopted || !topic.compacted()) {
-                return diverged("the source has other records at offset " + (end - 1));
+                return diverged(
+                        "the records differ from those of the source at offset " + (end - 1) + ", and perhaps before");
             }
             phase = Phase.COPY;
             skippedBytes = overlaps ? first.header().sizeBytes() : 0;
@@ -153,6 +168,7 @@ public final class CopyMachine {
         compared = !(step instanceof CopyStep.Stop);
         if (compared) {
             adopted = false;
+            hasUnknownPast = false;
             sourceStart = start;
             sourceEnd = highWatermark;
             sourceEndMs = askedMs;

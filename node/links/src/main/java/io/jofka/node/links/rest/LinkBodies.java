@@ -4,6 +4,7 @@ import io.jofka.api.Units;
 import io.jofka.api.fault.Fault;
 import io.jofka.api.model.LinkPatch;
 import io.jofka.api.model.LinkSpec;
+import io.jofka.api.model.PromotionSpec;
 import io.jofka.node.links.proto.LinkRow;
 import io.jofka.node.links.state.Sentences;
 import io.jofka.node.metadata.LinkTables;
@@ -85,6 +86,14 @@ final class LinkBodies {
             throw BodyFields.invalid("/topics", "'topics' must not be empty.");
         }
         return patterns("topics", given);
+    }
+
+    static List<String> promotedGroups(PromotionSpec spec, List<String> given) {
+        if (given.isEmpty() || spec.topics() != null || Boolean.TRUE.equals(spec.acceptLoss())) {
+            throw BodyFields.invalid(
+                    "/groups", "'groups' must not be empty, and goes with neither 'topics' nor 'acceptLoss'.");
+        }
+        return patterns("groups", given);
     }
 
     private static List<String> patterns(String member, List<String> given) {

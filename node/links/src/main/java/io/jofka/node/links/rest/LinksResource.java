@@ -33,6 +33,7 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -107,10 +108,12 @@ public final class LinksResource {
             @QueryParam("waitMs") @DefaultValue("30000") int waitMs) {
         List<String> topics = LinkBodies.topics(Objects.requireNonNullElse(spec.topics(), LinkBodies.ALL));
         boolean acceptsLoss = Boolean.TRUE.equals(spec.acceptLoss());
-        Supplier<Promotion> promotion = () -> links.promote(link, topics, acceptsLoss, dryRun, waitMs);
-        return dryRun
-                ? withoutTimeLimit(promotion)
-                : audited("promoteLink", link, "acceptLoss=" + acceptsLoss + " topics=" + topics, promotion);
+        Optional<List<String>> groups =
+                Optional.ofNullable(spec.groups()).map(given -> LinkBodies.promotedGroups(spec, given));
+        Supplier<Promotion> promotion = () -> groups.map(some -> links.promoteGroups(link, some, dryRun, waitMs))
+                .orElseGet(() -> links.promote(link, topics, acceptsLoss, dryRun, waitMs));
+        String details = groups.map(some -> "groups=" + some).orElse("acceptLoss=" + acceptsLoss + " topics=" + topics);
+        return dryRun ? withoutTimeLimit(promotion) : audited("promoteLink", link, details, promotion);
     }
 
     @POST

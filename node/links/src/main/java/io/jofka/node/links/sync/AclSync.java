@@ -12,13 +12,16 @@ import io.jofka.node.links.proto.LinkRow;
 import io.jofka.node.links.state.LinkRows;
 import io.jofka.node.links.state.LinkTable;
 import io.jofka.node.links.state.Sentences;
+import io.jofka.node.links.state.TopicCopy;
 import io.jofka.node.metadata.ClusterImage;
+import io.jofka.node.metadata.proto.LinkedTopicRow;
 import io.jofka.node.rest.ProblemException;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** Copies the ACLs of a link's source. It removes only entries that it has added, and no allow is ever here without its denies. */
+/** Copies the ACLs of a link's source. It removes only entries that it has added, unless the link adopts what is here. No allow is ever here without its denies. */
 record AclSync(LinkContext context, LinkRow link) {
     /** After a promotion, ACLs that shut clients out of the source must not shut them out here. */
     boolean isActive() {
@@ -42,9 +45,14 @@ record AclSync(LinkContext context, LinkRow link) {
         Set<String> own = LinkRows.aclKeys(image, link.getName());
         List<AclRule> missing =
                 source.rules().stream().filter(acl -> !here.contains(acl)).toList();
-        List<AclRule> obsolete = here.find(AclFilter.ALL).stream()
-                .filter(acl -> !source.rules().contains(acl) && own.contains(key(acl)))
+        List<AclRule> obsolete = onlyHere(source).stream()
+                .filter(acl -> link.getAdopt() || own.contains(key(acl)))
                 .toList();
+        if (!(missing.isEmpty() && obsolete.isEmpty()) && mayHaveLostItsData(image)) {
+            return List.of(
+                    "The ACLs are not copied, because the source lacks the oldest topics of the link, and may have"
+                            + " lost its data. If it has deleted them on purpose, delete their copies.");
+        }
         try {
             inParts(missing, Permission.DENY, this::add);
             inParts(obsolete, Permission.ALLOW, this::remove);
@@ -54,6 +62,32 @@ record AclSync(LinkContext context, LinkRow link) {
         } catch (ProblemException e) {
             return List.of("The ACLs cannot be copied: " + e.getMessage());
         }
+    }
+
+    List<AclRule> onlyHere(SourceAdmin.Acls source) {
+        return context.image().access().acls().find(AclFilter.ALL).stream()
+                .filter(acl -> !source.rules().contains(acl))
+                .toList();
+    }
+
+    static String text(AclRule acl) {
+        return (acl.permission() + " " + acl.operation()).toLowerCase(Locale.ROOT) + " for " + acl.principal() + " on "
+                + acl.resource().type().name().toLowerCase(Locale.ROOT) + " "
+                + acl.resource().name()
+                + (acl.pattern() == PatternType.LITERAL ? "" : "*");
+    }
+
+    /** A cluster that has started again with empty disks can have its old id, and its clients create new topics. */
+    private boolean mayHaveLostItsData(ClusterImage image) {
+        List<LinkedTopicRow> rows = LinkRows.copies(image, link.getName()).stream()
+                .map(TopicCopy::row)
+                .toList();
+        long oldestMs =
+                rows.stream().mapToLong(LinkedTopicRow::getSinceMs).min().orElse(0);
+        return !rows.isEmpty()
+                && rows.stream()
+                        .filter(row -> row.getSinceMs() == oldestMs)
+                        .allMatch(row -> row.getState() == LinkedTopicRow.State.SOURCE_GONE);
     }
 
     private static void inParts(List<AclRule> acls, Permission permission, Consumer<List<AclRule>> action) {

@@ -83,6 +83,12 @@ public record LinkService(LinkContext context, Supplier<NodeReports> reports) {
             SourceAdmin.Acls acls = admin.acls();
             errors.addAll(AclSync.errors(acls));
             Sentences.addIfAny(notes, "This cluster cannot have these ACLs: %s.", acls.unsupported());
+            Sentences.addIfAny(
+                    notes,
+                    "The source does not have these ACLs, which " + (link.getAdopt() ? "are deleted" : "stay")
+                            + " here: %s.",
+                    new AclSync(context, link)
+                            .onlyHere(acls).stream().map(AclSync::text).toList());
         }
         if (link.getRegistry()) {
             SchemaSync.Result schemas = new SchemaSync(context).run(link, admin.registry(), true);
@@ -180,6 +186,12 @@ public record LinkService(LinkContext context, Supplier<NodeReports> reports) {
         return acceptsLoss
                 ? promoter.acceptingLoss(dryRun)
                 : withSource(() -> dryRun ? promoter.preview() : promoter.planned(waitMs));
+    }
+
+    public Promotion promoteGroups(String name, List<String> groups, boolean dryRun, int waitMs) {
+        Promoter promoter =
+                new Promoter(context, LinkTable.require(context.table().latest(), name), List.of(), reports);
+        return withSource(() -> promoter.groups(groups, dryRun, waitMs));
     }
 
     /** Only if the source has the topics: otherwise the copies are the only records left. */

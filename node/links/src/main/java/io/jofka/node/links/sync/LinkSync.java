@@ -3,7 +3,6 @@ package io.jofka.node.links.sync;
 import io.jofka.node.common.PeriodicThread;
 import io.jofka.node.links.kafka.SourceAdmin;
 import io.jofka.node.links.kafka.SourceException;
-import io.jofka.node.links.kafka.SourcePartition;
 import io.jofka.node.links.proto.LinkRow;
 import io.jofka.node.links.proto.ProgressRow;
 import io.jofka.node.links.state.LinkRows;
@@ -14,8 +13,8 @@ import io.jofka.node.metadata.proto.LinkedTopicRow;
 import io.jofka.node.rest.ProblemException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Copies topics, settings, offsets, ACLs and schemas of one link in rounds, and measures its lag. Only the online broker with the lowest id works. */
 public final class LinkSync implements AutoCloseable {
@@ -43,6 +42,9 @@ public final class LinkSync implements AutoCloseable {
     private volatile Figures figures = Figures.NONE;
     private long lagOffsets;
     private long promotedWrites;
+
+    /** Waits until the copies have reached it. */
+    private Optional<OffsetSnapshot> waiting = Optional.empty();
 
     public LinkSync(LinkContext context, String name, long periodMs) {
         this.context = context;
@@ -107,6 +109,11 @@ public final class LinkSync implements AutoCloseable {
     }
 
     private List<String> round(LinkRow link, SourceAdmin admin) {
+        List<String> aclErrors = new ArrayList<>();
+        AclSync acls = new AclSync(context, link);
+        // before the topics, which tell whether the source has lost its data
+        Optional<SourceAdmin.Acls> sourceAcls =
+                acls.isActive() && !link.getPaused() ? readAcls(admin, aclErrors) : Optional.empty();
         SourceView source = SourceView.read(context, link, admin);
         List<String> found = new ArrayList<>(link.getPaused() ? List.of() : new TopicSync(context, link, source).run());
         List<TopicCopy> copies = LinkRows.copies(context.image(), name).stream()
@@ -130,30 +137,50 @@ public final class LinkSync implements AutoCloseable {
         progress.observe(copies, source, local);
         progress.storeIfDue();
         if (!copies.isEmpty() && link.getGroupsCount() > 0) {
-            var offsets = admin.offsets(admin.groups(GroupSync.selection(link)), false);
-            found.addAll(commit(new GroupSync(context, copies, local), offsets));
+            found.addAll(copyOffsets(copies, () -> OffsetSnapshot.take(link, admin, source, copies)));
         }
-        AclSync acls = new AclSync(context, link);
-        if (acls.isActive()) {
-            found.addAll(acls.run(admin.acls()));
-        }
+        found.addAll(aclErrors);
+        sourceAcls.filter(_ -> acls.isActive()).ifPresent(read -> found.addAll(acls.run(read)));
         if (link.getRegistry()) {
             found.addAll(schemas.runIfDue(link, admin.registry()).all());
         }
         return found;
     }
 
+    /** ACLs that cannot be read do not hold up the rest. */
+    private static Optional<SourceAdmin.Acls> readAcls(SourceAdmin admin, List<String> errors) {
+        try {
+            return Optional.of(admin.acls());
+        } catch (SourceException e) {
+            errors.add(String.valueOf(e.getMessage()));
+            return Optional.empty();
+        }
+    }
+
+    /** Commits the newest snapshot that the copies have reached. An older one is kept until they have, since they may never catch up with a new one. */
+    private List<String> copyOffsets(List<TopicCopy> copies, Supplier<Optional<OffsetSnapshot>> snapshots) {
+        Optional<OffsetSnapshot> older = waiting.filter(one -> one.appliesTo(copies));
+        Optional<OffsetSnapshot> newer = snapshots.get();
+        var local = context.offsets(copies.stream().map(TopicCopy::topic).toList());
+        GroupSync groups = new GroupSync(context, copies, local);
+        Optional<OffsetSnapshot> reached =
+                newer.filter(one -> one.isReached(local)).or(() -> older.filter(one -> one.isReached(local)));
+        waiting = reached.isEmpty() ? older.or(() -> newer) : newer.filter(one -> !one.isReached(local));
+        return reached.map(one -> commit(groups, one, GroupSync.Mode.FOLLOW))
+                .or(() -> newer.map(one -> commit(groups, one, GroupSync.Mode.START)))
+                .orElse(List.of("The offsets of groups are not copied while a partition of the source has no leader."));
+    }
+
     /**
      * These offsets must not overwrite the newer ones of a promotion. This node announces the commit and then looks for a promotion; a
      * promotion announces itself and then asks the nodes. So at least one of them sees the other.
      */
-    private List<String> commit(
-            GroupSync groups, Map<String, Map<SourcePartition, SourceAdmin.CommittedOffset>> offsets) {
+    private List<String> commit(GroupSync groups, OffsetSnapshot snapshot, GroupSync.Mode mode) {
         isCommitting = true;
         try {
             return LinkRows.isPromoting(context.table().latest(), name, context.wallMs())
                     ? List.of()
-                    : groups.run(offsets).errors();
+                    : groups.run(snapshot.offsets(), mode).errors();
         } finally {
             isCommitting = false;
         }

@@ -11,6 +11,7 @@ import io.jofka.node.links.state.LinkRows;
 import io.jofka.node.links.state.Sentences;
 import io.jofka.node.links.state.TopicCopy;
 import io.jofka.node.metadata.ClusterImage;
+import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.metadata.proto.LinkedTopicRow;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -62,6 +63,14 @@ record LinkViews(LinkContext context, LinkRow link) {
                 link.getTopicsList().stream()
                         .filter(pattern -> source.topics().keySet().stream()
                                 .noneMatch(name -> Wildcards.matches(List.of(pattern), name)))
+                        .toList());
+        Sentences.addIfAny(
+                notes,
+                "The source does not have these selected topics, which stay writable here: %s.",
+                image.topics().stream()
+                        .map(TopicImage::name)
+                        .filter(name -> link.getAdopt() && SourceView.selects(link, name) && !topics.containsKey(name))
+                        .sorted()
                         .toList());
         return info(topics.values(), errors, notes);
     }

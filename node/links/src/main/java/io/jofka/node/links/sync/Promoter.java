@@ -25,6 +25,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -63,6 +64,43 @@ record Promoter(LinkContext context, LinkRow link, List<String> patterns, Suppli
 
     /** Waits until the copies equal the source, copies the offsets of groups, and promotes if the source has not changed meanwhile. */
     Promotion planned(int waitMs) {
+        return repeat(waitMs, this::attempt);
+    }
+
+    /** Moves only these groups, once they have stopped at the source. The topics stay copies. */
+    Promotion groups(List<String> groups, boolean dryRun, int waitMs) {
+        if (dryRun) {
+            List<String> obstacles = new ArrayList<>();
+            return context.sources()
+                    .ask(
+                            link,
+                            source -> moved(
+                                    new GroupPromoter(context, link, groups, source).attempt(true, obstacles),
+                                    obstacles));
+        }
+        return repeat(waitMs, (source, announcement, obstacles) -> {
+            if (isRoundCommitting(announcement, obstacles)) {
+                return Optional.empty();
+            }
+            Set<String> names = new GroupPromoter(context, link, groups, source).attempt(false, obstacles);
+            return obstacles.isEmpty() ? Optional.of(moved(names, obstacles)) : Optional.empty();
+        });
+    }
+
+    private static Promotion moved(Set<String> groups, List<String> obstacles) {
+        return new Promotion(
+                List.of(),
+                obstacles,
+                List.of("These groups continue here, and their topics stay read-only: " + Sentences.list(groups)
+                        + "."));
+    }
+
+    private interface Attempt {
+        /** Empty if there are obstacles. */
+        Optional<Promotion> run(SourceAdmin source, Announcement announcement, List<String> obstacles);
+    }
+
+    private Promotion repeat(int waitMs, Attempt attempt) {
         long deadlineNanos = nanos() + TimeUnit.MILLISECONDS.toNanos(waitMs);
         try (Announcement announcement = new Announcement(context, link.getName(), context.wallMs() + waitMs)) {
             announcement.renew();
@@ -70,7 +108,7 @@ record Promoter(LinkContext context, LinkRow link, List<String> patterns, Suppli
                 List<String> obstacles = new ArrayList<>();
                 do {
                     obstacles.clear();
-                    Optional<Promotion> done = attempt(source, announcement, obstacles);
+                    Optional<Promotion> done = attempt.run(source, announcement, obstacles);
                     if (done.isPresent()) {
                         return done.get();
                     }
@@ -95,28 +133,42 @@ record Promoter(LinkContext context, LinkRow link, List<String> patterns, Suppli
         if (link.getRegistry()) {
             addSchemas(source, false, obstacles, notes);
         }
-        if (!obstacles.isEmpty()) {
+        if (!obstacles.isEmpty() || isRoundCommitting(announcement, obstacles)) {
             return Optional.empty();
         }
-        announcement.renew();
-        if (reports.get().mayBeCommitting(link.getName())) {
-            obstacles.add("A node is still copying offsets of groups, or does not answer.");
-            return Optional.empty();
-        }
-        GroupSync.Result groups = new GroupSync(context, check.copies(), check.local()).run(check.offsets());
+        GroupSync sync = new GroupSync(context, check.copies(), check.local());
+        GroupSync.Result groups = sync.run(check.offsets(), GroupSync.Mode.FOLLOW);
         obstacles.addAll(groups.errors());
-        Sentences.addIfAny(notes, "These groups have members here, and keep their own offsets: %s.", groups.active());
+        Sentences.addIfAny(notes, "These groups have read here, and keep their own offsets: %s.", groups.moved());
         if (obstacles.isEmpty() && !check.isConfirmedBy(check(source))) {
             obstacles.add("Clients are still writing or committing at the source.");
         }
-        return obstacles.isEmpty()
-                ? Optional.of(promote(check.copies(), check.local(), notes, announcement::require))
-                : Optional.empty();
+        if (!obstacles.isEmpty()) {
+            return Optional.empty();
+        }
+        Sentences.addIfAny(
+                notes,
+                "Copied offsets of these groups are deleted, because the source no longer has them: %s.",
+                sync.deleteObsolete(GroupSync.selection(link), check.offsets()));
+        return Optional.of(promote(check.copies(), check.local(), notes, announcement::require));
+    }
+
+    private boolean isRoundCommitting(Announcement announcement, List<String> obstacles) {
+        announcement.renew();
+        boolean isCommitting = reports.get().mayBeCommitting(link.getName());
+        if (isCommitting) {
+            obstacles.add("A node is still copying offsets of groups, or does not answer.");
+        }
+        return isCommitting;
     }
 
     private void addSchemas(SourceAdmin source, boolean dryRun, List<String> obstacles, List<String> notes) {
         SchemaSync.Result schemas = new SchemaSync(context).run(link, source.registry(), dryRun);
         schemas.conflicts().stream().limit(Sentences.MAX_ITEMS).forEach(obstacles::add);
+        if (!schemas.conflicts().isEmpty()) {
+            obstacles.add("A version that only this cluster has, and that no record needs, can be removed with"
+                    + " 'jofka schema delete SUBJECT --version N', and then the same with --permanent.");
+        }
         notes.addAll(schemas.unsupported());
     }
 
@@ -126,13 +178,7 @@ record Promoter(LinkContext context, LinkRow link, List<String> patterns, Suppli
     }
 
     private List<String> notes(SourceAdmin source, PromotionCheck check) {
-        List<String> notes = new LinkNotes(context, link).of(source, check.sourceTopics());
-        NewTopics.plan(context, link, check.source()).skipped().forEach((name, reason) -> {
-            if (Wildcards.matches(patterns, name)) {
-                notes.add("Topic " + name + " is not copied. " + reason);
-            }
-        });
-        return notes;
+        return new LinkNotes(context, link).of(source, check.sourceTopics());
     }
 
     /** Promotes what is here, without asking the source. */

@@ -46,9 +46,15 @@ record PromotionCheck(
         if (link.getPaused()) {
             check.obstacles.add("The link is paused.");
         }
+        NewTopics plan = NewTopics.plan(context, link, source);
+        plan.skipped().entrySet().stream()
+                .filter(topic -> Wildcards.matches(patterns, topic.getKey()))
+                .limit(Sentences.MAX_ITEMS)
+                .forEach(topic -> check.obstacles.add("Topic " + topic.getKey() + " is not copied. " + topic.getValue()
+                        + " To promote without it, name the other topics."));
         check.add(
                 "These topics are not copied yet: %s.",
-                NewTopics.plan(context, link, source).planned().stream()
+                plan.planned().stream()
                         .map(SourceTopic::name)
                         .filter(name -> Wildcards.matches(patterns, name))
                         .toList());
@@ -69,7 +75,7 @@ record PromotionCheck(
         return check;
     }
 
-    private static Map<String, Map<SourcePartition, SourceAdmin.CommittedOffset>> within(
+    static Map<String, Map<SourcePartition, SourceAdmin.CommittedOffset>> within(
             Set<String> topics, Map<String, Map<SourcePartition, SourceAdmin.CommittedOffset>> offsets) {
         offsets.values().forEach(ofGroup -> ofGroup.keySet().removeIf(one -> !topics.contains(one.topic())));
         offsets.values().removeIf(Map::isEmpty);

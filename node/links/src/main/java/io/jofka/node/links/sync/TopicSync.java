@@ -87,6 +87,7 @@ record TopicSync(LinkContext context, LinkRow link, SourceView source) {
     private void follow(Map<SourceTopic, UUID> topics) {
         context.table().change((image, rows) -> {
             var _ = LinkTable.require(image, link.getName());
+            long nowMs = context.wallMs();
             ProgressRow.Builder progress = LinkRows.progress(image, link.getName()).toBuilder();
             topics.forEach((topic, id) -> {
                 if (LinkTables.row(image, topic.name())
@@ -100,7 +101,7 @@ record TopicSync(LinkContext context, LinkRow link, SourceView source) {
                                     .setSourceTopicId(topic.id())
                                     .setPartitions(topic.partitionCount())
                                     .putAllConfigs(configs(topic).values())
-                                    .setSinceMs(context.wallMs())
+                                    .setSinceMs(nowMs)
                                     .build());
                     progress.putBehind(topic.name(), 0);
                 }

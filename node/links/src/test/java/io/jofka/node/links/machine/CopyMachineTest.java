@@ -100,4 +100,14 @@ final class CopyMachineTest {
                 contains("10 by 7", "11 by 8", "20 by -1"));
         assertThat(append.expired(), is(10L));
     }
+
+    @Test
+    void anEmptiedOwnLogIsAdoptedOnlyIfTheSourceHasNothingBeforeItsEnd() {
+        CopyMachine machine = CopyMachine.adoptingEmpty(10);
+        assertThat(machine.isCompared(), is(false));
+        assertThat(stateOf(machine.fetched(batch(10, 1, 0), 11, 9, 0, PLAIN)), is(LinkedTopicRow.State.DIVERGED));
+        assertThat(
+                CopyMachine.adoptingEmpty(10).fetched(batch(10, 1, 0), 11, 10, 0, PLAIN),
+                instanceOf(CopyStep.Append.class));
+    }
 }

@@ -1,0 +1,202 @@
+package io.jofka.tests.links;
+
+import static org.hamcrest.MatcherAssert.assertThat;
+import static org.hamcrest.Matchers.contains;
+import static org.hamcrest.Matchers.containsString;
+import static org.hamcrest.Matchers.hasItems;
+import static org.hamcrest.Matchers.is;
+import static org.hamcrest.Matchers.not;
+import static org.hamcrest.Matchers.stringContainsInOrder;
+
+import io.jofka.tests.harness.Await;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The offsets of groups and the ACLs, which must equal those of the source also after a failover and the way back. */
+class LinkGroupsIT {
+    @SuppressWarnings("NullAway.Init")
+    private static LinkedNode east;
+
+    @SuppressWarnings("NullAway.Init")
+    private static LinkedNode west;
+
+    @BeforeAll
+    static void start(@TempDir Path scratch) throws IOException {
+        east = new LinkedNode("groups-east", scratch);
+        west = new LinkedNode("groups-west", scratch);
+    }
+
+    @AfterAll
+    static void stop() {
+        west.close();
+        east.close();
+    }
+
+    /** The topic, the link and a group that has read two records have this name. */
+    private static void link(String name, String options) throws IOException {
+        east.site.createTopic(name, 1, Map.of());
+        east.site.produce(name, "a", "b", "c", "d");
+        east.site.commit(name, name, 2);
+        west.connect(name, east.site);
+        east.connect(name, west.site);
+        west.cli(("link create " + name + " --topics " + name + "* " + options).strip())
+                .ok();
+        awaitOffset(west, name, name, 2);
+    }
+
+    private static long offset(LinkedNode at, String group, String topic) {
+        return at.site.committed(group, topic).map(OffsetAndMetadata::offset).orElse(-1L);
+    }
+
+    private static void awaitOffset(LinkedNode at, String group, String topic, long offset) {
+        Await.until(
+                Site.DEADLINE,
+                "group " + group + " is at " + offset,
+                () -> at.node.api().get("/topics/" + topic).status() == 200 && offset(at, group, topic) == offset);
+    }
+
+    /** Returns after a round that began after the call. */
+    private static void awaitRound(String topic, String witness) {
+        east.site.commit(witness, topic, 1);
+        awaitOffset(west, witness, topic, 1);
+        east.site.commit(witness, topic, 2);
+        awaitOffset(west, witness, topic, 2);
+    }
+
+    private static void failOver(LinkedNode target, String link) {
+        target.cli("link promote " + link + " --accept-loss").ok();
+        target.cli("link delete " + link).ok();
+    }
+
+    @Test
+    void aGroupThatMovesBeforeItsTopicContinuesExactlyAndKeepsItsCommits() throws IOException {
+        link("early", "");
+        assertThat(west.cli("link promote early --groups absent").failed(1), containsString("No group of the source"));
+        east.site.commit("early", "early", 3);
+        assertThat(west.cli("link promote early --groups early --within 3m").ok(), containsString("Promoted."));
+        assertThat(offset(west, "early", "early"), is(3L));
+        assertThat(west.status("early", "early").path("state").asText(), is("following"));
+
+        west.site.commit("early", "early", 4);
+        awaitRound("early", "early-witness");
+        assertThat(offset(west, "early", "early"), is(4L));
+        west.site.commit("early", "early", 1);
+        assertThat(
+                west.cli("link promote early --within 0").failed(1),
+                containsString("Group early has committed offsets here, and later ones at the source"));
+        west.site.commit("early", "early", 4);
+        assertThat(west.cli("link promote early --within 3m").ok(), containsString("keep their own offsets: early"));
+        assertThat(offset(west, "early", "early"), is(4L));
+        west.cli("link delete early").ok();
+    }
+
+    @Test
+    void rewoundAndDeletedGroupsReachTheOldSiteOnTheWayBack() throws IOException {
+        link("replay", "");
+        assertThat(west.site.committed("replay", "replay").orElseThrow().leaderEpoch(), is(Optional.empty()));
+        failOver(west, "replay");
+        west.site.commit("replay", "replay", 1);
+        west.site.commit("dropped", "replay", 3);
+        east.cli("link create replay --topics replay --adopt").ok();
+        awaitOffset(east, "dropped", "replay", 3);
+        west.node.api().delete("/groups/dropped").orFail();
+
+        assertThat(east.cli("link promote replay --within 3m").ok(), containsString("no longer has them: dropped"));
+        assertThat(List.of(offset(east, "replay", "replay"), offset(east, "dropped", "replay")), contains(1L, -1L));
+        east.cli("link delete replay").ok();
+    }
+
+    @Test
+    void anOffsetIsCopiedOnlyWithTheResultsThatWereWrittenBeforeIt() throws IOException {
+        east.site.createTopic("job-results", 1, Map.of());
+        link("job", "");
+        try (KafkaProducer<String, String> producer = east.site.transactional("job")) {
+            producer.beginTransaction();
+            Site.send(producer, "job-results", "result");
+            east.site.commit("job", "job", 4);
+            // a group without an offset gets the start of the log, once a snapshot with the new offsets waits
+            east.site.commit("job-witness", "job", 3);
+            awaitOffset(west, "job-witness", "job", 0);
+            assertThat(offset(west, "job", "job"), is(2L));
+            producer.commitTransaction();
+        }
+        awaitOffset(west, "job", "job", 4);
+        failOver(west, "job");
+    }
+
+    @Test
+    void anEmptiedTopicIsNotAdoptedIfTheSourceHasRecordsAtItsOffsets() throws IOException {
+        link("purged", "");
+        failOver(west, "purged");
+        east.site.produce("purged", "lost");
+        east.node
+                .api()
+                .post("/topics/purged/partitions/0/truncate", "{\"beforeOffset\":5}")
+                .orFail();
+        west.site.produce("purged", "e", "f");
+        east.cli("link create purged --topics purged --adopt").ok();
+        east.awaitState("purged", "purged", "diverged");
+        east.cli("link reset purged --topics purged").ok();
+        east.awaitCopied("purged", "purged");
+        assertThat(east.site.read("purged"), hasItems("4=e", "5=f"));
+        failOver(east, "purged");
+    }
+
+    @Test
+    void aSkippedTopicBlocksAPlannedPromotion() throws IOException {
+        east.site.createTopic("smoke-test", 1, Map.of());
+        west.site.createTopic("smoke-test", 1, Map.of());
+        west.site.produce("smoke-test", "mine");
+        link("smoke", "");
+        assertThat(
+                west.cli("link promote smoke --within 0").failed(1), containsString("Topic smoke-test is not copied"));
+        west.cli("link promote smoke --topics smoke --within 3m").ok();
+        west.cli("link delete smoke").ok();
+    }
+
+    @Test
+    void aRevokedRightStaysRevokedOnTheWayBack() throws IOException {
+        east.cli("acl allow bob read topic revoked").ok();
+        link("revoked", "--acls");
+        Await.until(
+                Site.DEADLINE,
+                "the ACL is copied",
+                () -> west.cli("acl list").ok().contains("User:bob"));
+        failOver(west, "revoked");
+        west.node.api().post("/acls/delete", "{\"resourceName\":\"revoked\"}").orFail();
+        String create = "link create revoked --topics revoked --acls --adopt";
+        assertThat(east.cli(create + " --dry-run").ok(), stringContainsInOrder("are deleted here", "User:bob"));
+        east.cli(create).ok();
+        east.cli("link promote revoked --within 3m").ok();
+        assertThat(east.cli("acl list").ok(), not(containsString("User:bob")));
+        east.cli("link delete revoked").ok();
+    }
+
+    @Test
+    void aSourceThatHasLostItsTopicsTakesNoAclsWithIt() throws IOException {
+        east.cli("acl allow eve read topic wiped").ok();
+        link("wiped", "--acls");
+        Await.until(
+                Site.DEADLINE,
+                "the ACL is copied",
+                () -> west.cli("acl list").ok().contains("User:eve"));
+        east.node.api().delete("/topics/wiped").orFail();
+        east.node.api().post("/acls/delete", "{\"resourceName\":\"wiped\"}").orFail();
+        Await.until(
+                Site.DEADLINE,
+                "the link names the cause",
+                () -> west.cli("link status wiped").ok().contains("may have lost its data"));
+        assertThat(west.cli("acl list").ok(), containsString("User:eve"));
+        failOver(west, "wiped");
+        west.node.api().post("/acls/delete", "{\"resourceName\":\"wiped\"}").orFail();
+    }
+}
