@@ -2873,7 +2873,7 @@ paths:
       x-internal: true
       tags: [Proxy]
       summary: Commit offsets of a consumer instance
-      description: "Each offset is that of the last record that was processed, and the group stores the next one. Without offsets, all that was returned is committed."
+      description: "Each offset is that of the last record that was processed, and the group stores the next one. Without a body, all that was returned is committed; with an empty list, nothing."
       parameters: [{name: async, in: query, description: "Has no effect: the response always follows the commit", schema: {type: string}}]
       requestBody: {required: false, content: {application/vnd.kafka.v2+json: {schema: {$ref: '#/components/schemas/ProxyOffsets'}}}}
       responses:
@@ -2897,7 +2897,7 @@ paths:
       x-internal: true
       tags: [Proxy]
       summary: Set the offsets that a consumer instance reads next
-      requestBody: {required: true, content: {application/vnd.kafka.v2+json: {schema: {$ref: '#/components/schemas/ProxyOffsets'}}}}
+      requestBody: {required: true, content: {application/vnd.kafka.v2+json: {schema: {$ref: '#/components/schemas/ProxyPositions'}}}}
       responses:
         '204': {description: "Done"}
         default: {$ref: '#/components/responses/ProxyError'}
@@ -5680,6 +5680,21 @@ components:
       x-internal: true
       properties:
         offsets: {type: array, items: {$ref: '#/components/schemas/ProxyOffset'}}
+    ProxyPositions:
+      type: object
+      x-internal: true
+      properties:
+        offsets: {type: array, items: {$ref: '#/components/schemas/ProxyOffset'}}
+        timestamps: {type: array, items: {$ref: '#/components/schemas/ProxyTimestamp'}}
+    ProxyTimestamp:
+      type: object
+      x-internal: true
+      required: [topic, partition, timestamp]
+      properties:
+        topic: {type: string}
+        partition: {type: integer, format: int32, minimum: 0}
+        timestamp: {type: string, description: "In RFC 3339. The next record is the first from this time on"}
+        metadata: {type: string, description: "Has no effect"}
     ProxyOffset:
       type: object
       x-internal: true

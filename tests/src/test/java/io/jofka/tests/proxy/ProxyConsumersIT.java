@@ -248,4 +248,29 @@ class ProxyConsumersIT {
             Await.until(DEADLINE, "all records are read", model::readsTheRest);
         }
     }
+
+    @Test
+    void anEmptyListOfOffsetsCommitsNothing() {
+        create("nothing", 1, 1, 2);
+        String instance = subscribed("nothing", MANUAL);
+        assertThat(values(instance), hasSize(2));
+        proxy.post(instance + "/offsets", "{'offsets':[]}").orFail();
+        assertThat(committed("nothing"), empty());
+    }
+
+    @Test
+    void aSeekCanNameATime() {
+        node.api().createTopic("timed", 1, Map.of("retention.ms", "-1"));
+        node.api()
+                .post(
+                        "/topics/timed/records",
+                        json("{'records':[{'value':1,'timestampMs':1000},{'value':2,'timestampMs':3000}]}"))
+                .orFail();
+        String instance = proxy.assigned("timed", "json");
+        String body = "{'offsets':[],'timestamps':[{'topic':'timed','partition':0,'timestamp':'TIME'}]}";
+        assertError(proxy.post(instance + "/positions", body), 422, "must be a time");
+        proxy.post(instance + "/positions", body.replace("TIME", "1970-01-01T00:00:02Z"))
+                .orFail();
+        assertThat(values(instance), contains("2"));
+    }
 }

@@ -2,6 +2,8 @@ package io.jofka.node.proxy.consume;
 
 import io.jofka.node.rest.body.BodyFields;
 import io.jofka.node.rest.body.MemberName;
+import java.time.DateTimeException;
+import java.time.OffsetDateTime;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +28,25 @@ final class ConsumerBodies {
                 throw BodyFields.invalid("/offsets", "An offset must be from 0 to " + (Long.MAX_VALUE - 1) + ".");
             }
             return all;
+        }
+    }
+
+    record Positions(
+            @Nullable List<Offset> offsets, @Nullable List<Timestamp> timestamps) {}
+
+    /** @param metadata has no effect */
+    record Timestamp(
+            String topic,
+            int partition,
+            String timestamp,
+            @Nullable String metadata) {
+        /** Throws a problem if it is no time. */
+        long epochMs() {
+            try {
+                return Math.max(0, OffsetDateTime.parse(timestamp).toInstant().toEpochMilli());
+            } catch (DateTimeException | ArithmeticException notTime) {
+                throw BodyFields.invalid("/timestamps", "A timestamp must be a time such as 2026-03-01T12:00:00Z.");
+            }
         }
     }
 

@@ -34,6 +34,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.UUID;
 import java.util.function.Consumer;
@@ -215,15 +216,15 @@ public record ConsumerRoutes(Platform platform, ResidentMembers members, Consume
     }
 
     private void commit(ProxyCall call) {
-        List<ConsumerBodies.Offset> given = call.optionalBody(ConsumerBodies.Offsets.class)
-                .map(ConsumerBodies.Offsets::checked)
-                .orElse(List.of());
+        Optional<List<ConsumerBodies.Offset>> given = call.optionalBody(ConsumerBodies.Offsets.class)
+                .filter(body -> body.offsets() != null)
+                .map(ConsumerBodies.Offsets::checked);
         instances.use(key(call), instance -> {
             if (given.isEmpty()) {
                 instance.member.commitPositions();
-            } else {
+            } else if (!given.get().isEmpty()) {
                 // clients name the last record that they have processed, and groups store the next one
-                instance.member.commit(given.stream()
+                instance.member.commit(given.get().stream()
                         .map(one -> new NewOffset(
                                 find(one.topic(), one.partition(), AclOperation.READ),
                                 one.offset() + 1,
@@ -261,10 +262,13 @@ public record ConsumerRoutes(Platform platform, ResidentMembers members, Consume
     }
 
     private void seek(ProxyCall call) {
-        List<ConsumerBodies.Offset> given =
-                call.body(ConsumerBodies.Offsets.class).checked();
+        ConsumerBodies.Positions body = call.body(ConsumerBodies.Positions.class);
+        List<ConsumerBodies.Offset> given = new ConsumerBodies.Offsets(body.offsets()).checked();
+        List<ConsumerBodies.Timestamp> times = Objects.requireNonNullElse(body.timestamps(), List.of());
         change(call, member -> {
             Map<TopicPartition, OffsetSpec> targets = new LinkedHashMap<>();
+            times.forEach(one ->
+                    targets.put(assigned(member, one.topic(), one.partition()), new OffsetSpec.AtTime(one.epochMs())));
             given.forEach(one ->
                     targets.put(assigned(member, one.topic(), one.partition()), new OffsetSpec.At(one.offset())));
             member.seek(targets);

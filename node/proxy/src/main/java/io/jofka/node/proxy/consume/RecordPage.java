@@ -1,6 +1,7 @@
 package io.jofka.node.proxy.consume;
 
 import io.jofka.api.batch.LogRecord;
+import io.jofka.api.fault.Fault;
 import io.jofka.api.json.JsonText;
 import io.jofka.node.proxy.exchange.EmbeddedFormat;
 import io.jofka.node.proxy.exchange.ProxyError;
@@ -70,6 +71,9 @@ final class RecordPage implements RecordSink, AutoCloseable {
                 throw new InvalidValue("It does not begin with the id of a schema.");
             }
         } catch (InvalidValue invalid) {
+            if (invalid.lacksRight()) {
+                throw new ProblemException(Fault.FORBIDDEN, invalid.rule());
+            }
             throw ProxyError.UNDECODABLE_RECORD.of("The record at offset " + record.offset() + where(position)
                     + " cannot be read as " + format.v2Name() + ". " + invalid.describe(part) + " Seek to offset "
                     + (record.offset() + 1)

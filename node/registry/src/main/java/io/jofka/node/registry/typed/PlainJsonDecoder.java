@@ -166,7 +166,7 @@ final class PlainJsonDecoder implements RecordDecoder {
     /** Returns the id of the schema that describes the JSON. */
     private int write(TopicSchema schema, ByteBuffer data, JsonView view, JsonOut out) {
         if (!rights.computeIfAbsent(schema, one -> lookup.catalog.mayRead(one.id, mayDescribe))) {
-            throw new InvalidValue(
+            throw InvalidValue.forbidden(
                     "Decoding with schema " + schema.id + " requires the right to describe one of its subjects.");
         }
         ParsedSchema parsed = schema.parsed();

@@ -6,14 +6,29 @@ public final class InvalidValue extends RuntimeException {
     private static final int MAX_RULE = 300;
 
     private final String pointer;
+    private final boolean lacksRight;
 
     public InvalidValue(String rule) {
         this("", rule);
     }
 
     public InvalidValue(String pointer, String rule) {
+        this(pointer, rule, false);
+    }
+
+    private InvalidValue(String pointer, String rule, boolean lacksRight) {
         super(rule, null, false, false);
         this.pointer = pointer;
+        this.lacksRight = lacksRight;
+    }
+
+    /** The value may be valid, but the caller may not read its schema. */
+    public static InvalidValue forbidden(String rule) {
+        return new InvalidValue("", rule, true);
+    }
+
+    public boolean lacksRight() {
+        return lacksRight;
     }
 
     public static InvalidValue roundedInteger() {
