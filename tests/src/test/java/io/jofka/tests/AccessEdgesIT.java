@@ -1,6 +1,7 @@
 package io.jofka.tests;
 
 import static org.hamcrest.MatcherAssert.assertThat;
+import static org.hamcrest.Matchers.allOf;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.hasEntry;
 import static org.hamcrest.Matchers.is;
@@ -11,6 +12,7 @@ import io.jofka.tests.harness.Rest;
 import io.jofka.tests.harness.TestNode;
 import java.io.IOException;
 import java.net.http.HttpRequest.BodyPublishers;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -184,5 +186,37 @@ class AccessEdgesIT {
         assertThat(send(session, "PUT", "/users/admin", "{}").status(), is(403));
         assertThat(
                 send(session, "PUT", "/users/other", "{}").orFail().headers(), hasEntry("cache-control", "no-store"));
+    }
+
+    @Test
+    void aProxyConsumerWithoutTheRightToASchemaIsNotToldToSkipItsRecords() {
+        topic("hidden-schema");
+        read("User:eve", "topic", "hidden-schema", "");
+        read("User:eve", "group", "decoders", "");
+        int id = send(ADMIN, "POST", "//subjects/shop.Amount/versions", "{'schema':'\\'int\\''}")
+                .orFail()
+                .json()
+                .path("id")
+                .asInt();
+        String value = Base64.getEncoder()
+                .encodeToString(ByteBuffer.allocate(6).putInt(1, id).array());
+        send(ADMIN, "POST", "/topics/hidden-schema/records", "{'records':[{'valueBase64':'" + value + "'}]}")
+                .orFail();
+        String instance = "//consumers/decoders/instances/c";
+        send(
+                        basic("eve"),
+                        "POST",
+                        "//consumers/decoders",
+                        "{'name':'c','format':'avro','auto.offset.reset':'earliest'}")
+                .orFail();
+        send(
+                        basic("eve"),
+                        "POST",
+                        instance + "/assignments",
+                        "{'partitions':[{'topic':'hidden-schema','partition':0}]}")
+                .orFail();
+        assertThat(
+                node.api().get(instance + "/records", basic("eve")).text(),
+                allOf(containsString("40301"), containsString("the right to describe")));
     }
 }
