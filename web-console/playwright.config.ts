@@ -16,7 +16,10 @@ export default defineConfig({
   },
   projects: [
     { name: 'newcomer', testMatch: 'newcomer.spec.ts' },
-    { name: 'screens', testMatch: /(balance|budget|daily|damage|flows|moves|queues|schemas|security)\.spec\.ts$/ },
+    {
+      name: 'screens',
+      testMatch: /(balance|budget|daily|damage|flows|links|moves|queues|schemas|security)\.spec\.ts$/,
+    },
     { name: 'all', testMatch: /(?<!memory|pictures)\.spec\.ts$/ },
     { name: 'pictures', testMatch: 'pictures.spec.ts' },
     { name: 'memory', testMatch: 'memory.spec.ts', timeout: 900_000 },

@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import { readFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { resolve } from 'node:path';
 
@@ -70,4 +70,13 @@ export async function secureNode(...settings: string[]) {
     password: readFileSync(`${folder}/security/admin.password`, 'utf8').trim(),
     end,
   };
+}
+
+/** Starts a second cluster of one node, which has the settings for a link of this name. */
+export async function standbyNode(link: string, bootstrap: string) {
+  const links = resolve(folders, 'links');
+  mkdirSync(links, { recursive: true });
+  writeFileSync(`${links}/${link}.properties`, `bootstrap.servers=${bootstrap}\n`);
+  const { port, end } = await start('standby', 1, `jofka.links.dir=${links}`);
+  return { origin: `http://localhost:${port}`, end };
 }
