@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  * Which copies become writable.
  *
  * @param topics * stands for any text; by default all copies of the link
- * @param groups moves only these groups, and leaves the topics read-only
+ * @param groups moves only these groups, and leaves the topics as they are
  * @param acceptLoss do not ask the source, and abort the open transactions
  */
 public record PromotionSpec(

@@ -155,7 +155,7 @@ final class LinkCommands {
                             names = "--groups",
                             paramLabel = "NAMES",
                             split = ",",
-                            description = "Move only these groups, and leave the topics read-only.")
+                            description = "Move only these groups, and leave the topics as they are.")
                     @Nullable
                     List<String> groups,
             @Option(names = "--accept-loss", description = "Do not ask the source, and abort the open transactions.")

@@ -78,7 +78,7 @@ class LinkGroupsIT {
     }
 
     @Test
-    void aGroupThatMovesBeforeItsTopicContinuesExactlyAndKeepsItsCommits() throws IOException {
+    void aGroupThatMovesBeforeItsTopicContinuesExactlyAndIsLeftAlone() throws IOException {
         link("early", "");
         assertThat(west.cli("link promote early --groups absent").failed(1), containsString("No group of the source"));
         east.site.commit("early", "early", 3);
@@ -86,32 +86,68 @@ class LinkGroupsIT {
         assertThat(offset(west, "early", "early"), is(3L));
         assertThat(west.status("early", "early").path("state").asText(), is("following"));
 
+        east.site.commit("early", "early", 1);
+        assertThat(west.cli("link promote early --dry-run").ok(), containsString("has committed at the source since"));
+        west.cli("link promote early --groups early --within 3m").ok();
+        assertThat(offset(west, "early", "early"), is(1L));
+
         west.site.commit("early", "early", 4);
-        awaitRound("early", "early-witness");
-        assertThat(offset(west, "early", "early"), is(4L));
-        west.site.commit("early", "early", 1);
         assertThat(
-                west.cli("link promote early --within 0").failed(1),
-                containsString("Group early has committed offsets here, and later ones at the source"));
-        west.site.commit("early", "early", 4);
-        assertThat(west.cli("link promote early --within 3m").ok(), containsString("keep their own offsets: early"));
-        assertThat(offset(west, "early", "early"), is(4L));
+                west.cli("link reset early --topics early").failed(1),
+                containsString("would lose their offsets: early"));
+        west.node.api().delete("/groups/early").orFail();
+        awaitRound("early", "early-witness");
+        west.cli("link promote early --within 3m").ok();
+        assertThat("it starts over", offset(west, "early", "early"), is(-1L));
         west.cli("link delete early").ok();
+    }
+
+    @Test
+    void commitsAtACopyAreKeptAndAConflictMovesNoGroup() throws IOException {
+        link("assigned", "");
+        west.site.commit("assigned", "assigned", 3);
+        awaitRound("assigned", "assigned-witness");
+        assertThat(offset(west, "assigned", "assigned"), is(3L));
+        east.site.commit("assigned", "assigned", 4);
+        assertThat(
+                west.cli("link promote assigned --groups assigned* --within 0").failed(1),
+                containsString("Group assigned has committed offsets here, and later ones at the source"));
+        awaitRound("assigned", "assigned-witness");
+        west.site.commit("assigned", "assigned", 4);
+        assertThat(west.cli("link promote assigned --within 3m").ok(), containsString("own offsets: assigned"));
+        west.cli("link delete assigned").ok();
+    }
+
+    @Test
+    void aGroupMovesAfterItsTopicUnlessTheSourceHasOtherRecords() throws IOException {
+        link("late", "");
+        west.cli("link promote late --within 3m").ok();
+        east.site.commit("late", "late", 4);
+        west.cli("link promote late --groups late --within 3m").ok();
+        assertThat(offset(west, "late", "late"), is(4L));
+        east.site.produce("late", "forgotten");
+        assertThat(west.cli("link promote late --groups late --within 0").failed(1), containsString("other records"));
+        west.cli("link delete late").ok();
     }
 
     @Test
     void rewoundAndDeletedGroupsReachTheOldSiteOnTheWayBack() throws IOException {
         link("replay", "");
         assertThat(west.site.committed("replay", "replay").orElseThrow().leaderEpoch(), is(Optional.empty()));
+        for (String group : List.of("dropped-before", "dropped-after")) {
+            east.site.commit(group, "replay", 3);
+            awaitOffset(west, group, "replay", 3);
+        }
+        east.node.api().delete("/groups/dropped-before").orFail();
+        awaitOffset(west, "dropped-before", "replay", -1);
         failOver(west, "replay");
         west.site.commit("replay", "replay", 1);
-        west.site.commit("dropped", "replay", 3);
-        east.cli("link create replay --topics replay --adopt").ok();
-        awaitOffset(east, "dropped", "replay", 3);
-        west.node.api().delete("/groups/dropped").orFail();
+        west.node.api().delete("/groups/dropped-after").orFail();
 
-        assertThat(east.cli("link promote replay --within 3m").ok(), containsString("no longer has them: dropped"));
-        assertThat(List.of(offset(east, "replay", "replay"), offset(east, "dropped", "replay")), contains(1L, -1L));
+        east.cli("link create replay --topics replay --adopt").ok();
+        east.cli("link promote replay --within 3m").ok();
+        assertThat(
+                List.of(offset(east, "replay", "replay"), offset(east, "dropped-after", "replay")), contains(1L, -1L));
         east.cli("link delete replay").ok();
     }
 

@@ -19,6 +19,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.GroupListing;
@@ -175,6 +176,18 @@ public final class SourceAdmin implements AutoCloseable {
                                         new CommittedOffset(offset.offset(), offset.metadata()));
                     }
                 }));
+        return all;
+    }
+
+    /** The partitions in which each group has an offset. Groups that the source does not answer for are missing. */
+    public Map<String, Set<SourcePartition>> committedPartitions(Set<String> groups) {
+        var result = admin.listConsumerGroupOffsets(
+                groups.stream().collect(Collectors.toMap(group -> group, _ -> new ListConsumerGroupOffsetsSpec())));
+        Map<String, Set<SourcePartition>> all = new TreeMap<>();
+        groups.forEach(group -> find(result.partitionsToOffsetAndMetadata(group))
+                .ifPresent(offsets -> all.put(
+                        group,
+                        offsets.keySet().stream().map(SourcePartition::of).collect(Collectors.toSet()))));
         return all;
     }
 

@@ -6,6 +6,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Parser;
 import io.jofka.node.access.AclRule;
 import io.jofka.node.links.proto.LinkRow;
+import io.jofka.node.links.proto.MovedGroupRow;
 import io.jofka.node.links.proto.ProgressRow;
 import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.LinkTables;
@@ -24,6 +25,7 @@ public final class LinkRows {
     private static final String LINK = "link/";
     private static final String PROGRESS = "progress/";
     private static final String ACL = "acl/";
+    private static final String GROUP = "group/";
 
     private LinkRows() {}
 
@@ -83,6 +85,18 @@ public final class LinkRows {
     /** The keys of the ACLs that a link has added. */
     public static Set<String> aclKeys(ClusterImage image, String link) {
         return below(image, ACL + link + "/").keySet();
+    }
+
+    public static Optional<MovedGroupRow> movedGroup(ClusterImage image, String link, String group) {
+        return row(image, groupKey(link, group)).map(row -> parse(MovedGroupRow.parser(), row));
+    }
+
+    public static Set<String> groupKeys(ClusterImage image, String link) {
+        return below(image, GROUP + link + "/").keySet();
+    }
+
+    public static String groupKey(String link, String group) {
+        return GROUP + link + "/" + Hashing.sha256().hashString(group, StandardCharsets.UTF_8);
     }
 
     public static String linkKey(String link) {

@@ -13,6 +13,7 @@ import io.jofka.node.groups.message.GroupResponse.CommittedOffset;
 import io.jofka.node.groups.message.GroupState;
 import io.jofka.node.links.kafka.SourceAdmin;
 import io.jofka.node.links.kafka.SourcePartition;
+import io.jofka.node.links.kafka.SourceTopic;
 import io.jofka.node.links.machine.CopiedOffsets;
 import io.jofka.node.links.proto.LinkRow;
 import io.jofka.node.links.state.Sentences;
@@ -20,13 +21,14 @@ import io.jofka.node.links.state.TopicCopy;
 import io.jofka.node.metadata.CopyEpochs;
 import io.jofka.node.rest.ProblemException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
@@ -35,10 +37,17 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Gives groups the offsets that they have at the source. An offset in a copy is the link's, and follows the source in both directions,
- * unless a client has committed it here since the topic became a copy. The link marks its commits to tell them apart.
+ * Makes the offsets of groups equal those of the source. Rounds and all kinds of promotion use it. It leaves {@link MovedGroups} alone, and
+ * any offset that a client has committed here since its topic became a copy. The link marks its commits to tell them from these.
+ *
+ * @param selection of the groups
  */
-record GroupSync(LinkContext context, List<TopicCopy> copies, Map<SourcePartition, PartitionOffsets> local) {
+record GroupSync(
+        LinkContext context,
+        LinkRow link,
+        Predicate<String> selection,
+        List<TopicCopy> copies,
+        Map<SourcePartition, PartitionOffsets> local) {
     /** Unchanged offsets are committed again, so that they do not expire. */
     private static final long RENEWAL_MS = TimeUnit.DAYS.toMillis(1);
 
@@ -48,21 +57,26 @@ record GroupSync(LinkContext context, List<TopicCopy> copies, Map<SourcePartitio
         /** The copies lack results of these offsets, so groups without an offset only get the start of the log. */
         START,
         FOLLOW,
-        /** The offsets become the groups' own, so the link never changes them again. */
-        HAND_OVER
+        /** Also for groups that have moved before, and in promoted topics. */
+        MOVE
     }
 
     /**
      * @param errors one for each group that cannot get its offsets
-     * @param moved the groups that keep offsets of their own
+     * @param kept the groups that keep offsets of their own
      */
-    record Result(List<String> errors, SortedSet<String> moved) {}
+    record Result(List<String> errors, SortedSet<String> kept) {}
+
+    /** For the groups that the link selects. */
+    GroupSync(LinkContext context, LinkRow link, List<TopicCopy> copies, Map<SourcePartition, PartitionOffsets> local) {
+        this(context, link, selection(link), copies, local);
+    }
 
     static Predicate<String> selection(LinkRow link) {
         return group -> Wildcards.matches(link.getGroupsList(), group);
     }
 
-    Result run(Map<String, Map<SourcePartition, SourceAdmin.CommittedOffset>> atSource, Mode mode) {
+    Result run(Map<String, Map<SourcePartition, SourceAdmin.CommittedOffset>> atSource, Mode mode, boolean dryRun) {
         Result result = new Result(new ArrayList<>(), new TreeSet<>());
         Map<String, TopicCopy> byName = Maps.uniqueIndex(copies, TopicCopy::name);
         Set<String> active = atSource.isEmpty()
@@ -73,20 +87,42 @@ record GroupSync(LinkContext context, List<TopicCopy> copies, Map<SourcePartitio
                         .collect(Collectors.toSet());
         atSource.forEach((group, offsets) -> {
             Map<SourcePartition, SourceAdmin.CommittedOffset> copied =
-                    Maps.filterKeys(offsets, one -> byName.containsKey(one.topic()) && local.containsKey(one));
+                    Maps.filterKeys(offsets, one -> byName.containsKey(one.topic()));
+            if (copied.isEmpty() || (mode != Mode.MOVE && hasMoved(group, copied, result))) {
+                return;
+            }
             try {
-                List<NewOffset> changed = copied.isEmpty() ? List.of() : changes(group, copied, byName, mode, result);
+                List<NewOffset> changed =
+                        changes(group, Maps.filterKeys(copied, local::containsKey), byName, mode, result);
                 if (!changed.isEmpty() && active.contains(group)) {
                     result.errors()
                             .add("The offsets of group " + group + " cannot be copied while it has members here.");
-                } else {
-                    commit(group, changed);
+                } else if (!dryRun) {
+                    commit(group, changed, mode);
                 }
             } catch (ProblemException e) {
                 result.errors().add("The offsets of group " + group + " cannot be copied: " + e.getMessage());
             }
         });
         return result;
+    }
+
+    private MovedGroups moved() {
+        return new MovedGroups(context, link.getName());
+    }
+
+    private boolean hasMoved(String group, Map<SourcePartition, SourceAdmin.CommittedOffset> atSource, Result result) {
+        if (!moved().contains(group)) {
+            return false;
+        }
+        result.kept().add(group);
+        List<String> changed = moved().changedTopics(group, atSource);
+        if (!changed.isEmpty()) {
+            result.errors()
+                    .add("Group " + group + " was promoted, and has committed at the source since, in "
+                            + Sentences.list(changed) + ". Promote it again, or delete it at the source.");
+        }
+        return true;
     }
 
     private List<NewOffset> changes(
@@ -105,11 +141,11 @@ record GroupSync(LinkContext context, List<TopicCopy> copies, Map<SourcePartitio
                     new TopicPartition(copy.topic().id(), partition.number()),
                     CopiedOffsets.limit(
                             mode == Mode.START ? 0 : offset.offset(), log.logStartOffset(), log.highWatermark()),
-                    mode == Mode.HAND_OVER ? OptionalInt.empty() : NewOffset.COPIED,
+                    NewOffset.COPIED,
                     mode == Mode.START ? "" : offset.metadata());
             CommittedOffset here = committed.get(wanted.partition());
             if (here != null && isOwn(here, copy)) {
-                result.moved().add(group);
+                result.kept().add(group);
                 if (offset.offset() > here.offset().offset()) {
                     conflicts.add(partition);
                 }
@@ -135,34 +171,68 @@ record GroupSync(LinkContext context, List<TopicCopy> copies, Map<SourcePartitio
         return !wanted.equals(here.offset()) || context.wallMs() - here.committedAtMs() > RENEWAL_MS;
     }
 
-    /** Deletes the copied offsets that the source no longer has. Returns the groups that had some. */
-    List<String> deleteObsolete(
-            Predicate<String> selection, Map<String, Map<SourcePartition, SourceAdmin.CommittedOffset>> atSource) {
-        Map<UUID, String> names =
-                copies.stream().collect(Collectors.toMap(copy -> copy.topic().id(), TopicCopy::name));
-        List<String> changed = new ArrayList<>();
-        for (String group : localGroups()
+    /**
+     * Deletes the offsets in following copies that the source no longer has. A group is also missing from a list
+     * if it is hidden or has no coordinator, so the source must confirm it, and must still have the same topic afterwards.
+     */
+    void deleteObsolete(
+            SourceAdmin source, Map<String, Map<SourcePartition, SourceAdmin.CommittedOffset>> listed, Mode mode) {
+        Map<UUID, TopicCopy> following = copies.stream()
+                .filter(TopicCopy::isFollowing)
+                .collect(Collectors.toMap(copy -> copy.topic().id(), copy -> copy));
+        Map<String, Map<SourcePartition, TopicCopy>> obsolete = new TreeMap<>();
+        localGroups()
                 .filter(one -> one.state() == GroupState.EMPTY)
                 .map(GroupResponse.Listed::group)
-                .filter(selection)
-                .toList()) {
-            List<TopicPartition> obsolete = committed(group).values().stream()
-                    .map(CommittedOffset::offset)
-                    .filter(NewOffset::isCopied)
-                    .map(NewOffset::partition)
-                    .filter(id -> Optional.ofNullable(names.get(id.topicId()))
-                            .filter(topic -> !atSource.getOrDefault(group, Map.of())
-                                    .containsKey(new SourcePartition(topic, id.partition())))
-                            .isPresent())
-                    .toList();
-            if (!obsolete.isEmpty()) {
-                requireNoFault(context.groups()
-                        .ask(new GroupRequest.DeleteOffsets(group, obsolete))
-                        .results());
-                changed.add(group);
-            }
+                .filter(selection.and(group -> mode == Mode.MOVE || !moved().contains(group)))
+                .forEach(group -> committed(group).forEach((id, here) -> {
+                    TopicCopy copy = following.get(id.topicId());
+                    if (copy != null && !isOwn(here, copy)) {
+                        SourcePartition partition = new SourcePartition(copy.name(), id.partition());
+                        if (!listed.getOrDefault(group, Map.of()).containsKey(partition)) {
+                            obsolete.computeIfAbsent(group, _ -> new HashMap<>())
+                                    .put(partition, copy);
+                        }
+                    }
+                }));
+        if (obsolete.isEmpty()) {
+            return;
         }
-        return changed;
+        Map<String, Set<SourcePartition>> confirmed = source.committedPartitions(obsolete.keySet());
+        Map<String, SourceTopic> topics =
+                source.topics(copies.stream().map(TopicCopy::name).collect(Collectors.toSet())::contains);
+        confirmed.forEach((group, present) -> {
+            List<TopicPartition> gone = Objects.requireNonNull(obsolete.get(group)).entrySet().stream()
+                    .filter(one -> !present.contains(one.getKey()) && isSameTopic(topics, one.getValue()))
+                    .map(one -> new TopicPartition(
+                            one.getValue().topic().id(), one.getKey().number()))
+                    .filter(this::isInCopy)
+                    .toList();
+            if (!gone.isEmpty()) {
+                requireNoFault(context.groups()
+                        .ask(new GroupRequest.DeleteOffsets(group, gone))
+                        .results());
+            }
+        });
+    }
+
+    private static boolean isSameTopic(Map<String, SourceTopic> topics, TopicCopy copy) {
+        SourceTopic topic = topics.get(copy.name());
+        return topic != null && topic.hasId(copy.row().getSourceTopicId());
+    }
+
+    /** The groups with offsets in the copies that the link would not bring back. */
+    List<String> withOwnOffsets() {
+        Map<UUID, TopicCopy> byId =
+                Maps.uniqueIndex(copies, copy -> copy.topic().id());
+        return localGroups()
+                .map(GroupResponse.Listed::group)
+                .filter(group -> committed(group).values().stream().anyMatch(here -> {
+                    TopicCopy copy = byId.get(here.offset().partition().topicId());
+                    return copy != null && (isOwn(here, copy) || moved().contains(group));
+                }))
+                .sorted()
+                .toList();
     }
 
     private Stream<GroupResponse.Listed> localGroups() {
@@ -177,14 +247,18 @@ record GroupSync(LinkContext context, List<TopicCopy> copies, Map<SourcePartitio
                 one -> one.offset().partition());
     }
 
-    private void commit(String group, List<NewOffset> offsets) {
-        List<NewOffset> inCopies = offsets.stream()
-                .filter(offset -> context.image()
-                        .topic(offset.partition().topicId())
-                        .filter(CopyEpochs::isCopy)
-                        .isPresent())
+    private boolean isInCopy(TopicPartition partition) {
+        return context.image()
+                .topic(partition.topicId())
+                .filter(CopyEpochs::isCopy)
+                .isPresent();
+    }
+
+    private void commit(String group, List<NewOffset> offsets, Mode mode) {
+        List<NewOffset> allowed = offsets.stream()
+                .filter(offset -> mode == Mode.MOVE || isInCopy(offset.partition()))
                 .toList();
-        for (List<NewOffset> some : Lists.partition(inCopies, OFFSETS_PER_COMMIT)) {
+        for (List<NewOffset> some : Lists.partition(allowed, OFFSETS_PER_COMMIT)) {
             requireNoFault(context.groups()
                     .ask(new GroupRequest.CommitOffsets(group, "", -1, Optional.empty(), some, false))
                     .results());

@@ -164,6 +164,7 @@ public record LinkService(LinkContext context, Supplier<NodeReports> reports) {
             rows.remove(LinkRows.progressKey(name));
             LinkRows.topics(image, name).keySet().forEach(topic -> rows.remove(LinkRows.topicKey(topic)));
             LinkRows.aclKeys(image, name).forEach(rows::remove);
+            LinkRows.groupKeys(image, name).forEach(rows::remove);
         });
     }
 
@@ -218,6 +219,12 @@ public record LinkService(LinkContext context, Supplier<NodeReports> reports) {
                     Optional.of(copy.topic().id()),
                     Optional.of(copy.topic().changedIndex())));
         }
+        requireNoOwnOffsets(
+                link,
+                copies.values().stream()
+                        .filter(copy -> names.contains(copy.name())
+                                && source.of(copy.name(), copy.row()).isPresent())
+                        .toList());
         context.platform()
                 .metadata()
                 .topics()
@@ -226,6 +233,16 @@ public record LinkService(LinkContext context, Supplier<NodeReports> reports) {
                 .outcomes()
                 .forEach(ProblemException::valueOrThrow);
         return new LinkViews(context, link).current(source, syncNow(new TopicSync(context, link, source)));
+    }
+
+    private void requireNoOwnOffsets(LinkRow link, List<TopicCopy> copies) {
+        List<String> groups = new GroupSync(context, link, copies, Map.of()).withOwnOffsets();
+        if (!groups.isEmpty()) {
+            throw new ProblemException(
+                    Fault.PRECONDITION_FAILED,
+                    "These groups read the copies here, and would lose their offsets: " + Sentences.list(groups)
+                            + ". Stop them, note and delete their offsets, and set these again after the reset.");
+        }
     }
 
     private static <T> T withSource(Supplier<T> call) {

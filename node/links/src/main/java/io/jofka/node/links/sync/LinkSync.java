@@ -14,7 +14,6 @@ import io.jofka.node.rest.ProblemException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
 
 /** Copies topics, settings, offsets, ACLs and schemas of one link in rounds, and measures its lag. Only the online broker with the lowest id works. */
 public final class LinkSync implements AutoCloseable {
@@ -137,7 +136,7 @@ public final class LinkSync implements AutoCloseable {
         progress.observe(copies, source, local);
         progress.storeIfDue();
         if (!copies.isEmpty() && link.getGroupsCount() > 0) {
-            found.addAll(copyOffsets(copies, () -> OffsetSnapshot.take(link, admin, source, copies)));
+            found.addAll(copyOffsets(link, admin, source, copies));
         }
         found.addAll(aclErrors);
         sourceAcls.filter(_ -> acls.isActive()).ifPresent(read -> found.addAll(acls.run(read)));
@@ -158,16 +157,16 @@ public final class LinkSync implements AutoCloseable {
     }
 
     /** Commits the newest snapshot that the copies have reached. An older one is kept until they have, since they may never catch up with a new one. */
-    private List<String> copyOffsets(List<TopicCopy> copies, Supplier<Optional<OffsetSnapshot>> snapshots) {
+    private List<String> copyOffsets(LinkRow link, SourceAdmin admin, SourceView source, List<TopicCopy> copies) {
         Optional<OffsetSnapshot> older = waiting.filter(one -> one.appliesTo(copies));
-        Optional<OffsetSnapshot> newer = snapshots.get();
+        Optional<OffsetSnapshot> newer = OffsetSnapshot.take(link, admin, source, copies);
         var local = context.offsets(copies.stream().map(TopicCopy::topic).toList());
-        GroupSync groups = new GroupSync(context, copies, local);
+        GroupSync groups = new GroupSync(context, link, copies, local);
         Optional<OffsetSnapshot> reached =
                 newer.filter(one -> one.isReached(local)).or(() -> older.filter(one -> one.isReached(local)));
         waiting = reached.isEmpty() ? older.or(() -> newer) : newer.filter(one -> !one.isReached(local));
-        return reached.map(one -> commit(groups, one, GroupSync.Mode.FOLLOW))
-                .or(() -> newer.map(one -> commit(groups, one, GroupSync.Mode.START)))
+        return reached.map(one -> commit(groups, admin, one, GroupSync.Mode.FOLLOW))
+                .or(() -> newer.map(one -> commit(groups, admin, one, GroupSync.Mode.START)))
                 .orElse(List.of("The offsets of groups are not copied while a partition of the source has no leader."));
     }
 
@@ -175,12 +174,15 @@ public final class LinkSync implements AutoCloseable {
      * These offsets must not overwrite the newer ones of a promotion. This node announces the commit and then looks for a promotion; a
      * promotion announces itself and then asks the nodes. So at least one of them sees the other.
      */
-    private List<String> commit(GroupSync groups, OffsetSnapshot snapshot, GroupSync.Mode mode) {
+    private List<String> commit(GroupSync groups, SourceAdmin admin, OffsetSnapshot snapshot, GroupSync.Mode mode) {
         isCommitting = true;
         try {
-            return LinkRows.isPromoting(context.table().latest(), name, context.wallMs())
-                    ? List.of()
-                    : groups.run(snapshot.offsets(), mode).errors();
+            if (LinkRows.isPromoting(context.table().latest(), name, context.wallMs())) {
+                return List.of();
+            }
+            List<String> found = groups.run(snapshot.offsets(), mode, false).errors();
+            groups.deleteObsolete(admin, snapshot.offsets(), mode);
+            return found;
         } finally {
             isCommitting = false;
         }

@@ -24,6 +24,7 @@ final class Progress {
     private final String link;
     private final Map<UUID, Target> targets = new HashMap<>();
     private final Map<UUID, Long> reachedMs = new HashMap<>();
+    private Set<UUID> storedIds = Set.of();
     private long storedMs;
 
     Progress(LinkContext context, String link) {
@@ -65,7 +66,9 @@ final class Progress {
 
     /** Most topics share one time, so the row stays small. */
     void storeIfDue() {
-        if (reachedMs.isEmpty() || Math.abs(context.wallMs() - storedMs) < STORE_PERIOD_MS) {
+        if (reachedMs.isEmpty()
+                || (storedIds.containsAll(reachedMs.keySet())
+                        && Math.abs(context.wallMs() - storedMs) < STORE_PERIOD_MS)) {
             return;
         }
         context.table().change((image, rows) -> {
@@ -86,6 +89,7 @@ final class Progress {
                                 .build());
             }
         });
+        storedIds = Set.copyOf(reachedMs.keySet());
         storedMs = context.wallMs();
     }
 }

@@ -25,7 +25,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -55,6 +54,10 @@ record Promoter(LinkContext context, LinkRow link, List<String> patterns, Suppli
         return context.sources().ask(link, source -> {
             PromotionCheck check = check(source);
             List<String> notes = notes(source, check);
+            check.obstacles()
+                    .addAll(new GroupSync(context, link, check.copies(), check.local())
+                            .run(check.offsets(), GroupSync.Mode.FOLLOW, true)
+                            .errors());
             if (link.getRegistry()) {
                 addSchemas(source, true, check.obstacles(), notes);
             }
@@ -67,32 +70,20 @@ record Promoter(LinkContext context, LinkRow link, List<String> patterns, Suppli
         return repeat(waitMs, this::attempt);
     }
 
-    /** Moves only these groups, once they have stopped at the source. The topics stay copies. */
+    /** Moves only these groups, once they have stopped at the source. */
     Promotion groups(List<String> groups, boolean dryRun, int waitMs) {
         if (dryRun) {
-            List<String> obstacles = new ArrayList<>();
             return context.sources()
-                    .ask(
-                            link,
-                            source -> moved(
-                                    new GroupPromoter(context, link, groups, source).attempt(true, obstacles),
-                                    obstacles));
+                    .ask(link, source -> new GroupPromoter(context, link, groups, source).attempt(Optional.empty()));
         }
         return repeat(waitMs, (source, announcement, obstacles) -> {
             if (isRoundCommitting(announcement, obstacles)) {
                 return Optional.empty();
             }
-            Set<String> names = new GroupPromoter(context, link, groups, source).attempt(false, obstacles);
-            return obstacles.isEmpty() ? Optional.of(moved(names, obstacles)) : Optional.empty();
+            Promotion result = new GroupPromoter(context, link, groups, source).attempt(Optional.of(announcement));
+            obstacles.addAll(result.obstacles());
+            return Optional.of(result).filter(_ -> obstacles.isEmpty());
         });
-    }
-
-    private static Promotion moved(Set<String> groups, List<String> obstacles) {
-        return new Promotion(
-                List.of(),
-                obstacles,
-                List.of("These groups continue here, and their topics stay read-only: " + Sentences.list(groups)
-                        + "."));
     }
 
     private interface Attempt {
@@ -136,20 +127,17 @@ record Promoter(LinkContext context, LinkRow link, List<String> patterns, Suppli
         if (!obstacles.isEmpty() || isRoundCommitting(announcement, obstacles)) {
             return Optional.empty();
         }
-        GroupSync sync = new GroupSync(context, check.copies(), check.local());
-        GroupSync.Result groups = sync.run(check.offsets(), GroupSync.Mode.FOLLOW);
+        GroupSync sync = new GroupSync(context, link, check.copies(), check.local());
+        GroupSync.Result groups = sync.run(check.offsets(), GroupSync.Mode.FOLLOW, false);
         obstacles.addAll(groups.errors());
-        Sentences.addIfAny(notes, "These groups have read here, and keep their own offsets: %s.", groups.moved());
+        Sentences.addIfAny(notes, "These groups have read here, and keep their own offsets: %s.", groups.kept());
         if (obstacles.isEmpty() && !check.isConfirmedBy(check(source))) {
             obstacles.add("Clients are still writing or committing at the source.");
         }
         if (!obstacles.isEmpty()) {
             return Optional.empty();
         }
-        Sentences.addIfAny(
-                notes,
-                "Copied offsets of these groups are deleted, because the source no longer has them: %s.",
-                sync.deleteObsolete(GroupSync.selection(link), check.offsets()));
+        sync.deleteObsolete(source, check.offsets(), GroupSync.Mode.FOLLOW);
         return Optional.of(promote(check.copies(), check.local(), notes, announcement::require));
     }
 
