@@ -1086,6 +1086,18 @@ paths:
       responses:
         '204': {description: Restored}
         default: {$ref: '#/components/responses/Problem'}
+  /api/v1/queues/{queue}/saved-schedules:
+    parameters: [{$ref: '#/components/parameters/Queue'}]
+    post:
+      operationId: restoreSchedules
+      x-right: alter-configs group, inside
+      tags: [Queues]
+      summary: Restore the schedules of a backup
+      description: "They replace those of the same names, continue after their last saved records, and run with the rights of the caller."
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/SavedSchedules'}}}}
+      responses:
+        '204': {description: Restored}
+        default: {$ref: '#/components/responses/Problem'}
   /api/v1/queues/{queue}/jobs/{topic}/{partition}/{offset}:
     parameters: [{$ref: '#/components/parameters/Queue'}, {$ref: '#/components/parameters/Topic'}, {$ref: '#/components/parameters/Partition'}, {name: offset, in: path, required: true, description: Offset of the record, schema: {type: integer, format: int64, minimum: 0}}]
     get:
@@ -4463,7 +4475,7 @@ components:
       description: Which copies become writable
       properties:
         topics: {type: array, minItems: 1, maxItems: 1000, items: {type: string, minLength: 1, maxLength: 249}, description: "* stands for any text. Default: all copies of the link"}
-        groups: {type: array, minItems: 1, maxItems: 1000, items: {type: string, minLength: 1, maxLength: 249}, description: "Moves only these groups, and leaves the topics read-only. Not with topics or acceptLoss"}
+        groups: {type: array, minItems: 1, maxItems: 1000, items: {type: string, minLength: 1, maxLength: 249}, description: "Moves only these groups, and leaves the topics as they are. Not with topics or acceptLoss"}
         acceptLoss: {type: boolean, description: "Do not ask the source, and abort the open transactions"}
       example: {topics: [orders]}
     Promotion:
@@ -4621,7 +4633,24 @@ components:
         offset: {type: integer, format: int64, description: "The committed offset, or the first that a queue has not taken"}
         open: {type: array, items: {type: string}, description: "Opaque pages with the earlier records of a queue that are not done"}
         metadata: {type: string, description: "What a client has stored with its offset"}
-        schedules: {type: object, additionalProperties: {type: string}, description: "In the first partition: the time in RFC 3339 up to which the topic has the records of each schedule of the queue"}
+        schedules: {$ref: '#/components/schemas/SavedSchedules'}
+    SavedSchedules:
+      type: object
+      description: The schedules of a queue that write to one topic. A cut has them in the first partition
+      required: [topic, progress]
+      properties:
+        topic: {type: string}
+        progress: {type: array, maxItems: 1000, items: {$ref: '#/components/schemas/ScheduleProgress'}}
+        definitions: {type: string, description: "Opaque, with their earlier expressions and pauses. Only for callers who may read the queue"}
+      example: {topic: orders, progress: []}
+    ScheduleProgress:
+      type: object
+      description: How far a schedule has come in a cut
+      required: [name, untilMs, rewindLimitMs]
+      properties:
+        name: {type: string}
+        untilMs: {type: integer, format: int64, description: "The cut has the records of all times up to this one, and of no later one"}
+        rewindLimitMs: {type: integer, format: int64, description: "Its rewindLimit at the cut"}
     OpenRecordsPage:
       type: object
       description: Records of a queue that are not done

@@ -12,6 +12,7 @@ import io.jofka.api.model.BackupRestoreSpec;
 import io.jofka.api.model.BackupStatus;
 import io.jofka.api.model.OpenRecordsPage;
 import io.jofka.api.model.RestoreReport;
+import io.jofka.api.model.SavedSchedules;
 import io.jofka.api.model.UsedOffsets;
 import java.util.List;
 import java.util.Objects;
@@ -67,6 +68,11 @@ public final class BackupAdmin {
     /** The queue must be paused, and reset to the offsets of the cut. */
     public void restoreOpenRecords(String queue, OpenRecordsPage page) {
         calls.change("POST", AdminRequests.path("/queues/{}/open-records", queue), page);
+    }
+
+    /** Sets the schedules of a cut, which continue after their last saved records. Call it after the topic is restored. */
+    public void restoreSchedules(String queue, SavedSchedules schedules) {
+        calls.change("POST", AdminRequests.path("/queues/{}/saved-schedules", queue), schedules);
     }
 
     /** Call after the records are restored. */

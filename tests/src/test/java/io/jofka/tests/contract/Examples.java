@@ -185,6 +185,7 @@ final class Examples {
         send("deleteQueuePush", "queue=pushed", "");
         send("setQueue", "queue=pushed", "{'configs':{'queue.paused':true}}");
         send("restoreOpenRecords", "queue=pushed", "{'topic':'box','partition':0,'open':''}");
+        send("restoreSchedules", "queue=pushed", "{'topic':'box','progress':[]}");
         send("deleteQueue", "queue=pushed", "");
         send("pinTopics", "", "{'id':'nightly','topics':['box']}");
         send("createCut", "", "{'topics':['box']}");

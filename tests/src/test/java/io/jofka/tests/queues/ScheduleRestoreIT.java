@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -197,6 +198,33 @@ class ScheduleRestoreIT {
         cli(set, backup, "schedule delete " + name + " close", set, "queue pause " + name, "topic delete " + name);
         assertThat(
                 cli("restore " + source), containsString("close of queue " + name + " cannot repeat its times from"));
+    }
+
+    @Test
+    void aFolderKeepsTheEarlierExpressionsThePausesAndTheDeletionsOfSchedules() {
+        TestQueue queue = TestQueue.create(node.api(), "history", 1, "");
+        String old = "{'cron':'0 0 29 2 *','since':'2010-01-01T00:00:00Z'}";
+        queue.put("/schedules/gone", old.replace("}", ",'paused':true}")).orFail();
+        cli("schedule delete history gone", "config set --topic history max.message.bytes=70");
+        queue.put("/schedules/close", old).orFail();
+        queue.put("/schedules/close", "{'cron':'@daily','paused':true}").orFail();
+        cli("backup DIR/history --topic history");
+
+        cli("restore DIR/history --prefix new- --config max.message.bytes=100000");
+        TestQueue restored = new TestQueue(node.api(), "new-history");
+        assertThat(isPaused("new-history", "close"), is(true));
+        assertThat(restored.put("/schedules/gone", old).text(), containsString("its times would run again"));
+        cli("schedule resume new-history close");
+        Await.until(
+                TestQueue.DEADLINE,
+                "the owed times",
+                () -> dueTimes("new-history").size() >= 3);
+        assertThat(
+                dueTimes("new-history").subList(0, 3),
+                is(Stream.of(2012, 2016, 2020)
+                        .map(year -> Instant.parse(year + "-02-29T00:00:00Z").toEpochMilli())
+                        .toList()));
+        cli("queue delete history", "queue delete new-history");
     }
 
     @Test

@@ -158,7 +158,7 @@ public final class ClusterRestore {
             notes.add("The defaults of this cluster, such as retention, differ from those of the backup. " + pinned
                     + (pinned == 1 ? " topic keeps its" : " topics keep their") + " old values.");
         }
-        queues.forEach(queue -> queue.finish(savedAt, notes));
+        queues.forEach(queue -> queue.finish(notes));
     }
 
     private Optional<RegistryImport> checkSchemas(

@@ -3,7 +3,7 @@ package io.jofka.cli.backup;
 import io.jofka.api.model.FetchPosition;
 import io.jofka.api.model.OpenRecordsPage;
 import io.jofka.api.model.RecordAddress;
-import io.jofka.api.model.ScheduleInfo;
+import io.jofka.api.model.SavedSchedules;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -47,17 +47,13 @@ public record Manifest(
     /** The committed offsets of a group. */
     public record SavedGroup(String name, List<FetchPosition> offsets) {}
 
-    /** A queue whose records before the offsets are done, except for the open ones, which are null before format 5.
-     *
-     * @param schedulesUntil the time up to which the saved topics have the records of each schedule
-     */
+    /** A queue whose records before the offsets are done, except for the open ones, which are null before format 5. */
     public record SavedQueue(
             String name,
             Map<String, String> configs,
             List<RecordAddress> offsets,
             @Nullable List<OpenRecordsPage> open,
-            @Nullable List<ScheduleInfo> schedules,
-            @Nullable Map<String, String> schedulesUntil,
+            @Nullable List<SavedSchedules> schedules,
             @Nullable SavedPush push) {}
 
     /** A webhook without what may be secret: the values of its headers, and all of its URL but the host. */
@@ -91,7 +87,6 @@ public record Manifest(
                                 .toList(),
                         queue.open(),
                         queue.schedules(),
-                        queue.schedulesUntil(),
                         queue.push()))
                 .filter(queue -> !queue.offsets().isEmpty())
                 .toList();

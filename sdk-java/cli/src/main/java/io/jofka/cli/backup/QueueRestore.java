@@ -8,14 +8,10 @@ import io.jofka.api.model.QueueInfo;
 import io.jofka.api.model.QueueReset;
 import io.jofka.api.model.QueueSpec;
 import io.jofka.api.model.RecordAddress;
-import io.jofka.api.model.ScheduleInfo;
-import io.jofka.api.model.SchedulePatch;
-import io.jofka.api.model.ScheduleSpec;
+import io.jofka.api.model.SavedSchedules;
 import io.jofka.sdk.admin.Admin;
 import io.jofka.sdk.error.ProblemException;
 import java.net.URI;
-import java.time.Instant;
-import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -62,8 +58,13 @@ record QueueRestore(Admin admin, Manifest.SavedQueue queue, Optional<QueueInfo> 
                     .flatMap(one ->
                             one.open().stream().map(page -> new OpenRecordsPage(one.topic(), one.partition(), page)))
                     .toList();
-            Map<String, String> schedulesUntil = new TreeMap<>();
-            positions.forEach(one -> Optional.ofNullable(one.schedules()).ifPresent(schedulesUntil::putAll));
+            List<SavedSchedules> schedules = positions.stream()
+                    .flatMap(one -> Stream.ofNullable(one.schedules()))
+                    .toList();
+            if (schedules.stream().anyMatch(one -> one.definitions() == null)) {
+                notes.add("The schedules of queue " + queue.name()
+                        + " are not saved, because this user may not read it.");
+            }
             saved.add(new Manifest.SavedQueue(
                     queue.name(),
                     portable(queue.configs()),
@@ -71,8 +72,7 @@ record QueueRestore(Admin admin, Manifest.SavedQueue queue, Optional<QueueInfo> 
                             .map(one -> new RecordAddress(one.topic(), one.partition(), one.offset()))
                             .toList(),
                     open.isEmpty() ? null : open,
-                    positions.isEmpty() ? null : schedules(admin, queue.name(), notes),
-                    schedulesUntil.isEmpty() ? null : schedulesUntil,
+                    schedules.isEmpty() ? null : schedules,
                     Optional.ofNullable(queue.push())
                             .map(QueueRestore::withoutSecrets)
                             .orElse(null)));
@@ -127,12 +127,10 @@ record QueueRestore(Admin admin, Manifest.SavedQueue queue, Optional<QueueInfo> 
                         open,
                         Stream.ofNullable(saved.schedules())
                                 .flatMap(List::stream)
-                                .map(one -> renamed(one, prefix))
+                                .map(one -> new SavedSchedules(prefix + one.topic(), one.progress(), one.definitions()))
                                 .filter(one -> offsets.stream()
-                                        .anyMatch(at ->
-                                                at.topic().equals(one.spec().topic())))
+                                        .anyMatch(at -> at.topic().equals(one.topic())))
                                 .toList(),
-                        saved.schedulesUntil(),
                         saved.push()),
                 existing);
     }
@@ -179,7 +177,7 @@ record QueueRestore(Admin admin, Manifest.SavedQueue queue, Optional<QueueInfo> 
         }
         if (existing.isPresent() && !queue.offsets().isEmpty()) {
             setOffsets(existing.get().topics(), new HashMap<>());
-            rewindSchedules(savedAt, notes);
+            new ScheduleRestore(admin, queue, notes).rewind(existing.get().topics(), savedAt);
             notes.add("Queue " + queue.name() + " has its offsets in the restored topics, and is still paused."
                     + REPEATS);
         } else if (existing.isPresent()) {
@@ -189,82 +187,10 @@ record QueueRestore(Admin admin, Manifest.SavedQueue queue, Optional<QueueInfo> 
         }
     }
 
-    /** The restored topics lack the records of later times. */
-    private void rewindSchedules(String savedAt, List<String> notes) {
-        List<ScheduleInfo> surviving = survivingSchedules(notes);
-        for (ScheduleInfo one : surviving) {
-            Optional<String> until = savedUntil(one.name());
-            try {
-                rewind(one, until.orElse(savedAt));
-            } catch (ProblemException e) {
-                notes.add(omission(one.name(), e));
-            }
-            Instant limit = one.rewindLimit();
-            if (until.isEmpty()) {
-                notes.add("Schedule " + one.name() + " of queue " + queue.name()
-                        + " was set after the backup, so only its times since then are produced again.");
-            } else if (limit != null
-                    && limit.isAfter(Instant.parse(until.get()))
-                    && savedSchedules()
-                            .noneMatch(was -> was.name().equals(one.name()) && limit.equals(was.rewindLimit()))) {
-                notes.add("Schedule " + one.name() + " of queue " + queue.name() + " cannot repeat its times from "
-                        + until.get() + " to " + limit
-                        + ", because it was deleted, or changed too often, after the backup.");
-            }
-        }
-        savedSchedules()
-                .filter(saved -> !isOfNewTopic(saved)
-                        && surviving.stream().noneMatch(one -> one.name().equals(saved.name())))
-                .forEach(one -> notes.add("Schedule " + one.name() + " of queue " + queue.name()
-                        + " was deleted after the backup, and is not restored."));
-    }
-
-    /** Goes back as far as the schedule can. */
-    private void rewind(ScheduleInfo schedule, String to) {
-        try {
-            admin.queues().updateSchedule(queue.name(), schedule.name(), new SchedulePatch(null, to));
-        } catch (ProblemException e) {
-            Instant limit = schedule.rewindLimit();
-            if (!e.is(Fault.INVALID_BODY) || limit == null || !limit.isAfter(Instant.parse(to))) {
-                throw e;
-            }
-            admin.queues().updateSchedule(queue.name(), schedule.name(), new SchedulePatch(null, limit.toString()));
-        }
-    }
-
-    private Optional<String> savedUntil(String schedule) {
-        return Optional.ofNullable(queue.schedulesUntil()).map(times -> times.get(schedule));
-    }
-
-    private Stream<ScheduleInfo> savedSchedules() {
-        return Stream.ofNullable(queue.schedules()).flatMap(List::stream);
-    }
-
-    /** Whether the restore adds the topic of the schedule to the queue. */
-    private boolean isOfNewTopic(ScheduleInfo schedule) {
-        return existing.filter(now -> now.topics().contains(schedule.spec().topic()))
-                .isEmpty();
-    }
-
-    /** Returns the schedules of an existing queue that write to restored topics. */
-    private List<ScheduleInfo> survivingSchedules(List<String> notes) {
-        try {
-            return admin.queues().schedules(queue.name()).stream()
-                    .filter(one -> queue.offsets().stream()
-                            .anyMatch(at -> at.topic().equals(one.spec().topic())))
-                    .toList();
-        } catch (ProblemException e) {
-            // earlier versions have no schedules
-            if (!e.is(Fault.NOT_FOUND)) {
-                notes.add(DetailsRestore.omission("The times of the schedules of queue " + queue.name(), e));
-            }
-            return List.of();
-        }
-    }
-
     /** Schedules are set last, since their topics are typed only now. */
-    void finish(String savedAt, List<String> notes) {
-        savedSchedules().filter(this::isOfNewTopic).forEach(one -> restore(one, savedAt, notes));
+    void finish(List<String> notes) {
+        new ScheduleRestore(admin, queue, notes)
+                .add(existing.map(QueueInfo::topics).orElse(List.of()));
         if (existing.isPresent()) {
             return;
         }
@@ -317,73 +243,6 @@ record QueueRestore(Admin admin, Manifest.SavedQueue queue, Optional<QueueInfo> 
         Map<String, String> kept = new TreeMap<>(configs);
         LATER_DEFAULTS.forEach(kept::remove);
         return kept;
-    }
-
-    private static List<ScheduleInfo> schedules(Admin admin, String queue, List<String> notes) {
-        try {
-            return admin.queues().schedules(queue);
-        } catch (ProblemException e) {
-            if (!e.is(Fault.FORBIDDEN) && !e.is(Fault.UNAUTHENTICATED)) {
-                throw e;
-            }
-            notes.add("Any schedules of queue " + queue + " are not saved: "
-                    + e.problem().detail());
-            return List.of();
-        }
-    }
-
-    private static ScheduleInfo renamed(ScheduleInfo saved, String prefix) {
-        ScheduleSpec spec = saved.spec();
-        return new ScheduleInfo(
-                saved.name(),
-                new ScheduleSpec(
-                        spec.cron(),
-                        spec.timeZone(),
-                        spec.missed(),
-                        prefix + spec.topic(),
-                        spec.key(),
-                        spec.value(),
-                        spec.headers(),
-                        spec.since(),
-                        spec.paused()),
-                null,
-                null,
-                null,
-                saved.rewindLimit());
-    }
-
-    /** It continues after its last saved record, unless it had not begun then. */
-    private void restore(ScheduleInfo saved, String savedAt, List<String> notes) {
-        ScheduleSpec spec = saved.spec();
-        String since = spec.since();
-        String until = savedUntil(saved.name()).orElse(savedAt);
-        boolean startsLater = since != null && OffsetDateTime.parse(since).isAfter(OffsetDateTime.parse(until));
-        if (Boolean.TRUE.equals(spec.paused()) && Instant.parse(until).isBefore(Instant.parse(savedAt))) {
-            notes.add("Schedule " + saved.name() + " of queue " + queue.name()
-                    + " is paused, and skips the times after " + until + " that it still owed at the backup.");
-        }
-        try {
-            admin.queues()
-                    .setSchedule(
-                            queue.name(),
-                            saved.name(),
-                            new ScheduleSpec(
-                                    spec.cron(),
-                                    spec.timeZone(),
-                                    spec.missed(),
-                                    spec.topic(),
-                                    spec.key(),
-                                    spec.value(),
-                                    spec.headers(),
-                                    startsLater ? since : until,
-                                    spec.paused()));
-        } catch (ProblemException e) {
-            notes.add(omission(saved.name(), e));
-        }
-    }
-
-    private String omission(String schedule, ProblemException cause) {
-        return DetailsRestore.omission("The times of schedule " + schedule + " of queue " + queue.name(), cause);
     }
 
     private static Manifest.SavedPush withoutSecrets(Push push) {

@@ -39,7 +39,7 @@ final class UnsavedQueues {
                 }
             }
             if (!offsets.isEmpty()) {
-                states.add(new SavedQueue(queue.name(), queue.configs(), offsets, null, null, null, null));
+                states.add(new SavedQueue(queue.name(), queue.configs(), offsets, null, null, null));
             }
         }
         return states;

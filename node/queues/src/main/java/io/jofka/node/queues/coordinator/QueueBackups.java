@@ -129,6 +129,20 @@ public record QueueBackups(QueueAdmin admin) implements QueueStates {
         }
     }
 
+    /** The definitions of the schedules that write to a topic, without what a restore sets anew. */
+    public static byte[] schedules(QueueRef queue, String topic) {
+        Definition.Builder saved = Definition.newBuilder()
+                .addAllDeletedSchedules(queue.definition().getDeletedSchedulesList());
+        queue.definition().getSchedulesList().stream()
+                .filter(one -> one.getTopic().equals(topic))
+                .forEach(one -> saved.addSchedules(one.toBuilder()
+                        .clearBatch()
+                        .clearPrincipals()
+                        .clearClientAddress()
+                        .clearUser()));
+        return saved.build().toByteArray();
+    }
+
     public static ByteString withoutReasons(ByteString page) {
         OpenPage.Builder changed = QueueKind.parse(OpenPage.parser(), page.toByteArray()).toBuilder();
         changed.getRunsBuilderList().forEach(run -> run.getRangeBuilder().clearReason());

@@ -17,6 +17,7 @@ import io.jofka.api.model.QueueReset;
 import io.jofka.api.model.QueueSpec;
 import io.jofka.api.model.RecordAddress;
 import io.jofka.api.model.RecordCount;
+import io.jofka.api.model.SavedSchedules;
 import io.jofka.api.model.ScheduleInfo;
 import io.jofka.api.model.ScheduleList;
 import io.jofka.api.model.SchedulePatch;
@@ -328,6 +329,15 @@ public final class QueuesResource {
                         "",
                         () -> new QueueBackups(admin).restoreOpen(queue, Ids.of(first.getPartition()), open))
                 .join());
+        return Response.noContent().build();
+    }
+
+    @POST
+    @Path("/{queue}/saved-schedules")
+    @Consumes(MediaType.APPLICATION_JSON)
+    public Response restoreSchedules(@PathParam("queue") String name, SavedSchedules saved) {
+        new ScheduleImports(new ScheduleChanges(platform, admin))
+                .restore(queues.catalog().get(name), saved);
         return Response.noContent().build();
     }
 

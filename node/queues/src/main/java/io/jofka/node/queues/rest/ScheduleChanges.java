@@ -63,8 +63,7 @@ record ScheduleChanges(Platform platform, QueueAdmin admin) {
                 .map(schedule -> {
                     ScheduleStatus status =
                             statuses.getOrDefault(schedule.getId(), ScheduleStatus.getDefaultInstance());
-                    byte[] json = schedule.getJsonBytes().toByteArray();
-                    ScheduleSpec spec = new JsonBodies().read(ScheduleSpec.class, json, json.length);
+                    ScheduleSpec spec = spec(schedule);
                     return new ScheduleInfo(
                             schedule.getName(),
                             new ScheduleSpec(
@@ -85,12 +84,12 @@ record ScheduleChanges(Platform platform, QueueAdmin admin) {
                 .toList();
     }
 
+    static ScheduleSpec spec(Schedule schedule) {
+        byte[] json = schedule.getJsonBytes().toByteArray();
+        return new JsonBodies().read(ScheduleSpec.class, json, json.length);
+    }
+
     ScheduleInfo put(QueueRef queue, String name, ScheduleSpec given) {
-        if (!name.matches("[\\w-][\\w.:-]{0,248}")) {
-            throw new ProblemException(
-                    Fault.INVALID_PARAMETER,
-                    "The name of a schedule has 1 to 249 letters, digits, '_', '-', '.' and ':', and begins with neither of the last two.");
-        }
         Schedule wanted = parseSchedule(queue, name, given);
         admin.requireUpgradedNodes();
         Map<Long, ScheduleStatus> statuses = admin.scheduleStatuses(queue);
@@ -160,8 +159,7 @@ record ScheduleChanges(Platform platform, QueueAdmin admin) {
         }
     }
 
-    private List<ScheduleInfo> change(
-            String operation, QueueRef queue, String name, Consumer<Definition.Builder> change) {
+    List<ScheduleInfo> change(String operation, QueueRef queue, String name, Consumer<Definition.Builder> change) {
         return list(valueOrThrow(admin.audited(
                         operation,
                         queue.name(),
@@ -177,7 +175,12 @@ record ScheduleChanges(Platform platform, QueueAdmin admin) {
                 .orElseThrow();
     }
 
-    private Schedule parseSchedule(QueueRef queue, String name, ScheduleSpec given) {
+    Schedule parseSchedule(QueueRef queue, String name, ScheduleSpec given) {
+        if (!name.matches("[\\w-][\\w.:-]{0,248}")) {
+            throw new ProblemException(
+                    Fault.INVALID_PARAMETER,
+                    "The name of a schedule has 1 to 249 letters, digits, '_', '-', '.' and ':', and begins with neither of the last two.");
+        }
         String topic = Objects.requireNonNullElse(
                 given.topic(), queue.topics().size() == 1 ? queue.topics().getFirst() : "");
         if (!queue.topics().contains(topic)) {
@@ -260,7 +263,7 @@ record ScheduleChanges(Platform platform, QueueAdmin admin) {
         }
     }
 
-    private void checkTimes(String cron, String zone) {
+    void checkTimes(String cron, String zone) {
         if (!ZoneId.getAvailableZoneIds().contains(zone)) {
             throw BodyFields.invalid("/timeZone", "The time zone must be a name such as Europe/Berlin or UTC.");
         }
@@ -311,7 +314,10 @@ record ScheduleChanges(Platform platform, QueueAdmin admin) {
         long changeMs = old == null ? Math.min(nowMs, wanted.getSinceMs()) : nowMs;
         Schedule changed = paused == null ? next.build() : ScheduleTimes.withPaused(next.build(), paused, changeMs);
         begun.ifPresent(before -> requireNothingOwed(before, changed, statuses));
-        queue.addSchedules(changed);
+        requireRoom(queue.addSchedules(changed));
+    }
+
+    static void requireRoom(Definition.Builder queue) {
         if (queue.getSchedulesCount() > MAX_SCHEDULES
                 || queue.getSchedulesList().stream()
                                 .mapToLong(Schedule::getSerializedSize)
@@ -352,7 +358,7 @@ record ScheduleChanges(Platform platform, QueueAdmin admin) {
         return Murmur2.hash(name.getBytes(StandardCharsets.UTF_8));
     }
 
-    private static Optional<Schedule> remove(Definition.Builder queue, String name) {
+    static Optional<Schedule> remove(Definition.Builder queue, String name) {
         Optional<Schedule> old = queue.getSchedulesList().stream()
                 .filter(one -> one.getName().equals(name))
                 .findFirst();

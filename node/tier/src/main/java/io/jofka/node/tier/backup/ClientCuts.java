@@ -9,12 +9,15 @@ import io.jofka.api.model.BackupKeys;
 import io.jofka.api.model.BackupPin;
 import io.jofka.api.model.CutPartition;
 import io.jofka.api.model.CutPosition;
+import io.jofka.api.model.SavedSchedules;
+import io.jofka.api.model.ScheduleProgress;
 import io.jofka.node.access.AclOperation;
 import io.jofka.node.access.ResourceType;
 import io.jofka.node.metadata.BackupPins;
 import io.jofka.node.metadata.TierTables;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.queues.coordinator.QueueBackups;
+import io.jofka.node.queues.coordinator.QueueRef;
 import io.jofka.node.rest.CallerAccess;
 import io.jofka.node.rest.TopicLookup;
 import io.jofka.node.rest.body.BodyFields;
@@ -28,7 +31,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Provides consistent offsets (cuts) and compaction pins for backups that a client writes itself. */
 public record ClientCuts(Cuts cuts) {
@@ -82,6 +87,7 @@ public record ClientCuts(Cuts cuts) {
         if (!ids.equals(requireReadableTopics(spec.topics()))) {
             throw BackupContext.rejection("A topic was deleted meanwhile.");
         }
+        Map<String, QueueRef> queues = Maps.uniqueIndex(QueueBackups.in(cut.image()), QueueRef::name);
         return new BackupCut(
                 Instant.ofEpochMilli(cut.timeMs()),
                 cut.parts().stream()
@@ -92,9 +98,9 @@ public record ClientCuts(Cuts cuts) {
                                 part.offsets().lastStableOffset(),
                                 part.offsets().highWatermark()))
                         .toList(),
-                visible(cut.groups()),
-                visible(cut.queues()),
-                ClientRestores.details(cut, visible(cut.groups())),
+                visible(cut.groups(), _ -> null),
+                visible(cut.queues(), one -> schedules(queues.get(one.getName()), one)),
+                ClientRestores.details(cut, visible(cut.groups(), _ -> null)),
                 cut.image().topics().stream()
                         .filter(topic ->
                                 ids.contains(topic.id()) || topic.name().equals(BackupKeys.TOPIC))
@@ -123,7 +129,8 @@ public record ClientCuts(Cuts cuts) {
     }
 
     /** The reasons of open records are only for those who may read their queue. */
-    private static List<CutPosition> visible(List<SavedProgress> all) {
+    private static List<CutPosition> visible(
+            List<SavedProgress> all, Function<SavedProgress, @Nullable SavedSchedules> schedules) {
         CallerAccess caller = CallerAccess.current();
         return all.stream()
                 .filter(one -> caller.isVisible(AclOperation.DESCRIBE, ResourceType.GROUP, one.getName()))
@@ -139,11 +146,26 @@ public record ClientCuts(Cuts cuts) {
                                 .map(page -> Base64.getEncoder().encodeToString(page.toByteArray()))
                                 .toList(),
                         one.getMetadata().isEmpty() ? null : one.getMetadata(),
-                        one.getSchedulesCount() == 0
-                                ? null
-                                : Map.copyOf(Maps.transformValues(
-                                        one.getSchedulesMap(),
-                                        ms -> Instant.ofEpochMilli(ms).toString()))))
+                        schedules.apply(one)))
                 .toList();
+    }
+
+    /** Null if there is nothing to save. The definitions have the records, so they are only for those who may read the queue. */
+    private static @Nullable SavedSchedules schedules(@Nullable QueueRef queue, SavedProgress saved) {
+        if (queue == null
+                || saved.getPartition() > 0
+                || saved.getSchedulesCount() + queue.definition().getDeletedSchedulesCount() == 0) {
+            return null;
+        }
+        return new SavedSchedules(
+                saved.getTopic(),
+                queue.definition().getSchedulesList().stream()
+                        .filter(one -> saved.containsSchedules(one.getName()))
+                        .map(one -> new ScheduleProgress(
+                                one.getName(), saved.getSchedulesOrThrow(one.getName()), one.getSinceMs()))
+                        .toList(),
+                CallerAccess.current().isVisible(AclOperation.READ, ResourceType.GROUP, queue.name())
+                        ? Base64.getEncoder().encodeToString(QueueBackups.schedules(queue, saved.getTopic()))
+                        : null);
     }
 }
