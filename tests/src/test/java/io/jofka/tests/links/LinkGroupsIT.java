@@ -152,6 +152,27 @@ class LinkGroupsIT {
     }
 
     @Test
+    void aLatestGroupReadsAPartitionThatWasAddedWhileItWasAway() throws IOException {
+        link("grown", "");
+        String member = "/groups/grown-latest/members/m";
+        east.node
+                .api()
+                .put(member, "{\"topics\":[\"grown\"],\"autoOffsetReset\":\"latest\"}")
+                .orFail();
+        east.node.api().delete(member).orFail();
+        east.node.api().patch("/topics/grown", "{\"partitions\":2}").orFail();
+        east.node
+                .api()
+                .post("/topics/grown/partitions/1/records", "{\"records\":[{\"value\":1}]}")
+                .orFail();
+        west.cli("link promote grown --within 3m").ok();
+        assertThat(
+                west.node.api().get("/groups/grown-latest/offsets").json().findValuesAsText("offset"),
+                contains("4", "0"));
+        west.cli("link delete grown").ok();
+    }
+
+    @Test
     void anOffsetIsCopiedOnlyWithTheResultsThatWereWrittenBeforeIt() throws IOException {
         east.site.createTopic("job-results", 1, Map.of());
         link("job", "");
@@ -181,7 +202,9 @@ class LinkGroupsIT {
         west.site.produce("purged", "e", "f");
         east.cli("link create purged --topics purged --adopt").ok();
         east.awaitState("purged", "purged", "diverged");
+        east.site.commit("purged", "purged", 5);
         east.cli("link reset purged --topics purged").ok();
+        awaitOffset(east, "purged", "purged", 2);
         east.awaitCopied("purged", "purged");
         assertThat(east.site.read("purged"), hasItems("4=e", "5=f"));
         failOver(east, "purged");

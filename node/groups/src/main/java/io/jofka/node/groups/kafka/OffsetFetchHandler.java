@@ -1,6 +1,7 @@
 package io.jofka.node.groups.kafka;
 
 import io.jofka.node.access.ResourceType;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.groups.message.GroupRequest.FetchOffsets;
@@ -8,6 +9,7 @@ import io.jofka.node.groups.message.GroupRequest.NewOffset;
 import io.jofka.node.groups.message.GroupRequest.WhilePending;
 import io.jofka.node.groups.message.GroupResponse.CommittedOffset;
 import io.jofka.node.groups.message.GroupResponse.Offsets;
+import io.jofka.node.groups.message.SubscriptionStart;
 import io.jofka.node.kafka.HandlerReply;
 import io.jofka.node.kafka.RequestContext;
 import io.jofka.node.kafka.handler.RequestedPartitions;
@@ -121,6 +123,11 @@ record OffsetFetchHandler(GroupService service, MetadataImages images) {
                 stable ? WhilePending.REPORT : WhilePending.IGNORE);
         return service.groups()
                 .ask(fetch, GroupService.TIMEOUT_MS)
+                .thenCompose(outcome -> outcome instanceof Outcome.Ok<Offsets>(Offsets committed)
+                                && topics == null
+                                && call.clientId().startsWith(SubscriptionStart.LINK_CLIENT)
+                        ? withImplied(group.groupId(), committed, new ImpliedOffsets(image))
+                        : CompletableFuture.completedFuture(outcome))
                 .thenApply(outcome -> GroupService.map(
                         outcome,
                         offsets -> new OffsetFetchResponseGroup()
@@ -132,6 +139,12 @@ record OffsetFetchHandler(GroupService service, MetadataImages images) {
                         (error, detail) -> new OffsetFetchResponseGroup()
                                 .setGroupId(group.groupId())
                                 .setErrorCode(ofGroup(error).code())));
+    }
+
+    private CompletableFuture<Outcome<Offsets>> withImplied(String group, Offsets committed, ImpliedOffsets implied) {
+        return service.groups()
+                .ask(implied.request(group), GroupService.TIMEOUT_MS)
+                .thenApply(outcome -> outcome.map(stored -> implied.addTo(committed, stored)));
     }
 
     /** Clients expect UNSTABLE_OFFSET_COMMIT only for partitions; a coordinator of an earlier version names none. */

@@ -25,6 +25,9 @@ public record SubscriptionStart(
         String name, long metadataIndex, int partitions, Map<Integer, Integer> leaderless, String pattern) {
     public static final String PATTERN = "*";
 
+    /** Links have client ids that begin with this, and see the starts as offsets. */
+    public static final String LINK_CLIENT = "jofka-link-";
+
     /** No topic has so many partitions. */
     private static final int PARTITION = Integer.MAX_VALUE;
 

@@ -2,6 +2,7 @@ package io.jofka.node.links.kafka;
 
 import com.google.common.base.Throwables;
 import io.jofka.api.TextFiles;
+import io.jofka.node.groups.message.SubscriptionStart;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Path;
@@ -51,7 +52,7 @@ record SourceSettings(Map<String, Object> values, Node bootstrap) {
         }
         Map<String, Object> values = new HashMap<>(Map.of(
                 AdminClientConfig.CLIENT_ID_CONFIG,
-                "jofka-link-" + link,
+                SubscriptionStart.LINK_CLIENT + link,
                 AdminClientConfig.REQUEST_TIMEOUT_MS_CONFIG,
                 TIMEOUT_MS,
                 AdminClientConfig.METRIC_REPORTER_CLASSES_CONFIG,

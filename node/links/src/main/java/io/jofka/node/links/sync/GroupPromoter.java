@@ -56,7 +56,7 @@ record GroupPromoter(LinkContext context, LinkRow link, List<String> patterns, S
         obstacles.addAll(plan.errors());
         if (obstacles.isEmpty() && announcement.isPresent()) {
             obstacles.addAll(sync.run(offsets, GroupSync.Mode.MOVE, false).errors());
-            sync.deleteObsolete(source, offsets, GroupSync.Mode.MOVE);
+            obstacles.addAll(sync.deleteObsolete(source, offsets, GroupSync.Mode.MOVE));
             if (obstacles.isEmpty()) {
                 new MovedGroups(context, link.getName()).add(offsets, announcement.get());
             }

@@ -19,6 +19,7 @@ import io.jofka.node.links.proto.LinkRow;
 import io.jofka.node.links.state.Sentences;
 import io.jofka.node.links.state.TopicCopy;
 import io.jofka.node.metadata.CopyEpochs;
+import io.jofka.node.metadata.proto.LinkedTopicRow;
 import io.jofka.node.rest.ProblemException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -79,12 +80,7 @@ record GroupSync(
     Result run(Map<String, Map<SourcePartition, SourceAdmin.CommittedOffset>> atSource, Mode mode, boolean dryRun) {
         Result result = new Result(new ArrayList<>(), new TreeSet<>());
         Map<String, TopicCopy> byName = Maps.uniqueIndex(copies, TopicCopy::name);
-        Set<String> active = atSource.isEmpty()
-                ? Set.of()
-                : localGroups()
-                        .filter(one -> one.state() != GroupState.EMPTY)
-                        .map(GroupResponse.Listed::group)
-                        .collect(Collectors.toSet());
+        Set<String> active = atSource.isEmpty() ? Set.of() : activeGroups();
         atSource.forEach((group, offsets) -> {
             Map<SourcePartition, SourceAdmin.CommittedOffset> copied =
                     Maps.filterKeys(offsets, one -> byName.containsKey(one.topic()));
@@ -95,8 +91,7 @@ record GroupSync(
                 List<NewOffset> changed =
                         changes(group, Maps.filterKeys(copied, local::containsKey), byName, mode, result);
                 if (!changed.isEmpty() && active.contains(group)) {
-                    result.errors()
-                            .add("The offsets of group " + group + " cannot be copied while it has members here.");
+                    result.errors().add(hasMembers(group));
                 } else if (!dryRun) {
                     commit(group, changed, mode);
                 }
@@ -172,17 +167,16 @@ record GroupSync(
     }
 
     /**
-     * Deletes the offsets in following copies that the source no longer has. A group is also missing from a list
+     * Deletes the offsets in following copies that the source no longer has, and returns errors. A group is also missing from a list
      * if it is hidden or has no coordinator, so the source must confirm it, and must still have the same topic afterwards.
      */
-    void deleteObsolete(
+    List<String> deleteObsolete(
             SourceAdmin source, Map<String, Map<SourcePartition, SourceAdmin.CommittedOffset>> listed, Mode mode) {
         Map<UUID, TopicCopy> following = copies.stream()
                 .filter(TopicCopy::isFollowing)
                 .collect(Collectors.toMap(copy -> copy.topic().id(), copy -> copy));
         Map<String, Map<SourcePartition, TopicCopy>> obsolete = new TreeMap<>();
         localGroups()
-                .filter(one -> one.state() == GroupState.EMPTY)
                 .map(GroupResponse.Listed::group)
                 .filter(selection.and(group -> mode == Mode.MOVE || !moved().contains(group)))
                 .forEach(group -> committed(group).forEach((id, here) -> {
@@ -196,8 +190,10 @@ record GroupSync(
                     }
                 }));
         if (obsolete.isEmpty()) {
-            return;
+            return List.of();
         }
+        Set<String> active = activeGroups();
+        List<String> errors = new ArrayList<>();
         Map<String, Set<SourcePartition>> confirmed = source.committedPartitions(obsolete.keySet());
         Map<String, SourceTopic> topics =
                 source.topics(copies.stream().map(TopicCopy::name).collect(Collectors.toSet())::contains);
@@ -208,12 +204,26 @@ record GroupSync(
                             one.getValue().topic().id(), one.getKey().number()))
                     .filter(this::isInCopy)
                     .toList();
-            if (!gone.isEmpty()) {
+            if (!gone.isEmpty() && active.contains(group)) {
+                errors.add(hasMembers(group));
+            } else if (!gone.isEmpty()) {
                 requireNoFault(context.groups()
                         .ask(new GroupRequest.DeleteOffsets(group, gone))
                         .results());
             }
         });
+        return errors;
+    }
+
+    private Set<String> activeGroups() {
+        return localGroups()
+                .filter(one -> one.state() != GroupState.EMPTY)
+                .map(GroupResponse.Listed::group)
+                .collect(Collectors.toSet());
+    }
+
+    private static String hasMembers(String group) {
+        return "The offsets of group " + group + " cannot be copied while it has members here.";
     }
 
     private static boolean isSameTopic(Map<String, SourceTopic> topics, TopicCopy copy) {
@@ -221,7 +231,7 @@ record GroupSync(
         return topic != null && topic.hasId(copy.row().getSourceTopicId());
     }
 
-    /** The groups with offsets in the copies that the link would not bring back. */
+    /** The groups with offsets in the copies that the link would not bring back. Other commits in a diverged copy refer to lost records. */
     List<String> withOwnOffsets() {
         Map<UUID, TopicCopy> byId =
                 Maps.uniqueIndex(copies, copy -> copy.topic().id());
@@ -229,7 +239,9 @@ record GroupSync(
                 .map(GroupResponse.Listed::group)
                 .filter(group -> committed(group).values().stream().anyMatch(here -> {
                     TopicCopy copy = byId.get(here.offset().partition().topicId());
-                    return copy != null && (isOwn(here, copy) || moved().contains(group));
+                    return copy != null
+                            && (moved().contains(group)
+                                    || (isOwn(here, copy) && copy.row().getState() != LinkedTopicRow.State.DIVERGED));
                 }))
                 .sorted()
                 .toList();

@@ -181,7 +181,7 @@ public final class LinkSync implements AutoCloseable {
                 return List.of();
             }
             List<String> found = groups.run(snapshot.offsets(), mode, false).errors();
-            groups.deleteObsolete(admin, snapshot.offsets(), mode);
+            found.addAll(groups.deleteObsolete(admin, snapshot.offsets(), mode));
             return found;
         } finally {
             isCommitting = false;

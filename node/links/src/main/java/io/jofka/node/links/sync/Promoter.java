@@ -130,6 +130,7 @@ record Promoter(LinkContext context, LinkRow link, List<String> patterns, Suppli
         GroupSync sync = new GroupSync(context, link, check.copies(), check.local());
         GroupSync.Result groups = sync.run(check.offsets(), GroupSync.Mode.FOLLOW, false);
         obstacles.addAll(groups.errors());
+        obstacles.addAll(sync.deleteObsolete(source, check.offsets(), GroupSync.Mode.FOLLOW));
         Sentences.addIfAny(notes, "These groups have read here, and keep their own offsets: %s.", groups.kept());
         if (obstacles.isEmpty() && !check.isConfirmedBy(check(source))) {
             obstacles.add("Clients are still writing or committing at the source.");
@@ -137,7 +138,6 @@ record Promoter(LinkContext context, LinkRow link, List<String> patterns, Suppli
         if (!obstacles.isEmpty()) {
             return Optional.empty();
         }
-        sync.deleteObsolete(source, check.offsets(), GroupSync.Mode.FOLLOW);
         return Optional.of(promote(check.copies(), check.local(), notes, announcement::require));
     }
 
@@ -194,7 +194,8 @@ record Promoter(LinkContext context, LinkRow link, List<String> patterns, Suppli
                         .map(one -> one.getKey() + " (offset " + one.getValue().lastStableOffset() + ")")
                         .sorted()
                         .toList());
-        notes.add("Groups continue at the offsets that were copied last, so they may read records again.");
+        notes.add(
+                "Groups continue at the offsets that were copied last, so they may read records again. Where a group has none, its auto.offset.reset decides.");
         notes.addAll(new LinkNotes(context, link).general());
         return dryRun ? report(copies, List.of(), notes) : promote(copies, local, notes, _ -> {});
     }
