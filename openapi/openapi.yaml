@@ -1093,7 +1093,7 @@ paths:
       x-right: alter-configs group, inside
       tags: [Queues]
       summary: Restore the schedules of a backup
-      description: "They replace those of the same names, continue after their last saved records, and run with the rights of the caller."
+      description: "Of two definitions of a name, the newer one stays. The schedules continue after their last saved records. Those that are added run with the rights of the caller."
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/SavedSchedules'}}}}
       responses:
         '204': {description: Restored}

@@ -227,6 +227,48 @@ class ScheduleRestoreIT {
         cli("queue delete history", "queue delete new-history");
     }
 
+    @ParameterizedTest
+    @CsvSource({"movedA, backup DIR/moved --topic movedA, DIR/moved", "movedB, backup, file:DIR/store --topic movedB"})
+    void aQueueThatWasCreatedAgainGetsItsSchedulesButKeepsOneOnAnotherTopic(String name, String backup, String source) {
+        TestQueue queue = TestQueue.create(node.api(), name, 1, "");
+        List.of("/schedules/lost", "/schedules/moved")
+                .forEach(path -> queue.put(path, YEARLY).orFail());
+        cli(backup, "queue delete " + name, "topic create " + name + "-2");
+        queue.put("", "{'topics':['%s','%s-2'],'configs':{'queue.paused':true}}".formatted(name, name))
+                .orFail();
+        queue.put("/schedules/moved", "{'cron':'@yearly','topic':'" + name + "-2'}")
+                .orFail();
+
+        assertThat(cli("topic delete " + name, "restore " + source), containsString("writes to topic " + name + "-2"));
+        assertThat(
+                node.api().get("/queues/" + name + "/schedules").json().findValuesAsText("topic"),
+                contains(name, name + "-2"));
+    }
+
+    @Test
+    void aNewerBackupAfterAnOlderOneRepeatsNoTime() {
+        TestQueue queue = TestQueue.create(node.api(), "twice", 1, "");
+        queue.put("/schedules/tick", "{'cron':'* * * * * *'}").orFail();
+        cli("backup DIR/older --topic twice");
+        int older = dueTimes("twice").size();
+        Await.until(TestQueue.DEADLINE, "later times", () -> dueTimes("twice").size() > older + 1);
+        cli("schedule pause twice tick", "backup DIR/newer --topic twice", "queue pause twice");
+        cli("topic delete twice", "restore DIR/older", "topic delete twice", "restore DIR/newer");
+        int restored = dueTimes("twice").size();
+        cli("schedule resume twice tick");
+        Await.until(TestQueue.DEADLINE, "a new time", () -> dueTimes("twice").size() > restored);
+        List<Long> times = dueTimes("twice");
+        assertThat(times, is(times.stream().distinct().toList()));
+        cli("queue delete twice");
+    }
+
+    @Test
+    void aTopicThatWasEmptyAtTheBackupCountsAsRestoredIfItWasCreatedAgain() {
+        TestQueue.create(node.api(), "void", 1, "");
+        cli("backup DIR/void --topic void", "queue pause void", "topic delete void", "topic create void");
+        assertThat(cli("restore DIR/void"), containsString("Queue void has its offsets in the restored topics"));
+    }
+
     @Test
     void neitherARewindNorANewExpressionSkipsOwedTimes() {
         TestQueue queue = TestQueue.create(node.api(), "owing", 1, "");

@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -152,13 +153,14 @@ public final class ClusterRestore {
             throws IOException {
         details.restoreGaps(written(topics));
         String savedAt = details.files().manifest().createdAt();
-        queues.forEach(queue -> queue.restoreOffsets(savedAt, notes));
+        Map<QueueRestore, Set<String>> continued = new LinkedHashMap<>();
+        queues.forEach(queue -> continued.put(queue, queue.restoreOffsets(savedAt, notes)));
         long pinned = topics.stream().filter(TopicRestore::finish).count();
         if (pinned > 0) {
             notes.add("The defaults of this cluster, such as retention, differ from those of the backup. " + pinned
                     + (pinned == 1 ? " topic keeps its" : " topics keep their") + " old values.");
         }
-        queues.forEach(queue -> queue.finish(notes));
+        continued.forEach((queue, schedules) -> queue.finish(schedules, notes));
     }
 
     private Optional<RegistryImport> checkSchemas(

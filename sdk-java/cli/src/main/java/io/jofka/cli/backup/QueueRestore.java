@@ -165,8 +165,8 @@ record QueueRestore(Admin admin, Manifest.SavedQueue queue, Optional<QueueInfo> 
         }
     }
 
-    /** Call before the topics are finished: after that, a repeated restore could not tell that it has created them, and retention could delete jobs. */
-    void restoreOffsets(String savedAt, List<String> notes) {
+    /** Call before the topics are finished: after that, a repeated restore could not tell that it has created them, and retention could delete jobs. Returns the schedules that the queue has. */
+    Set<String> restoreOffsets(String savedAt, List<String> notes) {
         if (existing.isEmpty()) {
             Map<String, @Nullable Object> paused = new HashMap<>(queue.configs());
             paused.remove(DEAD_LETTER_TOPIC);
@@ -177,7 +177,6 @@ record QueueRestore(Admin admin, Manifest.SavedQueue queue, Optional<QueueInfo> 
         }
         if (existing.isPresent() && !queue.offsets().isEmpty()) {
             setOffsets(existing.get().topics(), new HashMap<>());
-            new ScheduleRestore(admin, queue, notes).rewind(existing.get().topics(), savedAt);
             notes.add("Queue " + queue.name() + " has its offsets in the restored topics, and is still paused."
                     + REPEATS);
         } else if (existing.isPresent()) {
@@ -185,12 +184,12 @@ record QueueRestore(Admin admin, Manifest.SavedQueue queue, Optional<QueueInfo> 
                     "Queue " + queue.name()
                             + " exists and keeps its jobs and schedules as they are now, because no records of its topics are restored.");
         }
+        return new ScheduleRestore(admin, queue, notes).continueExisting(savedAt);
     }
 
     /** Schedules are set last, since their topics are typed only now. */
-    void finish(List<String> notes) {
-        new ScheduleRestore(admin, queue, notes)
-                .add(existing.map(QueueInfo::topics).orElse(List.of()));
+    void finish(Set<String> continued, List<String> notes) {
+        new ScheduleRestore(admin, queue, notes).restore(name -> !continued.contains(name));
         if (existing.isPresent()) {
             return;
         }

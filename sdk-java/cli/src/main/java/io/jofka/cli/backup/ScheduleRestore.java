@@ -8,9 +8,12 @@ import io.jofka.api.model.ScheduleProgress;
 import io.jofka.sdk.admin.Admin;
 import io.jofka.sdk.error.ProblemException;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -23,35 +26,32 @@ record ScheduleRestore(Admin admin, Manifest.SavedQueue queue, List<String> note
         return Stream.ofNullable(queue.schedules()).flatMap(List::stream);
     }
 
-    /**
-     * Rewinds those that a queue of the cluster has for restored topics.
-     *
-     * @param topics that the queue had before the restore
-     */
-    void rewind(List<String> topics, String savedAt) {
-        Map<String, ScheduleProgress> unmatched = new TreeMap<>();
-        saved().filter(one -> topics.contains(one.topic()))
-                .flatMap(one -> one.progress().stream())
-                .forEach(one -> unmatched.put(one.name(), one));
+    /** Call before the topics accept records. Lets the schedules that the queue has continue, and returns their names. */
+    Set<String> continueExisting(String savedAt) {
+        Set<String> names = surviving().stream().map(ScheduleInfo::name).collect(Collectors.toSet());
+        restore(names::contains);
+        Map<String, ScheduleProgress> saved = new HashMap<>();
+        saved().flatMap(one -> one.progress().stream()).forEach(one -> saved.put(one.name(), one));
         for (ScheduleInfo one : surviving()) {
-            ScheduleProgress progress = unmatched.remove(one.name());
+            ScheduleProgress progress = saved.get(one.name());
             Instant limit = one.rewindLimit();
-            Instant until = progress == null ? Instant.parse(savedAt) : Instant.ofEpochMilli(progress.untilMs());
-            try {
-                rewind(one, until);
-            } catch (ProblemException e) {
-                notes.add(omission(one.name(), e));
-            }
             if (progress == null) {
+                try {
+                    rewind(one, Instant.parse(savedAt));
+                } catch (ProblemException e) {
+                    notes.add(omission(one.name(), e));
+                }
                 note(one.name(), "was set after the backup, so only its times since then are produced again.");
-            } else if (limit != null && limit.isAfter(until) && limit.toEpochMilli() != progress.rewindLimitMs()) {
+            } else if (limit != null
+                    && limit.toEpochMilli() > progress.untilMs()
+                    && limit.toEpochMilli() != progress.rewindLimitMs()) {
                 note(
                         one.name(),
-                        "cannot repeat its times from " + until + " to " + limit
-                                + ", because it was deleted, or changed too often, after the backup.");
+                        "cannot repeat its times from " + Instant.ofEpochMilli(progress.untilMs()) + " to " + limit
+                                + ", because it was set anew, or changed too often, after the backup.");
             }
         }
-        unmatched.keySet().forEach(name -> note(name, "was deleted after the backup, and is not restored."));
+        return names;
     }
 
     /** Goes back as far as the schedule can. */
@@ -82,20 +82,17 @@ record ScheduleRestore(Admin admin, Manifest.SavedQueue queue, List<String> note
         }
     }
 
-    /**
-     * Adds those of the topics that are new to the queue.
-     *
-     * @param topics that the queue had before the restore
-     */
-    void add(List<String> topics) {
-        saved().filter(one -> !topics.contains(one.topic())).forEach(this::add);
+    /** Restores the saved schedules with these names. */
+    void restore(Predicate<String> names) {
+        saved().forEach(one -> add(new SavedSchedules(
+                one.topic(),
+                one.progress().stream()
+                        .filter(progress -> names.test(progress.name()))
+                        .toList(),
+                one.definitions())));
     }
 
     private void add(SavedSchedules schedules) {
-        if (schedules.definitions() == null) {
-            schedules.progress().forEach(one -> note(one.name(), "is not in the backup."));
-            return;
-        }
         try {
             admin.backups().restoreSchedules(queue.name(), schedules);
         } catch (ProblemException e) {
@@ -108,7 +105,15 @@ record ScheduleRestore(Admin admin, Manifest.SavedQueue queue, List<String> note
                         .forEach(one ->
                                 add(new SavedSchedules(schedules.topic(), List.of(one), schedules.definitions())));
             } else {
-                schedules.progress().forEach(one -> notes.add(omission(one.name(), e)));
+                schedules.progress().forEach(one -> {
+                    if (e.is(Fault.PRECONDITION_FAILED)) {
+                        note(one.name(), "is not restored. " + e.problem().detail());
+                    } else if (schedules.definitions() == null) {
+                        note(one.name(), "is not restored, because the backup lacks its definition.");
+                    } else {
+                        notes.add(omission(one.name(), e));
+                    }
+                });
             }
         }
     }

@@ -71,6 +71,9 @@ final class TopicRestore {
     /** Whether the existing topic looks auto-created (no records or configurations), so the restore treats it as new. */
     private boolean isAdopted;
 
+    /** Whether an empty topic has replaced the saved one, which may have had no records yet. */
+    private boolean isCreatedAgain;
+
     private boolean lacksRecords;
     private boolean mayLackGap;
 
@@ -113,7 +116,7 @@ final class TopicRestore {
 
     /** Whether the restore creates the topic or adds records to it. */
     boolean isWritten() {
-        return isOwnedByRestore() || lacksRecords;
+        return isOwnedByRestore() || lacksRecords || isCreatedAgain;
     }
 
     /** Whether an offset gap is appended. This includes existing topics that are empty or have an incomplete gap. */
@@ -145,6 +148,8 @@ final class TopicRestore {
                             + " exists and has other records than the backup. Delete it, leave it out with --topic, or restore with --prefix.");
             return;
         }
+        String savedId = files.details().topicIds().get(name);
+        isCreatedAgain &= savedId != null && existing != null && !savedId.equals(String.valueOf(existing.id()));
         checkRights(errors);
         Map<String, String> limits = isOwnedByRestore() ? INTERIM : TopicBackup.effectiveConfigs(topics, name);
         if (!isOwnedByRestore() && lacksRecords) {
@@ -194,6 +199,7 @@ final class TopicRestore {
         Map<Integer, Long> starts = client.offsets(name, "earliest");
         Map<Integer, Long> ends = client.offsets(name, "latest");
         mayLackGap = ends.values().stream().allMatch(end -> end == 0);
+        isCreatedAgain = mayLackGap;
         isAdopted = mayLackGap
                 && existing != null
                 && existing.configs().isEmpty()

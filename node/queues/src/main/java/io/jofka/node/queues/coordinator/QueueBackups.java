@@ -6,7 +6,6 @@ import io.jofka.api.fault.Fault;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.queues.machine.Ids;
-import io.jofka.node.queues.machine.ScheduleTimes;
 import io.jofka.node.queues.proto.Definition;
 import io.jofka.node.queues.proto.OpenPage;
 import io.jofka.node.queues.proto.Reply;
@@ -19,9 +18,8 @@ import io.jofka.node.rest.ProblemException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Optional;
 import java.util.function.ToLongFunction;
-import java.util.stream.Collectors;
 
 /** Saves and restores the whole state of queues. Thread-safe; blocks, and throws problems. */
 public record QueueBackups(QueueAdmin admin) implements QueueStates {
@@ -83,28 +81,19 @@ public record QueueBackups(QueueAdmin admin) implements QueueStates {
                         .build());
             }
             List<String> present = new QueueRef(saved.name(), next.build()).topics();
-            Set<String> names =
-                    next.getSchedulesList().stream().map(Schedule::getName).collect(Collectors.toSet());
-            saved.definition().getSchedulesList().stream()
-                    .filter(one -> topics.contains(one.getTopic())
-                            && !present.contains(one.getTopic())
-                            && !names.contains(one.getName()))
-                    .limit(Math.max(0, Ids.MAX_SCHEDULES - names.size()))
-                    .forEach(next::addSchedules);
-            // the topics lack the records of later times
-            for (int i = 0; i < next.getSchedulesCount(); i++) {
-                Schedule one = next.getSchedules(i);
-                if (topics.contains(one.getTopic())) {
-                    next.setSchedules(
-                            i,
-                            ScheduleTimes.rewound(
-                                    one,
-                                    next.getRevision() * Ids.MAX_SCHEDULES + i,
-                                    savedUntilMs.applyAsLong(one.getName()),
-                                    statuses.getOrDefault(one.getId(), ScheduleStatus.getDefaultInstance())
-                                            .getReachedMs()));
+            for (Schedule one : saved.definition().getSchedulesList()) {
+                boolean fits = next.getSchedulesCount() < Ids.MAX_SCHEDULES
+                        || RestoredSchedules.named(next, one.getName()).isPresent();
+                if (fits && topics.contains(one.getTopic()) && RestoredSchedules.isNewer(next, one)) {
+                    RestoredSchedules.put(next, one);
                 }
             }
+            RestoredSchedules.continueAfter(
+                    next,
+                    one -> topics.contains(one.getTopic())
+                            ? Optional.of(savedUntilMs.applyAsLong(one.getName()))
+                            : Optional.empty(),
+                    statuses);
             topics.stream()
                     .filter(topic -> !present.contains(topic))
                     .forEach(topic -> next.addSourcesBuilder().setTopic(topic).setSince(next.getRevision()));

@@ -16,6 +16,7 @@ import io.jofka.node.common.TimeText;
 import io.jofka.node.queues.coordinator.CronTimes;
 import io.jofka.node.queues.coordinator.QueueAdmin;
 import io.jofka.node.queues.coordinator.QueueRef;
+import io.jofka.node.queues.coordinator.RestoredSchedules;
 import io.jofka.node.queues.coordinator.RunAsIdentity;
 import io.jofka.node.queues.machine.Ids;
 import io.jofka.node.queues.machine.ScheduleTimes;
@@ -36,7 +37,6 @@ import jakarta.json.bind.Jsonb;
 import jakarta.json.bind.JsonbBuilder;
 import jakarta.json.bind.JsonbConfig;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.time.OffsetDateTime;
 import java.time.ZoneId;
@@ -119,7 +119,11 @@ record ScheduleChanges(Platform platform, QueueAdmin admin) {
         return named(
                 change("updateSchedule", queue, name, next -> {
                     Schedule old = removeExisting(next, name);
-                    Schedule changed = paused == null ? old : ScheduleTimes.withPaused(old, paused, nowMs);
+                    Schedule changed = paused == null
+                            ? old
+                            : ScheduleTimes.withPaused(old, paused, nowMs).toBuilder()
+                                    .setChangedMs(nowMs)
+                                    .build();
                     requireNothingOwed(old, changed, statuses);
                     next.addSchedules(
                             rewindTo == null
@@ -199,6 +203,7 @@ record ScheduleChanges(Platform platform, QueueAdmin admin) {
         RunAsIdentity owner = RunAsIdentity.caller(platform);
         return Schedule.newBuilder()
                 .setName(name)
+                .setChangedMs(platform.clock().wallMs())
                 .setCron(given.cron())
                 .setZone(zone)
                 .setSkipsMissed(missed.equals("latest"))
@@ -334,7 +339,8 @@ record ScheduleChanges(Platform platform, QueueAdmin admin) {
     private static void rejectRepeatedTimes(Definition.Builder queue, Schedule wanted) {
         long firstMs = new CronTimes(wanted.getCron(), ZoneId.of(wanted.getZone())).applyAsLong(wanted.getSinceMs());
         for (DeletedSchedule deleted : queue.getDeletedSchedulesList()) {
-            if (deleted.getNameHash() == nameHash(wanted.getName()) && firstMs <= deleted.getTimeMs()) {
+            if (deleted.getNameHash() == RestoredSchedules.nameHash(wanted.getName())
+                    && firstMs <= deleted.getTimeMs()) {
                 throw BodyFields.invalid(
                         "/since",
                         "A schedule with this name was deleted at " + TimeText.of(deleted.getTimeMs())
@@ -345,20 +351,16 @@ record ScheduleChanges(Platform platform, QueueAdmin admin) {
 
     private void rememberDeletion(Definition.Builder queue, String name) {
         List<DeletedSchedule> others = queue.getDeletedSchedulesList().stream()
-                .filter(one -> one.getNameHash() != nameHash(name))
+                .filter(one -> one.getNameHash() != RestoredSchedules.nameHash(name))
                 .toList();
         queue.clearDeletedSchedules()
                 .addAllDeletedSchedules(others.subList(Math.max(0, others.size() + 1 - MAX_SCHEDULES), others.size()))
                 .addDeletedSchedules(DeletedSchedule.newBuilder()
-                        .setNameHash(nameHash(name))
+                        .setNameHash(RestoredSchedules.nameHash(name))
                         .setTimeMs(platform.clock().wallMs()));
     }
 
-    private static int nameHash(String name) {
-        return Murmur2.hash(name.getBytes(StandardCharsets.UTF_8));
-    }
-
-    static Optional<Schedule> remove(Definition.Builder queue, String name) {
+    private static Optional<Schedule> remove(Definition.Builder queue, String name) {
         Optional<Schedule> old = queue.getSchedulesList().stream()
                 .filter(one -> one.getName().equals(name))
                 .findFirst();

@@ -1,22 +1,31 @@
 package io.jofka.node.queues.rest;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.jofka.api.fault.Fault;
 import io.jofka.api.model.SavedSchedules;
 import io.jofka.api.model.ScheduleProgress;
 import io.jofka.api.model.ScheduleSpec;
+import io.jofka.node.access.AclOperation;
+import io.jofka.node.access.ResourceType;
 import io.jofka.node.queues.coordinator.QueueRef;
+import io.jofka.node.queues.coordinator.RestoredSchedules;
 import io.jofka.node.queues.machine.Ids;
 import io.jofka.node.queues.machine.ScheduleTimes;
 import io.jofka.node.queues.proto.Definition;
 import io.jofka.node.queues.proto.EarlierExpression;
 import io.jofka.node.queues.proto.Pause;
 import io.jofka.node.queues.proto.Schedule;
+import io.jofka.node.queues.proto.ScheduleStatus;
+import io.jofka.node.rest.CallerAccess;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.body.BodyFields;
 import java.time.Instant;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,20 +36,32 @@ record ScheduleImports(ScheduleChanges changes) {
     private static final Instant FIRST_TIME = Instant.parse("1999-01-01T00:00:00Z");
     private static final Instant LAST_TIME = Instant.parse("3001-01-01T00:00:00Z");
 
-    /** Replaces schedules of the same names, so it can be repeated. */
+    /** Restores all that {@code progress} names, or none. It can be repeated. */
     void restore(QueueRef queue, SavedSchedules saved) {
         Definition definitions = parse(saved.definitions());
-        List<Schedule> schedules = BodyFields.list("progress", saved.progress(), Ids.MAX_SCHEDULES).stream()
-                .map(progress -> checked(queue, saved.topic(), definitions, progress))
+        CallerAccess.current().require(AclOperation.WRITE, ResourceType.TOPIC, saved.topic());
+        Map<String, Long> untilMs = new HashMap<>();
+        for (ScheduleProgress progress : BodyFields.list("progress", saved.progress(), Ids.MAX_SCHEDULES)) {
+            requireTime(progress.untilMs());
+            untilMs.put(progress.name(), progress.untilMs());
+        }
+        List<Schedule> newer = untilMs.keySet().stream()
+                .flatMap(name -> newer(queue, saved.topic(), name, definitions).stream())
                 .toList();
         changes.admin().requireUpgradedNodes();
-        var _ = changes.change("restoreSchedules", queue, saved.progress().size() + " saved", next -> {
-            for (int i = 0; i < schedules.size(); i++) {
-                Schedule one = schedules.get(i);
-                var _ = ScheduleChanges.remove(next, one.getName());
-                next.addSchedules(one.toBuilder().setId(next.getRevision() * Ids.MAX_SCHEDULES + i));
+        Map<Long, ScheduleStatus> statuses = changes.admin().scheduleStatuses(queue);
+        var _ = changes.change("restoreSchedules", queue, untilMs.size() + " saved", next -> {
+            for (Schedule one : newer) {
+                if (RestoredSchedules.isNewer(next, one)) {
+                    RestoredSchedules.put(next, one);
+                }
             }
             ScheduleChanges.requireRoom(next);
+            RestoredSchedules.continueAfter(
+                    next,
+                    one -> Optional.ofNullable(untilMs.get(one.getName()))
+                            .filter(_ -> one.getTopic().equals(saved.topic())),
+                    statuses);
             definitions.getDeletedSchedulesList().stream()
                     .filter(deleted -> next.getDeletedSchedulesList().stream()
                             .noneMatch(known -> known.getNameHash() == deleted.getNameHash()))
@@ -61,15 +82,27 @@ record ScheduleImports(ScheduleChanges changes) {
         }
     }
 
-    private Schedule checked(QueueRef queue, String topic, Definition definitions, ScheduleProgress progress) {
-        Schedule saved = definitions.getSchedulesList().stream()
-                .filter(one -> one.getName().equals(progress.name()))
-                .findFirst()
-                .orElseThrow(ScheduleImports::invalid);
+    /** The saved definition, unless the queue has a newer one. */
+    private Optional<Schedule> newer(QueueRef queue, String topic, String name, Definition definitions) {
+        Optional<Schedule> defined = RestoredSchedules.named(definitions, name);
+        Schedule saved = defined.orElse(Schedule.getDefaultInstance()).toBuilder()
+                .setName(name)
+                .setTopic(topic)
+                .build();
+        Optional<String> obstacle = RestoredSchedules.obstacle(queue.definition(), saved);
+        if (obstacle.isPresent()) {
+            throw new ProblemException(
+                    Fault.PRECONDITION_FAILED, "The name " + name + " is blocked, because " + obstacle.get() + ".");
+        }
+        return RestoredSchedules.isNewer(queue.definition(), saved)
+                ? Optional.of(checked(queue, topic, defined.orElseThrow(ScheduleImports::invalid)))
+                : Optional.empty();
+    }
+
+    private Schedule checked(QueueRef queue, String topic, Schedule saved) {
         if (Math.max(saved.getPausesCount(), saved.getEarlierCount()) > ScheduleTimes.MAX_HISTORY) {
             throw invalid();
         }
-        requireTime(progress.untilMs());
         requireTime(saved.getSinceMs());
         for (Pause pause : saved.getPausesList()) {
             requireTime(pause.getUntilMs() == 0 ? pause.getFromMs() : pause.getUntilMs());
@@ -99,7 +132,7 @@ record ScheduleImports(ScheduleChanges changes) {
                 .addAllPauses(saved.getPausesList())
                 .addAllEarlier(saved.getEarlierList())
                 .setRepeatsUntilMs(saved.getRepeatsUntilMs())
-                .setRewoundMs(progress.untilMs())
+                .setChangedMs(saved.getChangedMs())
                 .build();
     }
 

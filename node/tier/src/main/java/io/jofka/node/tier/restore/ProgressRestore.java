@@ -14,6 +14,7 @@ import io.jofka.node.metadata.config.StartKeys;
 import io.jofka.node.queues.coordinator.QueueBackups;
 import io.jofka.node.queues.coordinator.QueueRef;
 import io.jofka.node.queues.coordinator.QueueStates;
+import io.jofka.node.queues.coordinator.RestoredSchedules;
 import io.jofka.node.queues.proto.Schedule;
 import io.jofka.node.tier.backup.BackupContext;
 import io.jofka.node.tier.proto.SavedLog;
@@ -171,18 +172,14 @@ final class ProgressRestore {
                 .filter(one -> one.name().equals(saved.name()))
                 .findFirst();
         for (Schedule schedule : saved.definition().getSchedulesList()) {
-            boolean survives = existing.stream()
-                    .flatMap(one -> one.definition().getSchedulesList().stream())
-                    .anyMatch(one -> one.getName().equals(schedule.getName()));
-            boolean isRead = existing.filter(one -> one.topics().contains(schedule.getTopic()))
-                    .isPresent();
-            if (!survives && (isRead || !restoredTopics(saved).contains(schedule.getTopic()))) {
-                plan.notes.add(
-                        "Schedule " + schedule.getName() + " of queue " + saved.name() + " is not restored, because "
-                                + (isRead
-                                        ? "it was deleted after the backup."
-                                        : "its topic " + schedule.getTopic() + " is not."));
-            }
+            Optional<String> obstacle = restoredTopics(saved).contains(schedule.getTopic())
+                    ? existing.flatMap(one -> RestoredSchedules.obstacle(one.definition(), schedule))
+                    : Optional.of("its topic " + schedule.getTopic() + " is not")
+                            .filter(_ -> existing.flatMap(
+                                            one -> RestoredSchedules.named(one.definition(), schedule.getName()))
+                                    .isEmpty());
+            obstacle.ifPresent(reason -> plan.notes.add("Schedule " + schedule.getName() + " of queue " + saved.name()
+                    + " is not restored, because " + reason + "."));
         }
     }
 
@@ -208,7 +205,7 @@ final class ProgressRestore {
                         .ifPresent(untilMs -> plan.notes.add("Schedule " + now.getName() + " of queue " + saved.name()
                                 + " cannot repeat its times from " + Instant.ofEpochMilli(untilMs) + " to "
                                 + Instant.ofEpochMilli(now.getSinceMs())
-                                + ", because it was deleted, or changed too often, after the backup.")));
+                                + ", because it was set anew, or changed too often, after the backup.")));
     }
 
     private List<String> restoredTopics(QueueRef queue) {
