@@ -77,10 +77,10 @@ record Promoter(LinkContext context, LinkRow link, List<String> patterns, Suppli
                     .ask(link, source -> new GroupPromoter(context, link, groups, source).attempt(Optional.empty()));
         }
         return repeat(waitMs, (source, announcement, obstacles) -> {
-            if (isRoundCommitting(announcement, obstacles)) {
-                return Optional.empty();
-            }
-            Promotion result = new GroupPromoter(context, link, groups, source).attempt(Optional.of(announcement));
+            // while a round commits, a dry run still names the other obstacles
+            boolean mayCommit = !isRoundCommitting(announcement, obstacles);
+            Promotion result = new GroupPromoter(context, link, groups, source)
+                    .attempt(mayCommit ? Optional.of(announcement) : Optional.empty());
             obstacles.addAll(result.obstacles());
             return Optional.of(result).filter(_ -> obstacles.isEmpty());
         });
