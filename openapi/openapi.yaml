@@ -5671,6 +5671,9 @@ components:
         auto.commit.enable: {description: "true (default) or false, with or without quotes"}
         consumer.request.timeout.ms: {description: "How long a read waits: by default 1000, and at most 60000"}
         fetch.min.bytes: {description: "Has no effect"}
+        id: {type: string, description: "An older name of name, which takes precedence"}
+        requestWaitMs: {description: "An older name of consumer.request.timeout.ms"}
+        responseMinBytes: {description: "An older name of fetch.min.bytes"}
         topic.metadata.refresh.interval.ms: {description: "Has no effect"}
     ProxyConsumer:
       type: object

@@ -99,6 +99,21 @@ final class ProxyRightsTest {
     }
 
     @Test
+    void anInstanceCanLeaveATopicWhoseRightWasRevoked() {
+        permit("ann", "topic", "secret", "read");
+        assertThat(status("ann", "POST", INSTANCE + "/subscription", "{'topics':['secret']}"), is(204));
+        assertThat(call("ann", "GET", INSTANCE + "/records", "").body(), containsString("secret"));
+        assertThat(
+                status("root", "POST", "/api/v1/acls/delete", "{'resourceType':'topic','resourceName':'secret'}"),
+                is(200));
+        assertThat(status("ann", "GET", INSTANCE + "/records", ""), is(403));
+        assertThat(status("ann", "POST", INSTANCE + "/subscription", "{'topics':['own']}"), is(204));
+        assertThat(
+                call("ann", "GET", INSTANCE + "/records", "").body(),
+                allOf(containsString("own"), not(containsString("secret"))));
+    }
+
+    @Test
     void anInstanceBelongsToItsCreator() {
         assertThat(status("bob", "GET", INSTANCE + "/records", ""), is(403));
         assertThat(status("bob", "DELETE", INSTANCE, ""), is(403));

@@ -273,4 +273,26 @@ class ProxyConsumersIT {
                 .orFail();
         assertThat(values(instance), contains("2"));
     }
+
+    @Test
+    void settingsHaveTheirOlderNames() {
+        assertThat(
+                proxy.consumer(
+                        "older", "json", ",'id':'first','name':'second','requestWaitMs':5,'responseMinBytes':-1"),
+                is("/consumers/older/instances/first"));
+        assertError(proxy.post("/consumers/older", "{'requestWaitMs':'soon'}"), 42204, "requestWaitMs");
+    }
+
+    @Test
+    void anAssignedTopicThatWasDeletedIsNamed() {
+        create("recreated", 1, 1);
+        String instance = proxy.assigned("recreated", "json");
+        assertThat(proxy.read(instance).size(), is(1));
+        node.api().delete("/topics/recreated").orFail();
+        create("recreated", 1, 2);
+        assertError(proxy.get(instance + "/records"), 40401, "Topic 'recreated' was deleted");
+        proxy.post(instance + "/assignments", "{'partitions':[{'topic':'recreated','partition':0}]}")
+                .orFail();
+        assertThat(proxy.read(instance).at("/0/value").asInt(), is(2));
+    }
 }

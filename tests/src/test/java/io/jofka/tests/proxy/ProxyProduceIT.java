@@ -211,6 +211,19 @@ class ProxyProduceIT {
     }
 
     @Test
+    void avroMayHaveUnknownFieldsAndOnlyATypedTopicChecksAUuid() {
+        String body = "{'records':[{'value':{'id':'x','more':1}}],'value_schema':"
+                + quoted(
+                        "{'type':'record','name':'R','fields':[{'name':'id','type':{'type':'string','logicalType':'uuid'}}]}")
+                + "}";
+        create("lenient", 1);
+        proxy.produce("lenient", "avro", body).orFail();
+        assertThat(Rest.text(proxy.read(proxy.assigned("lenient", "avro")).at("/0/value")), is(json("{'id':'x'}")));
+        node.api().createTopic("strict", 1, Map.of("schema.value", "full"));
+        assertError(proxy.produce("strict", "avro", body), 42205, "uuid");
+    }
+
+    @Test
     void protobufIsReadWithItsJsonNames() {
         create("proto", 1);
         String schema = quoted("syntax = 'proto3'; message User { string user_name = 1; int64 visits = 2; }");

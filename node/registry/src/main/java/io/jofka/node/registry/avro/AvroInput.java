@@ -22,7 +22,7 @@ final class AvroInput {
 
     private long counted;
 
-    /** Readers show a malformed UUID as the string that it is. */
+    /** For readers and for Avro's own JSON encoding, a malformed UUID is an ordinary string. */
     boolean acceptsAnyUuid;
 
     AvroInput(byte[] data, int from, int to) {

@@ -109,7 +109,10 @@ public final class AvroSchema implements ParsedSchema {
 
     @Override
     public void check(byte[] data, int from, int to) {
-        AvroInput in = input(data, from, to);
+        check(input(data, from, to));
+    }
+
+    private void check(AvroInput in) {
         in.check(root, 0);
         in.expectEnd();
     }
@@ -157,16 +160,22 @@ public final class AvroSchema implements ParsedSchema {
 
     @Override
     public byte[] fromJson(byte[] json, int from, int to, @Nullable String message, boolean coerce) {
-        return encode(
+        byte[] data = encode(
                 to - from,
                 out -> new JsonToAvro(json, from, to, out, coerce)
                         .document(message == null ? root : branch(message, json, from, to, out), 0));
+        check(data, 0, data.length);
+        return data;
     }
 
     @Override
     public byte[] fromStandardJson(byte[] json, int from, int to) {
-        return encode(
+        byte[] data = encode(
                 to - from, out -> JsonToAvro.ofStandardJson(json, from, to, out).document(root, 0));
+        AvroInput in = input(data, 0, data.length);
+        in.acceptsAnyUuid = true;
+        check(in);
+        return data;
     }
 
     private byte[] encode(int jsonBytes, Consumer<AvroOutput> write) {
@@ -176,9 +185,7 @@ public final class AvroSchema implements ParsedSchema {
         } catch (JsonFault fault) {
             throw new InvalidValue("Invalid JSON at byte " + fault.position() + ": " + fault.getMessage() + ".");
         }
-        byte[] data = stripBytesLength(out.removeTail(0));
-        check(data, 0, data.length);
-        return data;
+        return stripBytesLength(out.removeTail(0));
     }
 
     /** Selects a record of a top-level union, unless the JSON names it too. Returns the type that is left to write. */

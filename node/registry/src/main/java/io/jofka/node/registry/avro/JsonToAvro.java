@@ -281,9 +281,18 @@ final class JsonToAvro {
         Arrays.fill(starts, -1);
         boolean ordered = true;
         int next = 0;
+        String unknown = null;
         json.expect('{');
         for (boolean more = !json.take('}'); more; more = json.more('}')) {
             int field = field(type, next);
+            if (field < 0) {
+                unknown = text(json);
+                if (!isStandard) {
+                    throw unknownField(type, unknown);
+                }
+                json.value();
+                continue;
+            }
             ordered &= field == next;
             next = field + 1;
             try {
@@ -303,6 +312,10 @@ final class JsonToAvro {
         if (ordered && next == starts.length) {
             return;
         }
+        // Avro's own decoder skips an unknown field only if none is missing. Otherwise, it may be misspelled.
+        if (unknown != null && Arrays.stream(starts).anyMatch(start -> start < 0)) {
+            throw unknownField(type, unknown);
+        }
         byte[] given = out.removeTail(ordered ? out.length() : origin);
         for (int field = ordered ? next : 0; field < starts.length; field++) {
             byte[] defaultData = starts[field] >= 0 ? null : type.plainDefault(field);
@@ -316,6 +329,7 @@ final class JsonToAvro {
         }
     }
 
+    /** Reads the name of a member. Returns a negative number if the record has no such field. */
     private int field(AvroType record, int likely) {
         json.name();
         if (likely < record.labels.length
@@ -328,14 +342,12 @@ final class JsonToAvro {
                         json.tokenEnd())) {
             return likely;
         }
-        String name = text(json);
-        int field = record.indexOf(name);
-        if (field < 0) {
-            throw new InvalidValue(
-                            "Unknown field; " + record + " has the fields [" + AvroText.list(record.names) + "].")
-                    .within(AvroText.shorten(name));
-        }
-        return field;
+        return record.indexOf(text(json));
+    }
+
+    private static InvalidValue unknownField(AvroType record, String name) {
+        return new InvalidValue("Unknown field; " + record + " has the fields [" + AvroText.list(record.names) + "].")
+                .within(AvroText.shorten(name));
     }
 
     private void items(AvroType type, int depth) {

@@ -113,7 +113,10 @@ public interface ParsedSchema {
      */
     byte[] fromJson(byte[] json, int from, int to, @Nullable String message, boolean coerce);
 
-    /** Like {@link #fromJson}, for the JSON of {@link JsonView#STANDARD} and the default message. */
+    /**
+     * Like {@link #fromJson}, for the JSON of {@link JsonView#STANDARD} and the default message. The data can be read, but may not pass
+     * {@link #check}.
+     */
     default byte[] fromStandardJson(byte[] json, int from, int to) {
         return fromJson(json, from, to, null, false);
     }

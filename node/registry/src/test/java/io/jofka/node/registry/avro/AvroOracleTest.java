@@ -29,6 +29,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import org.apache.avro.AvroTypeException;
 import org.apache.avro.LogicalTypes;
 import org.apache.avro.Schema;
 import org.apache.avro.SchemaCompatibility;
@@ -127,6 +128,34 @@ class AvroOracleTest {
                 assertThat(schema.toString(), tree(printed), is(tree(new String(json, UTF_8))));
             }
         });
+    }
+
+    @Test
+    void standardJsonSkipsUnknownFieldsAndTakesAnyUuidAsAvroDoes() throws IOException {
+        String type =
+                "{'type':'record','name':'R','fields':[{'name':'id','type':{'type':'string','logicalType':'uuid'}},"
+                        + "{'name':'count','type':'int','default':0}]}";
+        Schema schema = new Schema.Parser().parse(type.replace('\'', '"'));
+        for (String text : List.of(
+                "{'id':'x','count':1,'more':{'a':[1]}}",
+                "{'more':null,'count':1,'id':''}",
+                "{'id':'x','more':1,'count':1}")) {
+            byte[] json = text.replace('\'', '"').getBytes(UTF_8);
+            assertThat(
+                    schema(type).fromStandardJson(json, 0, json.length),
+                    is(write(schema, readJson(schema, json), false)));
+        }
+        byte[] misspelled = "{\"id\":\"x\",\"cuont\":1}".getBytes(UTF_8);
+        assertThrows(AvroTypeException.class, () -> readJson(schema, misspelled));
+        assertThat(
+                assertThrows(InvalidValue.class, () -> schema(type).fromStandardJson(misspelled, 0, misspelled.length))
+                        .rule(),
+                containsString("Unknown field"));
+    }
+
+    private static Object readJson(Schema schema, byte[] json) throws IOException {
+        return new GenericDatumReader<>(schema)
+                .read(null, DecoderFactory.get().jsonDecoder(schema, new String(json, UTF_8)));
     }
 
     @Test

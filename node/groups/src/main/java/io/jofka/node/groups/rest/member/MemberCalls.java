@@ -140,7 +140,23 @@ record MemberCalls(GroupCalls groups, MetadataImages images, StartPositions star
 
     /** Commits positions that changed since the last commit, by reading or by a seek. */
     void commit(MemberSession session) {
-        List<NewOffset> offsets = session.uncommitted();
+        commitPositions(session, session.uncommitted());
+    }
+
+    /** Like {@link #commit(MemberSession)}, but leaves out the topics that the caller may no longer read. */
+    void commitReadable(MemberSession session) {
+        commitPositions(
+                session, session.uncommitted().stream().filter(this::isReadable).toList());
+    }
+
+    private boolean isReadable(NewOffset offset) {
+        return images.current()
+                .topic(offset.partition().topicId())
+                .filter(topic -> CallerAccess.current().permits(AclOperation.READ, ResourceType.TOPIC, topic.name()))
+                .isPresent();
+    }
+
+    private void commitPositions(MemberSession session, List<NewOffset> offsets) {
         if (!offsets.isEmpty()) {
             // Ignore rejected partitions: they belong to another member now, or their topic was deleted.
             commit(session, offsets, !session.hasExplicitPosition());
@@ -278,11 +294,7 @@ record MemberCalls(GroupCalls groups, MetadataImages images, StartPositions star
     private void commitStarts(MemberSession session, PartitionSet initialized) {
         List<NewOffset> offsets = session.uncommitted().stream()
                 .filter(offset -> initialized.contains(offset.partition()))
-                .filter(offset -> images.current()
-                        .topic(offset.partition().topicId())
-                        .filter(topic ->
-                                CallerAccess.current().permits(AclOperation.READ, ResourceType.TOPIC, topic.name()))
-                        .isPresent())
+                .filter(this::isReadable)
                 .toList();
         if (!offsets.isEmpty()) {
             var _ = commit(session, offsets, true);

@@ -203,6 +203,7 @@ public final class ResidentMember {
     private List<Unavailable> takeAssignment() {
         Subscription current = subscription;
         if (current == null) {
+            session.positions().forEach(this::requireTopic);
             return calls.initializePositions(session);
         }
         if (!mustJoin) {
@@ -214,6 +215,15 @@ public final class ResidentMember {
         return calls.initializePositions(session);
     }
 
+    /** A new topic of the same name has other records at the offsets that the client knows. */
+    private void requireTopic(Position position) {
+        if (calls.images().current().topic(position.partition().topicId()).isEmpty()) {
+            throw new ProblemException(
+                    Fault.UNKNOWN_TOPIC_OR_PARTITION,
+                    "Topic '" + position.topic() + "' was deleted. Assign the partitions again to continue.");
+        }
+    }
+
     /** Other partitions must not hide one that will never be read. */
     private static void requireRetriable(List<Unavailable> partitions) {
         for (Unavailable partition : partitions) {
@@ -223,9 +233,10 @@ public final class ResidentMember {
         }
     }
 
+    /** A topic whose right was revoked must not keep the client from changing to other topics. */
     private void commitIfAutomatic() {
         if (commitsAutomatically) {
-            commitPositions();
+            explainRejection(() -> calls.commitReadable(session));
         }
     }
 
