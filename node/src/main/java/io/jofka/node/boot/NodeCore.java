@@ -390,7 +390,7 @@ final class NodeCore implements AutoCloseable {
             registered = true;
             metadata.register(endpoints).get(REGISTER_MS, TimeUnit.MILLISECONDS);
             controllers.found();
-            metadata.adoptLogs(directory.list());
+            RecoveredLogs.report(metadata, platform.nodeId(), directory.list());
             access.createFirstUsers();
             broker.start().get();
             features.forEach(NodeFeature::start);

@@ -5,6 +5,7 @@ import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.matchesPattern;
 import static org.hamcrest.Matchers.not;
+import static org.hamcrest.Matchers.stringContainsInOrder;
 
 import io.jofka.tests.harness.Await;
 import io.jofka.tests.harness.Commands;
@@ -199,6 +200,45 @@ class GrowthIT {
             cluster.start(List.of(2, 3));
             cluster.awaitVoters(THREE);
             cluster.assertHasTheFirstData(3);
+        }
+    }
+
+    @Test
+    void copiesThatAreNewerThanTheRecoveredMetadataAcceptRecords(@TempDir Path links) throws IOException {
+        try (GrowingCluster cluster = new GrowingCluster(
+                        "linked",
+                        options -> TestNode.start(options.withProperty("jofka.links.dir", links.toString())));
+                TestNode source = TestNode.start(NodeOptions.fresh("linked-source"))) {
+            Files.writeString(links.resolve("old.properties"), "bootstrap.servers=" + source.kafka());
+            String atSource = " -s " + source.rest();
+            cluster.startSingleNode();
+            cluster.growToThree();
+            cluster.run(1, "jofka topic create copy-known -p 1 -r 3");
+            cluster.node(1).stop();
+            for (String topic : List.of("copy-known", "copy-new")) {
+                cluster.run(
+                        2,
+                        "jofka topic create " + topic + " -p 1" + atSource + " && echo copied | jofka produce " + topic
+                                + atSource);
+            }
+            cluster.run(
+                    2, "jofka link create old --topics 'copy-*' --replicas 2 && jofka link promote old --within 3m");
+            String id = cluster.read(2, "/topics/copy-new").path("id").asText();
+            List.of(2, 3).forEach(node -> cluster.node(node).stop());
+            List.of(2, 3)
+                    .forEach(node -> Folders.delete(cluster.options(node).data().resolve("metadata")));
+
+            recover(cluster.options(1), "--accept-loss", "--attempt=1").orFail();
+            cluster.start(THREE);
+            cluster.awaitVoters(THREE);
+            cluster.run(1, "jofka node elect --accept-loss");
+
+            for (String topic : List.of("copy-known", "recovered-" + id)) {
+                cluster.run(1, "echo later | jofka produce " + topic);
+                assertThat(
+                        cluster.run(1, "jofka consume " + topic + " --from earliest -n 2"),
+                        stringContainsInOrder("copied", "later"));
+            }
         }
     }
 

@@ -4,10 +4,10 @@ package io.jofka.node.metadata;
  * The leader epoch of a partition says whether it is a read-only copy of another cluster's partition, and the epoch of a batch says whether
  * the batch was copied. So every replica, upload and backup can tell without any further state.
  *
- * <p>A partition that a link has ever followed has epochs above 2^30. There, odd epochs are those of a copy, and a new leader adds two.
+ * <p>A partition that a link has followed, or may have followed before a recovery, has epochs above 2^30. There, odd epochs are those of a copy, and a new leader adds two.
  */
 public final class CopyEpochs {
-    private static final int LINKED = 1 << 30;
+    public static final int LINKED = 1 << 30;
 
     private CopyEpochs() {}
 

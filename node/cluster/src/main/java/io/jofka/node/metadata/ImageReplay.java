@@ -185,9 +185,8 @@ public final class ImageReplay {
         int number = partition.partition();
         if (number >= 0
                 && number < topic.partitions.size()
-                && CopyEpochs.isCopy(topic.partitions.get(number).leaderEpoch())
-                        != CopyEpochs.isCopy(partition.leaderEpoch())) {
-            // the partition becomes a copy, or is promoted
+                && partition.leaderEpoch() > topic.partitions.get(number).leaderEpoch()) {
+            // the partition becomes a copy, is promoted, or is recovered
             addLoad(topic.partitions.set(number, shareLists(partition)), -1);
             addLoad(partition, 1);
             topic.markChanged(index);

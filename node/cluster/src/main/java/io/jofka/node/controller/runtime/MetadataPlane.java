@@ -7,7 +7,6 @@ import io.jofka.node.common.Network;
 import io.jofka.node.common.NodeContext;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.common.PeriodicThread;
-import io.jofka.node.common.TopicPartition;
 import io.jofka.node.consensus.MetadataLog;
 import io.jofka.node.controller.AccessAdmin;
 import io.jofka.node.controller.ClientChange;
@@ -33,7 +32,6 @@ import io.jofka.node.storage.snapshot.H2Images;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
-import java.util.Collection;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.UUID;
@@ -46,14 +44,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.stream.Gatherers;
 
 /**
  * Creates and connects the metadata components of a node: log, state machine, loop, images and snapshots. Call {@link
  * #start}, then {@link #register} once the listeners are bound, and finally {@link #close}.
  */
 public final class MetadataPlane implements AutoCloseable {
-    private static final int LOGS_PER_COMMAND = 1_000;
     private final MetadataPlaneConfig config;
     private final MetadataLog log;
     private final UUID incarnation;
@@ -214,15 +210,8 @@ public final class MetadataPlane implements AutoCloseable {
         return registered;
     }
 
-    /** In recovery mode, tells the controller which logs this node has. Call it before the node is ready. Blocks. */
-    public void adoptLogs(Collection<TopicPartition> stored) {
-        if (configs().isRecovering(images().current())) {
-            stored.stream()
-                    .gather(Gatherers.windowFixed(LOGS_PER_COMMAND))
-                    .forEach(some -> registration
-                            .adoptLogs(new AdoptLogs(config.raft().nodeId(), some))
-                            .join());
-        }
+    public CompletableFuture<Long> adoptLogs(AdoptLogs command) {
+        return registration.adoptLogs(command);
     }
 
     private long tick() {

@@ -3,7 +3,10 @@ package io.jofka.node.metadata.decide;
 import com.google.protobuf.ByteString;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.common.Outcome;
+import io.jofka.node.common.TopicPartition;
 import io.jofka.node.metadata.CopyEpochs;
+import io.jofka.node.metadata.Decision;
+import io.jofka.node.metadata.EffectiveConfigs;
 import io.jofka.node.metadata.LinkTables;
 import io.jofka.node.metadata.MetadataImage;
 import io.jofka.node.metadata.MetadataRecord;
@@ -56,13 +59,33 @@ final class LinkDecisions {
     /** The partition in its next epoch, in which a copy is writable and a writable partition is a copy. */
     static PartitionImage switched(PartitionImage old) {
         int epoch = old.leaderEpoch();
+        return inEpoch(old, CopyEpochs.isCopy(epoch) ? CopyEpochs.asWritable(epoch) : CopyEpochs.asCopy(epoch));
+    }
+
+    /** For elections in recovery mode. The lost metadata may have had a link, and a leader's epoch must exceed those in its log. */
+    static <A> Decision<A> aboveLinkEpochs(MetadataImage image, EffectiveConfigs configs, Decision<A> elections) {
+        boolean applies = image.metadataLevel() >= MetadataRecord.Feature.LINKS_LEVEL && configs.isRecovering(image);
+        List<MetadataRecord> records = new ArrayList<>();
+        for (MetadataRecord record : elections.records()) {
+            if (applies && record instanceof MetadataRecord.PartitionChange change) {
+                image.partition(new TopicPartition(change.topicId(), change.partition()))
+                        .filter(old -> old.isr().isEmpty() && old.leaderEpoch() < CopyEpochs.LINKED)
+                        .map(old -> inEpoch(old, CopyEpochs.LINKED + 2 * (old.leaderEpoch() + 1)))
+                        .ifPresent(raised -> records.add(new MetadataRecord.Partition(change.topicId(), raised)));
+            }
+            records.add(record);
+        }
+        return new Decision<>(records, elections.response());
+    }
+
+    private static PartitionImage inEpoch(PartitionImage old, int epoch) {
         return new PartitionImage(
                 old.partition(),
                 old.replicas(),
                 old.isr(),
                 old.eligible(),
                 old.leader(),
-                CopyEpochs.isCopy(epoch) ? CopyEpochs.asWritable(epoch) : CopyEpochs.asCopy(epoch),
+                epoch,
                 old.partitionEpoch() + 1,
                 old.adding(),
                 old.removing());

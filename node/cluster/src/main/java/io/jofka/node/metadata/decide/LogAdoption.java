@@ -25,13 +25,10 @@ final class LogAdoption {
     /** Followed by the id of a topic whose name is lost. */
     private static final String NAME_PREFIX = "recovered-";
 
-    private static final Map<String, Optional<String>> KEEP_ALL = Map.of(
-            "cleanup.policy",
-            Optional.of("delete"),
-            "retention.ms",
-            Optional.of("-1"),
-            "retention.bytes",
-            Optional.of("-1"));
+    private static final Map<String, Optional<String>> KEEP_ALL = Map.ofEntries(
+            Map.entry("cleanup.policy", Optional.of("delete")),
+            Map.entry("retention.ms", Optional.of("-1")),
+            Map.entry("retention.bytes", Optional.of("-1")));
 
     private LogAdoption() {}
 

@@ -65,7 +65,8 @@ public final class MetadataMachine {
             case DecommissionNode decommission -> nodes.decommission(image, decommission);
             case UnregisterNode unregister -> nodes.unregister(image, unregister);
             case AlterIsr alter -> replicas.alterIsr(image, alter);
-            case ElectLeaders elect -> replicas.elect(image, elect);
+            case ElectLeaders elect ->
+                LinkDecisions.aboveLinkEpochs(image, configs.defaults(), replicas.elect(image, elect));
             case MoveReplicas move -> replicas.move(image, move);
             case MetadataCommand.PinPartitions pin -> BalanceDecisions.pin(image, pin);
             case MetadataCommand.SetBalanceMode set -> BalanceDecisions.setMode(set);
