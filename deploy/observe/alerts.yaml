@@ -153,8 +153,8 @@ groups:
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: "{{ $value }} copies in {{ $labels.job }} no longer follow their source"
-          description: They keep their records. The command "jofka link status NAME" says why.
+          summary: "{{ $value }} topics in {{ $labels.job }} do not follow their source"
+          description: They are stopped or skipped, and keep their records. The command "jofka link status NAME" says why.
 
       - alert: JofkaPromotedTopicWritten
         expr: max by (job) (jofka_links_promoted_source_offsets) > 0

@@ -26,7 +26,7 @@ export function PromoteDialog({ link, close }: { link: string; close: () => void
             <strong>{plural(topics.length, 'topic')} will become writable.</strong>
             {obstacles.length > 0 && <span>The promotion waits up to 30 seconds: {obstacles.join(' ')}</span>}
           </div>
-          <ul>
+          <ul className="reasons">
             {notes.map((note) => (
               <li key={note}>{note}</li>
             ))}

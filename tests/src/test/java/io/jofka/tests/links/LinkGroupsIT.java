@@ -5,6 +5,7 @@ import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.hasItem;
 import static org.hamcrest.Matchers.hasItems;
+import static org.hamcrest.Matchers.hasSize;
 import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.not;
 import static org.hamcrest.Matchers.stringContainsInOrder;
@@ -15,6 +16,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.junit.jupiter.api.AfterAll;
@@ -173,20 +175,64 @@ class LinkGroupsIT {
 
     @Test
     void anOffsetIsCopiedOnlyWithTheResultsThatWereWrittenBeforeIt() throws IOException {
+        east.site.createTopic("job", 1, Map.of());
         east.site.createTopic("job-results", 1, Map.of());
-        link("job", "");
-        try (KafkaProducer<String, String> producer = east.site.transactional("job")) {
+        east.site.produce("job", "a", "b");
+        // at its rate, the link waits for hours after the first of these batches
+        east.site.produce("job-results", "r".repeat(100_000));
+        east.site.produce("job-results", "r".repeat(100_000));
+        east.site.commit("job", "job", 2);
+        west.connect("job", east.site);
+        west.cli("link create job --topics job* --rate 1").ok();
+        // a group without an offset gets the start of the log, while a snapshot with its offsets waits
+        awaitOffset(west, "job", "job", 0);
+        west.cli("link update job --rate 0").ok();
+        awaitOffset(west, "job", "job", 2);
+        assertThat(west.site.read("job-results"), hasSize(2));
+        failOver(west, "job");
+    }
+
+    @Test
+    void anOpenTransactionDoesNotHoldUpTheOffsetsOfOthers() throws IOException {
+        east.site.createTopic("open-results", 1, Map.of());
+        link("open", "");
+        try (KafkaProducer<String, String> producer = east.site.transactional("open")) {
             producer.beginTransaction();
-            Site.send(producer, "job-results", "result");
-            east.site.commit("job", "job", 4);
-            // a group without an offset gets the start of the log, once a snapshot with the new offsets waits
-            east.site.commit("job-witness", "job", 3);
-            awaitOffset(west, "job-witness", "job", 0);
-            assertThat(offset(west, "job", "job"), is(2L));
+            Site.send(producer, "open-results", "result");
+            west.awaitCopied("open", "open-results");
+            east.site.commit("open", "open", 4);
+            awaitOffset(west, "open", "open", 4);
             producer.commitTransaction();
         }
-        awaitOffset(west, "job", "job", 4);
-        failOver(west, "job");
+        failOver(west, "open");
+    }
+
+    @Test
+    void thePromotionOfResultsUpdatesTheOffsetsOfTheirInput() throws IOException {
+        east.site.createTopic("half-results", 1, Map.of());
+        link("half", "");
+        try (KafkaProducer<String, String> producer = east.site.transactional("half")) {
+            producer.beginTransaction();
+            Site.send(producer, "half-results", "result");
+            // no round commits offsets while a promotion waits
+            var promotion = CompletableFuture.supplyAsync(
+                    () -> west.cli("link promote half --topics half-results --within 3m")
+                            .ok(),
+                    Thread::startVirtualThread);
+            Await.until(
+                    Site.DEADLINE,
+                    "the promotion waits",
+                    () -> west.node
+                            .api()
+                            .post("/topics/half-results/records", "{\"records\":[{\"value\":1}]}")
+                            .text()
+                            .contains("is being promoted"));
+            east.site.commit("half", "half", 4);
+            producer.commitTransaction();
+            assertThat(promotion.join(), containsString("Promoted."));
+        }
+        assertThat(offset(west, "half", "half"), is(4L));
+        failOver(west, "half");
     }
 
     @Test
@@ -210,7 +256,7 @@ class LinkGroupsIT {
     }
 
     @Test
-    void aSkippedTopicBlocksAPlannedPromotion() throws IOException {
+    void aSkippedTopicBlocksAPlannedPromotionAndIsNamedByAFailover() throws IOException {
         east.site.createTopic("smoke-test", 1, Map.of());
         west.site.createTopic("smoke-test", 1, Map.of());
         west.site.produce("smoke-test", "mine");
@@ -218,6 +264,14 @@ class LinkGroupsIT {
         assertThat(
                 west.cli("link promote smoke --within 0").failed(1), containsString("Topic smoke-test is not copied"));
         west.cli("link promote smoke --topics smoke --within 3m").ok();
+        assertThat(
+                west.cli("link promote smoke --within 0").failed(1), containsString("Topic smoke-test is not copied"));
+        Await.until(
+                Site.DEADLINE,
+                "the list shows the topic",
+                () -> west.node.api().get("/links").text().contains("skipped"));
+        assertThat(
+                west.cli("link promote smoke --accept-loss").ok(), stringContainsInOrder("never copied", "smoke-test"));
         west.cli("link delete smoke").ok();
     }
 

@@ -104,11 +104,11 @@ public final class Links implements NodeFeature {
                 all -> all.mapToLong(LinkSync.Figures::lagOffsets).sum());
         gauge(
                 "jofka.links.lag.seconds",
-                "Time since every following copy last had all records of its source",
+                "Time since every following copy last had all records and offsets of its source",
                 all -> all.mapToLong(LinkSync.Figures::lagMs).reduce(0, Math::max) / 1_000.0);
         gauge(
                 "jofka.links.stopped.topics",
-                "Copies that no longer follow their source",
+                "Topics that a link selects and does not copy, because they are stopped or skipped",
                 all -> all.mapToLong(LinkSync.Figures::stoppedTopics).sum());
         gauge(
                 "jofka.links.promoted.source.offsets",

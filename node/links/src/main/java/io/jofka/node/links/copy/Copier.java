@@ -187,10 +187,13 @@ public final class Copier implements AutoCloseable {
                 .metadata()
                 .configs()
                 .settings(image, copy.topic().configs());
+        long completeMs = LinkRows.completeUntilMs(progress, copy.name());
         return new CopyMachine.Topic(
                 settings.compact(),
                 settings.deleteRetentionMs(),
-                Math.max(copy.row().getSinceMs(), LinkRows.completeUntilMs(progress, copy.name())));
+                completeMs == 0 && copy.row().getHadRecords()
+                        ? CopyMachine.NEVER
+                        : Math.max(copy.row().getSinceMs(), completeMs));
     }
 
     private void addLed(TopicCopy copy, CopyMachine.Topic topic, Map<TopicPartition, PartitionCopy> led) {

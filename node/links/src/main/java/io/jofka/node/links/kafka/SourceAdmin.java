@@ -28,8 +28,10 @@ import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
 import org.apache.kafka.clients.admin.ListOffsetsResult;
 import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.admin.ProducerState;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.admin.TransactionListing;
+import org.apache.kafka.clients.admin.TransactionState;
 import org.apache.kafka.common.GroupState;
 import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.IsolationLevel;
@@ -220,6 +222,46 @@ public final class SourceAdmin implements AutoCloseable {
         return find(admin.listTransactions().all())
                 .map(all ->
                         all.stream().map(TransactionListing::transactionalId).toList());
+    }
+
+    /**
+     * Those of the partitions in which no transaction lacks a marker of a commit that was decided before this call. A partition is left out
+     * unless the source shows its producers and all their transactions, which needs Kafka 3.0 and the right to describe their ids.
+     */
+    public Set<SourcePartition> withoutPendingCommit(Set<SourcePartition> partitions) {
+        if (partitions.isEmpty()) {
+            return Set.of();
+        }
+        Collection<TransactionListing> transactions =
+                find(admin.listTransactions().all()).orElse(List.of());
+        if (transactions.isEmpty()) {
+            return Set.of();
+        }
+        Predicate<List<ProducerState>> isSettled = hasNoPendingCommit(transactions);
+        var producers = admin.describeProducers(
+                partitions.stream().map(SourcePartition::toKafka).toList());
+        return partitions.stream()
+                .filter(partition -> find(producers.partitionResult(partition.toKafka()))
+                        .filter(state -> isSettled.test(state.activeProducers()))
+                        .isPresent())
+                .collect(Collectors.toSet());
+    }
+
+    /** Tests the producers of a partition. A transaction that is not listed may be in any state. */
+    static Predicate<List<ProducerState>> hasNoPendingCommit(Collection<TransactionListing> transactions) {
+        Set<Long> notCommitting = transactions.stream()
+                .filter(one ->
+                        one.state() != TransactionState.PREPARE_COMMIT && one.state() != TransactionState.UNKNOWN)
+                .map(TransactionListing::producerId)
+                .collect(Collectors.toSet());
+        return producers -> producers.stream()
+                .filter(SourceAdmin::isTransactional)
+                .allMatch(producer -> notCommitting.contains(producer.producerId()));
+    }
+
+    private static boolean isTransactional(ProducerState producer) {
+        return producer.currentTransactionStartOffset().isPresent()
+                || producer.coordinatorEpoch().orElse(-1) >= 0;
     }
 
     private static <T> T get(String action, KafkaFuture<T> result) {

@@ -21,6 +21,9 @@ public final class CopyMachine {
     /** The {@link #request} for the start offset of the source. */
     public static final long FIND_START = -1;
 
+    /** In place of the time at which a copy last had all records of the source. */
+    public static final long NEVER = -1;
+
     private enum Phase {
         /** Fetches the last batch of the copy. */
         COMPARE,
@@ -33,7 +36,7 @@ public final class CopyMachine {
      * The state of the topic at the time of a response.
      *
      * @param compacted whether the source may remove records from the middle of its log
-     * @param completeUntilMs when the copy began, or last had all records of the source
+     * @param completeUntilMs when the copy began empty, or last had all records of the source; or {@link #NEVER}
      */
     public record Topic(boolean compacted, long deleteRetentionMs, long completeUntilMs) {}
 
@@ -55,7 +58,7 @@ public final class CopyMachine {
     private long sourceStart;
     private long sourceEnd;
     private long sourceEndMs;
-    private long completeUntilMs;
+    private long completeUntilMs = NEVER;
     private boolean compared;
 
     /** Whether the log is empty, but may have ended with records of its own. */
@@ -203,8 +206,10 @@ public final class CopyMachine {
             lacksRecords |= batch.header().baseOffset() > Math.max(next, position) || batch.lacksRecords();
             next = batch.header().nextOffset();
         }
-        long behindMs = askedMs - Math.max(completeUntilMs, topic.completeUntilMs());
-        if (lacksRecords && topic.compacted() && last.isPresent() && behindMs >= topic.deleteRetentionMs()) {
+        if (lacksRecords
+                && topic.compacted()
+                && last.isPresent()
+                && behindMs(askedMs, topic) >= topic.deleteRetentionMs()) {
             return new CopyStep.Stop(
                     LinkedTopicRow.State.STALE,
                     "the copy was behind for longer than delete.retention.ms, so compaction may have removed tombstones"
@@ -214,6 +219,13 @@ public final class CopyMachine {
         return position == end || first == end
                 ? new CopyStep.Append(bytes, batches, 0)
                 : append(bytes, batches, first, askedMs);
+    }
+
+    /** An adopted log may have been behind ever since its last batch, for example while its cluster was down. */
+    private long behindMs(long nowMs, Topic topic) {
+        long completeMs = Math.max(completeUntilMs, topic.completeUntilMs());
+        long sinceMs = completeMs == NEVER ? last.orElseThrow().header().maxTimestampMs() : completeMs;
+        return completeMs == NEVER && sinceMs > nowMs ? Long.MAX_VALUE : nowMs - sinceMs;
     }
 
     /**

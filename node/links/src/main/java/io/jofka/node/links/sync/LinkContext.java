@@ -8,6 +8,7 @@ import io.jofka.node.groups.rest.GroupCalls;
 import io.jofka.node.links.kafka.SourcePartition;
 import io.jofka.node.links.kafka.Sources;
 import io.jofka.node.links.state.LinkTable;
+import io.jofka.node.links.state.TopicCopy;
 import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.registry.rest.SchemaImports;
@@ -28,6 +29,10 @@ public record LinkContext(
 
     long wallMs() {
         return platform.clock().wallMs();
+    }
+
+    Map<SourcePartition, PartitionOffsets> offsetsOf(List<TopicCopy> copies) {
+        return offsets(copies.stream().map(TopicCopy::topic).toList());
     }
 
     /** The offsets of local partitions, wherever their leaders are. Those that do not answer are missing. */

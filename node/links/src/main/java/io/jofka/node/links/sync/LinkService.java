@@ -179,11 +179,15 @@ public record LinkService(LinkContext context, Supplier<NodeReports> reports) {
                         Fault.PRECONDITION_FAILED, "Link '" + name + "' has no copy that matches '" + pattern + "'.");
             }
         }
-        if (Promoter.selected(image, link, patterns).isEmpty()) {
-            topics.keySet().removeIf(topic -> !Wildcards.matches(patterns, topic));
-            return new Promotion(List.copyOf(topics.values()), List.of(), List.of("The topics are promoted already."));
-        }
         Promoter promoter = new Promoter(context, link, patterns, reports);
+        if (Promoter.selected(image, link, patterns).isEmpty() && (acceptsLoss || !promoter.lacksCopies())) {
+            topics.keySet().removeIf(topic -> !Wildcards.matches(patterns, topic));
+            List<String> notes = new ArrayList<>(List.of("The topics are promoted already."));
+            if (acceptsLoss) {
+                promoter.addSkipped(notes);
+            }
+            return new Promotion(List.copyOf(topics.values()), List.of(), notes);
+        }
         return acceptsLoss
                 ? promoter.acceptingLoss(dryRun)
                 : withSource(() -> dryRun ? promoter.preview() : promoter.planned(waitMs));

@@ -19,10 +19,14 @@ import java.util.Optional;
 public final class LinkSync implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(LinkSync.class.getName());
 
+    /** How long offsets may wait for a transaction before that is an error. */
+    private static final int QUIET_ROUNDS = 6;
+
     /**
      * The result of the last round; zero on the nodes that do not work.
      *
-     * @param lagMs how long the copy that is furthest behind has lacked records
+     * @param lagMs how long the copy that is furthest behind has lacked records, or offsets of groups
+     * @param stoppedTopics also the selected topics without a copy
      * @param promotedWrites offsets that the source has got in promoted topics
      */
     public record Figures(long lagOffsets, long lagMs, long stoppedTopics, long promotedWrites) {
@@ -96,7 +100,7 @@ public final class LinkSync implements AutoCloseable {
             LOG.log(System.Logger.Level.WARNING, "Link " + name + ": " + found.getFirst());
         }
         errors = found.stream().limit(Sentences.MAX_ITEMS).toList();
-        figures = link.isPresent() ? measure() : Figures.NONE;
+        figures = link.map(this::measure).orElse(Figures.NONE);
     }
 
     private boolean isResponsible() {
@@ -118,7 +122,7 @@ public final class LinkSync implements AutoCloseable {
         List<TopicCopy> copies = LinkRows.copies(context.image(), name).stream()
                 .filter(TopicCopy::isFollowing)
                 .toList();
-        var local = context.offsets(copies.stream().map(TopicCopy::topic).toList());
+        var local = context.offsetsOf(copies);
         lagOffsets = copies.stream()
                 .flatMap(copy -> source
                         .of(copy.name(), copy.row())
@@ -134,9 +138,13 @@ public final class LinkSync implements AutoCloseable {
             return found;
         }
         progress.observe(copies, source, local);
-        progress.storeIfDue();
-        if (!copies.isEmpty() && link.getGroupsCount() > 0) {
-            found.addAll(copyOffsets(link, admin, source, copies));
+        progress.storeSkipped(NewTopics.plan(context, link, source).uncopied(source));
+        try {
+            if (!copies.isEmpty() && link.getGroupsCount() > 0) {
+                found.addAll(copyOffsets(link, admin, source, copies));
+            }
+        } finally {
+            progress.storeIfDue();
         }
         found.addAll(aclErrors);
         sourceAcls.filter(_ -> acls.isActive()).ifPresent(read -> found.addAll(acls.run(read)));
@@ -158,16 +166,21 @@ public final class LinkSync implements AutoCloseable {
 
     /** Commits the newest snapshot that the copies have reached. An older one is kept until they have, since they may never catch up with a new one. */
     private List<String> copyOffsets(LinkRow link, SourceAdmin admin, SourceView source, List<TopicCopy> copies) {
-        Optional<OffsetSnapshot> older = waiting.filter(one -> one.appliesTo(copies));
-        Optional<OffsetSnapshot> newer = OffsetSnapshot.take(link, admin, source, copies);
-        var local = context.offsets(copies.stream().map(TopicCopy::topic).toList());
+        Optional<OffsetSnapshot> newer = OffsetSnapshot.take(context, link, admin, source, copies);
+        var local = context.offsetsOf(copies);
+        Optional<OffsetSnapshot> older = waiting.filter(one -> one.appliesTo(copies)
+                && newer.filter(later -> one.isOutdatedBy(later, local)).isEmpty());
         GroupSync groups = new GroupSync(context, link, copies, local);
         Optional<OffsetSnapshot> reached =
                 newer.filter(one -> one.isReached(local)).or(() -> older.filter(one -> one.isReached(local)));
         waiting = reached.isEmpty() ? older.or(() -> newer) : newer.filter(one -> !one.isReached(local));
-        return reached.map(one -> commit(groups, admin, one, GroupSync.Mode.FOLLOW))
+        List<String> found = new ArrayList<>(reached.map(one -> commit(groups, admin, one, GroupSync.Mode.FOLLOW))
                 .or(() -> newer.map(one -> commit(groups, admin, one, GroupSync.Mode.START)))
-                .orElse(List.of("The offsets of groups are not copied while a partition of the source has no leader."));
+                .orElse(List.of(OffsetSnapshot.NO_LEADER)));
+        // the lag already shows a copy that is behind
+        waiting.filter(one -> one.behind(local).isEmpty() && context.wallMs() - one.takenMs() > QUIET_ROUNDS * periodMs)
+                .ifPresent(one -> found.addAll(one.obstacles(local)));
+        return found;
     }
 
     /**
@@ -182,25 +195,30 @@ public final class LinkSync implements AutoCloseable {
             }
             List<String> found = groups.run(snapshot.offsets(), mode, false).errors();
             found.addAll(groups.deleteObsolete(admin, snapshot.offsets(), mode));
+            if (mode == GroupSync.Mode.FOLLOW) {
+                progress.offsetsCopied(snapshot.takenMs());
+            }
             return found;
         } finally {
             isCommitting = false;
         }
     }
 
-    private Figures measure() {
+    private Figures measure(LinkRow link) {
         ClusterImage image = context.image();
         ProgressRow stored = LinkRows.progress(image, name);
         List<TopicCopy> copies = LinkRows.copies(image, name);
+        long offsetsMs = link.getGroupsCount() > 0 ? progress.offsetsMs(stored) : Long.MAX_VALUE;
         long lagMs = copies.stream()
                 .filter(TopicCopy::isFollowing)
-                .map(copy ->
-                        context.wallMs() - Math.max(copy.row().getSinceMs(), progress.completeUntilMs(copy, stored)))
+                .map(copy -> context.wallMs()
+                        - Math.max(
+                                copy.row().getSinceMs(), Math.min(offsetsMs, progress.completeUntilMs(copy, stored))))
                 .reduce(0L, Math::max);
         return new Figures(
                 lagOffsets,
                 lagMs,
-                copies.stream().filter(copy -> !copy.isFollowing()).count(),
+                copies.stream().filter(copy -> !copy.isFollowing()).count() + stored.getSkippedCount(),
                 promotedWrites);
     }
 

@@ -19,6 +19,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -26,7 +27,20 @@ import java.util.TreeMap;
 record LinkViews(LinkContext context, LinkRow link) {
     /** From the metadata alone. */
     LinkInfo stored(List<String> errors) {
-        return info(storedTopics().values(), errors, List.of());
+        SortedMap<String, LinkedTopic> topics = storedTopics();
+        skipped()
+                .forEach((name, partitions) ->
+                        topics.put(name, new LinkedTopic(name, "skipped", partitions, null, null, null)));
+        return info(topics.values(), errors, List.of());
+    }
+
+    /** The partition counts of the selected topics that had no copy in the last round, and still have none. */
+    SortedMap<String, Integer> skipped() {
+        SortedMap<String, Integer> skipped =
+                new TreeMap<>(LinkRows.progress(context.image(), link.getName()).getSkippedMap());
+        Set<String> stored = storedTopics().keySet();
+        skipped.keySet().removeIf(name -> stored.contains(name) || !SourceView.selects(link, name));
+        return skipped;
     }
 
     /** With the lag, and the topics that it does not copy yet. */
@@ -34,7 +48,7 @@ record LinkViews(LinkContext context, LinkRow link) {
         SortedMap<String, LinkedTopic> topics = storedTopics();
         ClusterImage image = context.image();
         List<TopicCopy> copies = LinkRows.copies(image, link.getName());
-        var local = context.offsets(copies.stream().map(TopicCopy::topic).toList());
+        var local = context.offsetsOf(copies);
         for (TopicCopy copy : copies) {
             source.of(copy.name(), copy.row())
                     .flatMap(

@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -35,7 +36,10 @@ record NewTopics(List<SourceTopic> created, Map<SourceTopic, TopicImage> adopted
             boolean isNew = SourceView.selects(link, topic.name())
                     && row.filter(known -> isSettled(known, image)).isEmpty();
             if (row.isPresent() && !row.get().getLink().equals(link.getName())) {
-                plan.skipped.put(topic.name(), "It belongs to link " + row.get().getLink() + ".");
+                plan.skipped.put(
+                        topic.name(),
+                        "It belongs to link " + row.get().getLink()
+                                + ". Delete that link once all its topics are promoted.");
             } else if (isNew && local.isEmpty()) {
                 plan.created.add(topic);
             } else if (isNew) {
@@ -67,6 +71,14 @@ record NewTopics(List<SourceTopic> created, Map<SourceTopic, TopicImage> adopted
         }
         return Optional.of("It exists here, and not all its partitions have a leader.")
                 .filter(_ -> offsets.size() < local.partitions().size());
+    }
+
+    /** Those that are skipped or planned, sorted by name. */
+    List<SourceTopic> uncopied(SourceView source) {
+        Set<SourceTopic> planned = Set.copyOf(planned());
+        return source.topics().values().stream()
+                .filter(topic -> skipped.containsKey(topic.name()) || planned.contains(topic))
+                .toList();
     }
 
     /** Those that will be copied. */

@@ -1,32 +1,50 @@
 package io.jofka.node.links.sync;
 
+import com.google.common.collect.Maps;
 import io.jofka.node.broker.PartitionOffsets;
 import io.jofka.node.links.kafka.SourceAdmin;
 import io.jofka.node.links.kafka.SourcePartition;
 import io.jofka.node.links.kafka.SourceTopic;
 import io.jofka.node.links.proto.LinkRow;
+import io.jofka.node.links.state.Sentences;
 import io.jofka.node.links.state.TopicCopy;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 
 /**
  * The offsets of the source's groups, and the ends that its topics had just afterwards. Copies that have reached these ends have all that
  * the groups wrote before they committed, so a failover to these offsets skips no input whose results are missing.
  *
+ * @param takenMs a wall time before the offsets were read
  * @param topics the ids of the copies
+ * @param unrelated the partitions whose open transactions had not committed any of these offsets
  */
 record OffsetSnapshot(
+        long takenMs,
         Set<UUID> topics,
         Map<String, Map<SourcePartition, SourceAdmin.CommittedOffset>> offsets,
-        Map<SourcePartition, Long> ends) {
+        Map<SourcePartition, Long> ends,
+        Set<SourcePartition> unrelated) {
+    static final String NO_LEADER =
+            "The offsets of groups are not copied while a partition of the source has no leader.";
 
     /** Empty if a partition of the source does not answer. */
-    static Optional<OffsetSnapshot> take(LinkRow link, SourceAdmin admin, SourceView source, List<TopicCopy> copies) {
+    static Optional<OffsetSnapshot> take(
+            LinkContext context, LinkRow link, SourceAdmin admin, SourceView source, List<TopicCopy> copies) {
+        long takenMs = context.wallMs();
+        Set<SourcePartition> open = Maps.filterValues(
+                        context.offsetsOf(copies), here -> here.lastStableOffset() < here.highWatermark())
+                .keySet();
         var offsets = admin.offsets(admin.groups(GroupSync.selection(link)), false);
+        // between the two, so that the ends include the markers of all transactions that have committed the offsets
+        Set<SourcePartition> unrelated = admin.withoutPendingCommit(open);
         List<SourceTopic> topics = copies.stream()
                 .flatMap(copy -> source.of(copy.name(), copy.row()).stream())
                 .toList();
@@ -34,7 +52,7 @@ record OffsetSnapshot(
         return ends.size()
                         < topics.stream().mapToInt(SourceTopic::partitionCount).sum()
                 ? Optional.empty()
-                : Optional.of(new OffsetSnapshot(ids(copies), offsets, ends));
+                : Optional.of(new OffsetSnapshot(takenMs, ids(copies), offsets, ends, unrelated));
     }
 
     private static Set<UUID> ids(List<TopicCopy> copies) {
@@ -46,11 +64,47 @@ record OffsetSnapshot(
         return ids(following).containsAll(topics);
     }
 
-    /** A transaction counts only with its marker, since a failover would abort it. */
     boolean isReached(Map<SourcePartition, PartitionOffsets> local) {
+        return behind(local).isEmpty() && heldByTransactions(local).isEmpty();
+    }
+
+    /** The partitions that lack records. */
+    List<SourcePartition> behind(Map<SourcePartition, PartitionOffsets> local) {
+        return partitions(local, (here, end) -> here.highWatermark() < end);
+    }
+
+    /** The partitions that lack only a marker. A failover would abort that transaction, although it may have committed offsets. */
+    List<SourcePartition> heldByTransactions(Map<SourcePartition, PartitionOffsets> local) {
+        return partitions(local, (here, end) -> here.lastStableOffset() < end && end <= here.highWatermark()).stream()
+                .filter(partition -> !unrelated.contains(partition))
+                .toList();
+    }
+
+    /** Whether it waits for transactions that a later snapshot need not wait for. */
+    boolean isOutdatedBy(OffsetSnapshot later, Map<SourcePartition, PartitionOffsets> local) {
+        List<SourcePartition> held = heldByTransactions(local);
+        return !held.isEmpty() && later.unrelated.containsAll(held);
+    }
+
+    private List<SourcePartition> partitions(
+            Map<SourcePartition, PartitionOffsets> local, BiPredicate<PartitionOffsets, Long> condition) {
         return ends.entrySet().stream()
-                .allMatch(end -> end.getValue()
-                        <= local.getOrDefault(end.getKey(), PartitionOffsets.UNKNOWN)
-                                .lastStableOffset());
+                .filter(end ->
+                        condition.test(local.getOrDefault(end.getKey(), PartitionOffsets.UNKNOWN), end.getValue()))
+                .map(Map.Entry::getKey)
+                .sorted(Comparator.comparing(SourcePartition::topic).thenComparing(SourcePartition::number))
+                .toList();
+    }
+
+    /** Says why the offsets cannot be copied yet; empty if they can. */
+    List<String> obstacles(Map<SourcePartition, PartitionOffsets> local) {
+        List<String> obstacles = new ArrayList<>();
+        Sentences.addIfAny(
+                obstacles, "The offsets of groups wait until these partitions have caught up: %s.", behind(local));
+        Sentences.addIfAny(
+                obstacles,
+                "The offsets of groups wait for open transactions in %s. From Kafka 3.0 on, the link need not wait if its user may describe all transactional ids.",
+                heldByTransactions(local));
+        return obstacles;
     }
 }

@@ -2,6 +2,7 @@ package io.jofka.node.links.sync;
 
 import io.jofka.node.broker.PartitionOffsets;
 import io.jofka.node.links.kafka.SourcePartition;
+import io.jofka.node.links.kafka.SourceTopic;
 import io.jofka.node.links.proto.ProgressRow;
 import io.jofka.node.links.state.LinkRows;
 import io.jofka.node.links.state.TopicCopy;
@@ -17,6 +18,8 @@ import java.util.stream.IntStream;
 final class Progress {
     private static final long STORE_PERIOD_MS = 30_000;
 
+    private static final int MAX_SKIPPED = 100;
+
     /** The ends that the source had at a time. */
     private record Target(long ms, List<Long> ends) {}
 
@@ -26,6 +29,7 @@ final class Progress {
     private final Map<UUID, Long> reachedMs = new HashMap<>();
     private Set<UUID> storedIds = Set.of();
     private long storedMs;
+    private long offsetsMs;
 
     Progress(LinkContext context, String link) {
         this.context = context;
@@ -64,6 +68,32 @@ final class Progress {
         return Math.max(reachedMs.getOrDefault(copy.topic().id(), 0L), LinkRows.completeUntilMs(stored, copy.name()));
     }
 
+    void offsetsCopied(long takenMs) {
+        offsetsMs = takenMs;
+    }
+
+    /** When the source had the offsets of groups that were copied last; 0 if none were. */
+    long offsetsMs(ProgressRow stored) {
+        return Math.max(offsetsMs, stored.getOffsetsMs());
+    }
+
+    /** A failover cannot ask the source which topics it leaves behind. */
+    void storeSkipped(List<SourceTopic> topics) {
+        Map<String, Integer> skipped = topics.stream()
+                .limit(MAX_SKIPPED)
+                .collect(Collectors.toMap(SourceTopic::name, SourceTopic::partitionCount));
+        if (!LinkRows.progress(context.image(), link).getSkippedMap().equals(skipped)) {
+            context.table()
+                    .change((image, rows) -> LinkRows.link(image, link)
+                            .ifPresent(_ -> rows.put(
+                                    LinkRows.progressKey(link),
+                                    LinkRows.progress(image, link).toBuilder()
+                                            .clearSkipped()
+                                            .putAllSkipped(skipped)
+                                            .build())));
+        }
+    }
+
     /** Most topics share one time, so the row stays small. */
     void storeIfDue() {
         if (reachedMs.isEmpty()
@@ -83,8 +113,10 @@ final class Progress {
             if (LinkRows.link(image, link).isPresent()) {
                 rows.put(
                         LinkRows.progressKey(link),
-                        ProgressRow.newBuilder()
+                        stored.toBuilder()
                                 .setCompleteUntilMs(shared)
+                                .setOffsetsMs(offsetsMs(stored))
+                                .clearBehind()
                                 .putAllBehind(times)
                                 .build());
             }

@@ -6,6 +6,7 @@ import io.jofka.api.model.Promotion;
 import io.jofka.node.broker.PartitionOffsets;
 import io.jofka.node.common.Wildcards;
 import io.jofka.node.links.kafka.SourceAdmin;
+import io.jofka.node.links.kafka.SourceException;
 import io.jofka.node.links.kafka.SourcePartition;
 import io.jofka.node.links.proto.LinkRow;
 import io.jofka.node.links.proto.ProgressRow;
@@ -49,6 +50,31 @@ record Promoter(LinkContext context, LinkRow link, List<String> patterns, Suppli
                 .toList();
     }
 
+    /** Whether a topic that it selects has no copy. If the source does not answer, the last round tells. */
+    boolean lacksCopies() {
+        try {
+            SourceView source = context.sources().ask(link, admin -> SourceView.read(context, link, admin));
+            return NewTopics.plan(context, link, source).uncopied(source).stream()
+                    .anyMatch(topic -> Wildcards.matches(patterns, topic.name()));
+        } catch (SourceException unavailable) {
+            return !skipped().isEmpty();
+        }
+    }
+
+    private List<String> skipped() {
+        return new LinkViews(context, link)
+                .skipped().keySet().stream()
+                        .filter(name -> Wildcards.matches(patterns, name))
+                        .toList();
+    }
+
+    void addSkipped(List<String> notes) {
+        Sentences.addIfAny(
+                notes,
+                "These topics were never copied, so none of their records at the source are here: %s.",
+                skipped());
+    }
+
     /** Names what a planned promotion would wait for. */
     Promotion preview() {
         return context.sources().ask(link, source -> {
@@ -58,6 +84,7 @@ record Promoter(LinkContext context, LinkRow link, List<String> patterns, Suppli
                     .addAll(new GroupSync(context, link, check.copies(), check.local())
                             .run(check.offsets(), GroupSync.Mode.FOLLOW, true)
                             .errors());
+            check.obstacles().addAll(new RemainingOffsets(context, link, source).copy(check, true));
             if (link.getRegistry()) {
                 addSchemas(source, true, check.obstacles(), notes);
             }
@@ -132,6 +159,9 @@ record Promoter(LinkContext context, LinkRow link, List<String> patterns, Suppli
         obstacles.addAll(groups.errors());
         obstacles.addAll(sync.deleteObsolete(source, check.offsets(), GroupSync.Mode.FOLLOW));
         Sentences.addIfAny(notes, "These groups have read here, and keep their own offsets: %s.", groups.kept());
+        if (obstacles.isEmpty()) {
+            obstacles.addAll(new RemainingOffsets(context, link, source).copy(check, false));
+        }
         if (obstacles.isEmpty() && !check.isConfirmedBy(check(source))) {
             obstacles.add("Clients are still writing or committing at the source.");
         }
@@ -172,13 +202,14 @@ record Promoter(LinkContext context, LinkRow link, List<String> patterns, Suppli
     /** Promotes what is here, without asking the source. */
     Promotion acceptingLoss(boolean dryRun) {
         List<TopicCopy> copies = selected(context.image(), link, patterns);
-        var local = context.offsets(copies.stream().map(TopicCopy::topic).toList());
+        var local = context.offsetsOf(copies);
         ProgressRow progress = LinkRows.progress(context.image(), link.getName());
         Map<Long, List<String>> byTime = new TreeMap<>();
         copies.forEach(
                 copy -> byTime.computeIfAbsent(LinkRows.completeUntilMs(progress, copy.name()), _ -> new ArrayList<>())
                         .add(copy.name()));
         List<String> notes = new ArrayList<>();
+        addSkipped(notes);
         byTime.forEach((ms, names) -> notes.add(
                 ms == 0
                         ? "These copies are not known to have ever had all records of the source: "
@@ -194,8 +225,11 @@ record Promoter(LinkContext context, LinkRow link, List<String> patterns, Suppli
                         .map(one -> one.getKey() + " (offset " + one.getValue().lastStableOffset() + ")")
                         .sorted()
                         .toList());
-        notes.add(
-                "Groups continue at the offsets that were copied last, so they may read records again. Where a group has none, its auto.offset.reset decides.");
+        String copied = progress.getOffsetsMs() == 0
+                ? "were copied last"
+                : "they had at " + Instant.ofEpochMilli(progress.getOffsetsMs()) + " or a little later";
+        notes.add("Groups continue at the offsets that " + copied
+                + ", so they may read records again. Where a group has none, its auto.offset.reset decides.");
         notes.addAll(new LinkNotes(context, link).general());
         return dryRun ? report(copies, List.of(), notes) : promote(copies, local, notes, _ -> {});
     }

@@ -40,7 +40,7 @@ record PromotionCheck(
         PromotionCheck check = new PromotionCheck(
                 copies,
                 source,
-                context.offsets(copies.stream().map(TopicCopy::topic).toList()),
+                context.offsetsOf(copies),
                 within(names, admin.offsets(groups, false)),
                 new ArrayList<>());
         if (link.getPaused()) {

@@ -16,12 +16,14 @@ import io.jofka.node.metadata.LinkTables;
 import io.jofka.node.metadata.MetadataCommand.ConfigOp;
 import io.jofka.node.metadata.MetadataCommand.CreatedTopic;
 import io.jofka.node.metadata.MetadataCommand.PartitionIncrease;
+import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.metadata.proto.LinkedTopicRow;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -36,12 +38,8 @@ record TopicSync(LinkContext context, LinkRow link, SourceView source) {
     List<String> run() {
         NewTopics plan = NewTopics.plan(context, link, source);
         List<String> errors = new ArrayList<>();
-        inParts(plan.created(), some -> follow(create(some, false, errors)));
-        inParts(
-                List.copyOf(plan.adopted().entrySet()),
-                some -> follow(some.stream()
-                        .collect(Collectors.toMap(
-                                Map.Entry::getKey, one -> one.getValue().id()))));
+        inParts(plan.created(), some -> follow(create(some, false, errors), Set.of()));
+        inParts(List.copyOf(plan.adopted().entrySet()), this::adopt);
         List<String> outdated = LinkRows.topics(context.image(), link.getName()).entrySet().stream()
                 .filter(row ->
                         !updated(context.image(), row.getKey(), row.getValue()).equals(Optional.of(row.getValue())))
@@ -83,8 +81,26 @@ record TopicSync(LinkContext context, LinkRow link, SourceView source) {
         return created;
     }
 
+    private void adopt(List<Map.Entry<SourceTopic, TopicImage>> topics) {
+        follow(
+                topics.stream()
+                        .collect(Collectors.toMap(
+                                Map.Entry::getKey, one -> one.getValue().id())),
+                topics.stream()
+                        .map(Map.Entry::getValue)
+                        .filter(this::mayHaveRecords)
+                        .map(TopicImage::id)
+                        .collect(Collectors.toSet()));
+    }
+
+    private boolean mayHaveRecords(TopicImage topic) {
+        var offsets = context.offsets(List.of(topic)).values();
+        return offsets.stream().filter(one -> one.logEndOffset() == 0).count()
+                < topic.partitions().size();
+    }
+
     /** Turns the topics into copies, unless another node has done so. */
-    private void follow(Map<SourceTopic, UUID> topics) {
+    private void follow(Map<SourceTopic, UUID> topics, Set<UUID> withRecords) {
         context.table().change((image, rows) -> {
             var _ = LinkTable.require(image, link.getName());
             long nowMs = context.wallMs();
@@ -102,6 +118,7 @@ record TopicSync(LinkContext context, LinkRow link, SourceView source) {
                                     .setPartitions(topic.partitionCount())
                                     .putAllConfigs(configs(topic).values())
                                     .setSinceMs(nowMs)
+                                    .setHadRecords(withRecords.contains(id))
                                     .build());
                     progress.putBehind(topic.name(), 0);
                 }
@@ -163,7 +180,17 @@ record TopicSync(LinkContext context, LinkRow link, SourceView source) {
         }
         if (copy.topic().partitions().size() < copy.row().getPartitions()) {
             var growth = new PartitionIncrease(copy.name(), copy.row().getPartitions(), List.of());
-            check(copy, admin().createPartitions(List.of(growth), false, LinkTable.TIMEOUT_MS), errors);
+            List<String> failures = new ArrayList<>();
+            check(copy, admin().createPartitions(List.of(growth), false, LinkTable.TIMEOUT_MS), failures);
+            // another node may have added them
+            if (!failures.isEmpty()
+                    && context.table()
+                            .latest()
+                            .topic(copy.topic().id())
+                            .filter(now -> now.partitions().size() < copy.row().getPartitions())
+                            .isPresent()) {
+                errors.addAll(failures);
+            }
         }
     }
 

@@ -11,6 +11,7 @@ import io.jofka.node.metadata.CopyEpochs;
 import io.jofka.node.metadata.proto.LinkedTopicRow;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -60,6 +61,21 @@ final class CopyMachineTest {
         machine.outOfRange();
         assertThat(stateOf(machine.startFound(50, List.of())), is(LinkedTopicRow.State.DIVERGED));
         assertThat("its records stay", machine.start(10), is(0L));
+    }
+
+    @Test
+    void anAdoptedCompactedLogHasBeenBehindSinceItsLastBatch() {
+        CopyMachine.Topic adopted = new CopyMachine.Topic(true, 1_000, CopyMachine.NEVER);
+        long writtenMs = SourceBatch.read(batch(9, 1, 3), 0).header().maxTimestampMs();
+        Map.of(999, CopyStep.Append.class, 1_000, CopyStep.Stop.class, -1, CopyStep.Stop.class)
+                .forEach((laterMs, step) -> {
+                    CopyMachine machine = adopting();
+                    assertThat(
+                            machine.fetched(batch(9, 1, 77), 13, 0, writtenMs + laterMs, adopted),
+                            is(CopyStep.NOTHING));
+                    assertThat(
+                            machine.fetched(batch(12, 2, 77), 13, 0, writtenMs + laterMs, adopted), instanceOf(step));
+                });
     }
 
     @Test
