@@ -53,8 +53,8 @@ public final class JsonScanner {
         return json;
     }
 
-    /** For texts that become Java strings. {@link #text} cannot encode them. */
-    void allowUnpairedSurrogates() {
+    /** For texts that stay JSON or become Java strings. {@link #text} cannot encode them. */
+    public void allowUnpairedSurrogates() {
         allowsUnpairedSurrogates = true;
     }
 

@@ -2,9 +2,12 @@ package io.jofka.api.json;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 
 /** Helpers to read JSON tokens that the scanner has validated. */
 public final class JsonText {
+    private static final byte[] REPLACEMENT_DIGITS = {'F', 'F', 'F', 'D'};
+
     private JsonText() {}
 
     /** The value of the four hexadecimal digits at {@code from}, or -1 if they are invalid. */
@@ -51,6 +54,28 @@ public final class JsonText {
             }
         }
         return ByteBuffer.wrap(out, 0, length);
+    }
+
+    /** A copy of the range in which each escape of an unpaired surrogate is that of U+FFFD. The range may be invalid JSON. */
+    public static byte[] replaceUnpairedSurrogates(byte[] bytes, int from, int to) {
+        byte[] copy = Arrays.copyOfRange(bytes, from, to);
+        int at = 0;
+        while (at < copy.length) {
+            char unit = escapedUnit(copy, at);
+            if (Character.isSurrogatePair(unit, escapedUnit(copy, at + 6))) {
+                at += 6;
+            } else if (Character.isSurrogate(unit)) {
+                System.arraycopy(REPLACEMENT_DIGITS, 0, copy, at + 2, REPLACEMENT_DIGITS.length);
+            }
+            at += copy[at] == '\\' ? 2 : 1;
+        }
+        return copy;
+    }
+
+    /** 0 if no Unicode escape begins here. */
+    private static char escapedUnit(byte[] bytes, int at) {
+        boolean isEscape = bytes.length - at >= 6 && bytes[at] == '\\' && bytes[at + 1] == 'u';
+        return isEscape ? (char) Math.max(0, hex4(bytes, at + 2)) : 0;
     }
 
     private static int encode(int code, byte[] out, int at) {

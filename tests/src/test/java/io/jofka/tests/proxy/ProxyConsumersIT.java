@@ -5,6 +5,7 @@ import static io.jofka.tests.proxy.ProxyClient.json;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.contains;
+import static org.hamcrest.Matchers.containsInAnyOrder;
 import static org.hamcrest.Matchers.empty;
 import static org.hamcrest.Matchers.endsWith;
 import static org.hamcrest.Matchers.hasSize;
@@ -17,6 +18,7 @@ import io.jofka.tests.harness.TestNode;
 import java.io.IOException;
 import java.net.Socket;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
@@ -294,5 +296,35 @@ class ProxyConsumersIT {
         proxy.post(instance + "/assignments", "{'partitions':[{'topic':'recreated','partition':0}]}")
                 .orFail();
         assertThat(proxy.read(instance).at("/0/value").asInt(), is(2));
+    }
+
+    @Test
+    void aSeekSurvivesTheHandoverOfItsPartition() {
+        for (boolean seeksFirst : List.of(true, false)) {
+            String topic = "rewind-" + seeksFirst;
+            create(topic, 2);
+            proxy.produce(topic, "json", "{'records':[{'partition':0,'value':1},{'partition':1,'value':2}]}")
+                    .orFail();
+            String early = subscribed(topic, "");
+            assertThat(values(early), hasSize(2));
+            String both = "{'partitions':[{'topic':'%s','partition':0},{'topic':'%s','partition':1}]}"
+                    .formatted(topic, topic);
+            if (seeksFirst) {
+                proxy.post(early + "/offsets?async", "").orFail();
+                proxy.post(early + "/positions/beginning", both).orFail();
+            }
+            String late = subscribed(topic, "");
+            Await.until(DEADLINE, "a partition is revoked", () -> partitions(early) == 1);
+            if (!seeksFirst) {
+                proxy.post(early + "/positions/beginning", both).orFail();
+            }
+            List<String> again = new ArrayList<>();
+            Await.until(DEADLINE, "both records are read again", () -> {
+                again.addAll(values(early));
+                again.addAll(values(late));
+                return again.size() >= 2;
+            });
+            assertThat(again, containsInAnyOrder("1", "2"));
+        }
     }
 }

@@ -24,6 +24,7 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.OutputStream;
+import java.io.PrintStream;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -224,6 +225,65 @@ class ProxyProduceIT {
     }
 
     @Test
+    void aTopLevelUnionIsReadWithoutItsWrapper() {
+        create("events", 1);
+        proxy.produce(
+                        "events",
+                        "avro",
+                        "{'records':[{'value':{'string':'a'}}],'value_schema':" + quoted("['int','string']") + "}")
+                .orFail();
+        assertThat(Rest.text(proxy.read(proxy.assigned("events", "avro")).at("/0/value")), is(json("'a'")));
+    }
+
+    @Test
+    void jsonKeepsAnUnpairedSurrogateAndTheOtherFormatsRejectIt() {
+        String records = "{'records':[{'key':{'\\udc00':1},'value':'a\\ud83d'}]";
+        String schemas = ",'key_schema':'{}','value_schema':" + quoted("{'maxLength':2}");
+        for (String format : List.of("json", "jsonschema")) {
+            String topic = "cut-" + format;
+            create(topic, 1);
+            proxy.produce(topic, format, records + (format.equals("json") ? "" : schemas) + "}")
+                    .orFail();
+            assertThat(
+                    proxy.get(proxy.assigned(topic, format) + "/records").text(),
+                    containsString(json("'key':{'\\uDC00':1},'value':'a\\uD83D'")));
+        }
+        create("cut", 1);
+        String value = "{'records':[{'value':'a\\ud83d'}]";
+        assertError(proxy.produce("cut", "binary", value + "}"), 400, "unpaired surrogate");
+        assertError(proxy.produce("cut", "json", "{'\\ud83d':1}"), 400, "unpaired surrogate");
+        assertError(
+                proxy.produce("cut", "avro", value + ",'value_schema':" + quoted("'string'") + "}"),
+                42205,
+                "unpaired surrogate");
+    }
+
+    @Test
+    void onlyTheNumbersOfKeysAreRewrittenAsDoubles() {
+        create("real", 1);
+        String numbers = "[12345678.50,-1e2,7,'1.50é',false]";
+        proxy.produce("real", "json", "{'records':[{'key':" + numbers + ",'value':" + numbers + "}]}")
+                .orFail();
+        assertThat(
+                proxy.get(proxy.assigned("real", "json") + "/records").text(),
+                containsString(json("'key':[1.23456785E7,-100.0,7,'1.50é',false],'value':" + numbers)));
+    }
+
+    @Test
+    void protobufTakesTheScalarsThatJsonFormatConverts() {
+        create("scalars", 1);
+        String schema = quoted("syntax = 'proto3'; message M { string id = 1; bool on = 2; repeated bool all = 3; }");
+        proxy.produce(
+                        "scalars",
+                        "protobuf",
+                        "{'value_schema':" + schema + ",'records':[{'value':{'id':123,'on':'true','all':['false']}}]}")
+                .orFail();
+        assertThat(
+                Rest.text(proxy.read(proxy.assigned("scalars", "protobuf")).at("/0/value")),
+                is(json("{'id':'123','on':true,'all':[false]}")));
+    }
+
+    @Test
     void protobufIsReadWithItsJsonNames() {
         create("proto", 1);
         String schema = quoted("syntax = 'proto3'; message User { string user_name = 1; int64 visits = 2; }");
@@ -359,7 +419,7 @@ class ProxyProduceIT {
     }
 
     @Test
-    void aStreamAnswersEachRecordBeforeTheNextIsSent() throws IOException {
+    void anOpenStreamAnswersEachRecordAndUsesNewPartitions() throws IOException {
         create("duplex", 1);
         try (Socket socket = new Socket(node.rest().getHost(), node.rest().getPort())) {
             socket.setSoTimeout(60_000);
@@ -376,6 +436,18 @@ class ProxyProduceIT {
                         .orElseThrow();
                 assertThat(parse(result).path("offset").asInt(-1), is(offset));
             }
+            node.api().patch("/topics/duplex", "{\"partitions\":6}").orFail();
+            // murmur2 puts the key a into partition 4 of 6
+            Map.of("{'key':{'type':'STRING','data':'a'}}", 4, "{'partition_id':5}", 5)
+                    .forEach((record, partition) -> {
+                        new PrintStream(out, true, UTF_8)
+                                .print(Integer.toHexString(record.length()) + "\r\n" + json(record) + "\r\n");
+                        String result = in.lines()
+                                .filter(line -> line.startsWith("{"))
+                                .findFirst()
+                                .orElseThrow();
+                        assertThat(result, parse(result).path("partition_id").asInt(-1), is(partition));
+                    });
         }
     }
 }

@@ -4,7 +4,6 @@ import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.allOf;
 import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.containsString;
-import static org.hamcrest.Matchers.empty;
 import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.not;
 
@@ -161,7 +160,7 @@ class RestProxyTest {
     }
 
     @Test
-    void aStoppingNodeLeavesTheGroupAndCommitsNothing() {
+    void aStoppingNodeCommitsWhatItHasReturnedAndLeavesTheGroup() {
         start();
         post("/topics/t", TWO_RECORDS);
         subscribe("earliest");
@@ -171,9 +170,10 @@ class RestProxyTest {
         TestNode.await("the member leaves", () -> members().isEmpty());
         assertThat(
                 new GroupCalls(groups)
-                        .ask(new FetchOffsets("g", Optional.empty(), -1, Optional.empty()))
-                        .offsets(),
-                empty());
+                        .ask(new FetchOffsets("g", Optional.empty(), -1, Optional.empty())).offsets().stream()
+                                .map(one -> one.offset().offset())
+                                .toList(),
+                contains(1L, 1L));
     }
 
     @Test

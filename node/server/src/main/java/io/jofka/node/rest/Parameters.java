@@ -36,10 +36,10 @@ public final class Parameters {
                 String takes = names.isEmpty() ? "it has none" : "valid parameters are " + String.join(", ", names);
                 faults.add(
                         fault(name, "'" + abbreviate(name) + "' is not a parameter of this operation; " + takes + "."));
-            } else if (given.size() != 1) {
+            } else if (given.size() > 1) {
                 faults.add(fault(name, "'" + name + "' is specified " + given.size() + " times."));
             } else {
-                values.put(name, given.getFirst());
+                values.put(name, given.isEmpty() ? "" : given.getFirst());
             }
         });
         if (!faults.isEmpty()) {

@@ -172,7 +172,6 @@ public final class ConsumerInstances implements AutoCloseable {
         threads.remove(Thread.currentThread());
     }
 
-    /** Commits nothing at the end: the client may not have received the last response. */
     private void keepOrEnd(ConsumerInstance instance) {
         if (instance.isRemoved) {
             return;
@@ -183,13 +182,13 @@ public final class ConsumerInstances implements AutoCloseable {
             return;
         }
         try {
-            instance.member.leave();
+            instance.member.close();
         } finally {
             remove(instance);
         }
     }
 
-    /** Lets the instances leave their groups, so that others get their partitions at once. Waits only briefly for that. */
+    /** Lets the instances commit and leave their groups, so that others get their partitions at once. Waits only briefly for that. */
     @Override
     public void close() {
         isClosed = true;

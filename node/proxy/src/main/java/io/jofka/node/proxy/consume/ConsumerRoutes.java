@@ -283,7 +283,7 @@ public record ConsumerRoutes(Platform platform, ResidentMembers members, Consume
             Map<TopicPartition, OffsetSpec> targets = new LinkedHashMap<>();
             given.forEach(one -> targets.put(assigned(member, one.topic(), one.partition()), target));
             if (given.isEmpty()) {
-                member.assignment().forEach(partition -> targets.put(partition, target));
+                member.owned().forEach(partition -> targets.put(partition, target));
             }
             member.seek(targets);
         });
@@ -295,7 +295,7 @@ public record ConsumerRoutes(Platform platform, ResidentMembers members, Consume
                 .topic(topic)
                 .filter(image -> image.partition(partition).isPresent())
                 .map(image -> new TopicPartition(image.id(), partition))
-                .filter(member.assignment()::contains)
+                .filter(member.owned()::contains)
                 .orElseThrow(() -> ProxyError.ILLEGAL_STATE.of("The consumer is not assigned partition " + partition
                         + " of topic '" + Parameters.abbreviate(topic) + "'."));
     }

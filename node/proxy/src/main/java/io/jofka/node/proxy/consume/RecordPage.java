@@ -86,7 +86,9 @@ final class RecordPage implements RecordSink, AutoCloseable {
         data.get(data.position(), bytes);
         if (format == EmbeddedFormat.BINARY) {
             out.base64(bytes, 0, bytes.length);
-        } else if (JsonText.isJson(bytes, 0, bytes.length, maxJsonDepth)) {
+        } else if (JsonText.isJson(bytes, 0, bytes.length, maxJsonDepth)
+                || JsonText.isJson(
+                        JsonText.replaceUnpairedSurrogates(bytes, 0, bytes.length), 0, bytes.length, maxJsonDepth)) {
             out.raw(bytes, 0, bytes.length);
         } else {
             throw new InvalidValue("It is not JSON.");

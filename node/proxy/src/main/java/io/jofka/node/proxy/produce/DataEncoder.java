@@ -16,7 +16,7 @@ final class DataEncoder {
     /** For a format without a schema. */
     static ByteBuffer encode(JsonInput.Data data, EmbeddedFormat format, RecordPart part) {
         if (format == EmbeddedFormat.JSON) {
-            return CompactJson.of(data.bytes(), data.from(), data.to());
+            return compact(data, part);
         }
         ByteBuffer text = data.text();
         if (text == null) {
@@ -37,11 +37,17 @@ final class DataEncoder {
     /** Returns the data without the id of the schema. */
     @SuppressWarnings("ByteBufferBackingArray") // CompactJson wraps whole arrays
     static byte[] encode(JsonInput.Data data, ParsedSchema schema, RecordPart part) {
-        ByteBuffer json = CompactJson.of(data.bytes(), data.from(), data.to());
+        ByteBuffer json = compact(data, part);
         try {
             return schema.fromStandardJson(json.array(), json.position(), json.limit());
         } catch (InvalidValue invalid) {
             throw new ProblemException(Fault.INVALID_RECORD, invalid.describe(part));
         }
+    }
+
+    private static ByteBuffer compact(JsonInput.Data data, RecordPart part) {
+        return part == RecordPart.KEY
+                ? CompactJson.ofKey(data.bytes(), data.from(), data.to())
+                : CompactJson.of(data.bytes(), data.from(), data.to());
     }
 }

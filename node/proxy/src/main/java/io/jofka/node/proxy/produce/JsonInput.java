@@ -1,12 +1,14 @@
 package io.jofka.node.proxy.produce;
 
 import io.jofka.api.fault.Fault;
+import io.jofka.api.json.JsonFault;
 import io.jofka.api.json.JsonScanner;
 import io.jofka.api.json.JsonText;
 import io.jofka.node.rest.Parameters;
 import io.jofka.node.rest.ProblemException;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
@@ -19,12 +21,23 @@ final class JsonInput {
     private final byte[] bytes;
     private final JsonScanner json;
 
-    /**
-     * A key or value: one JSON value other than null.
-     *
-     * @param text its UTF-8 if it is a string
-     */
-    record Data(byte[] bytes, int from, int to, @Nullable ByteBuffer text) {
+    /** A key or value: one JSON value other than null. */
+    record Data(byte[] bytes, int from, int to) {
+        /** Its UTF-8 if it is a string. */
+        @Nullable
+        ByteBuffer text() {
+            JsonScanner string = new JsonScanner(bytes, from, to, 0);
+            if (string.peek() != '"') {
+                return null;
+            }
+            try {
+                string.string();
+            } catch (JsonFault unpaired) {
+                throw malformed("A string has an unpaired surrogate, which UTF-8 cannot encode.");
+            }
+            return string.text();
+        }
+
         int length() {
             return to - from;
         }
@@ -33,6 +46,7 @@ final class JsonInput {
     JsonInput(byte[] bytes, int from, int to, int maxDepth) {
         this.bytes = bytes;
         this.json = JsonScanner.ofBody(bytes, from, to, maxDepth);
+        json.allowUnpairedSurrogates();
     }
 
     static ProblemException malformed(String detail) {
@@ -80,7 +94,8 @@ final class JsonInput {
                 return i;
             }
         }
-        String name = JsonText.string(json.text());
+        String name = JsonText.string(
+                Objects.requireNonNull(new Data(bytes, json.tokenStart() - 1, json.tokenEnd() + 1).text()));
         if (!names.contains(name)) {
             throw new ProblemException(
                     Fault.INVALID_BODY,
@@ -109,12 +124,8 @@ final class JsonInput {
 
     @Nullable
     Data data() {
-        if (json.peek() == '"') {
-            json.string();
-            return new Data(bytes, json.tokenStart() - 1, json.tokenEnd() + 1, json.text());
-        }
         json.value();
-        return bytes[json.tokenStart()] == 'n' ? null : new Data(bytes, json.tokenStart(), json.tokenEnd(), null);
+        return bytes[json.tokenStart()] == 'n' ? null : new Data(bytes, json.tokenStart(), json.tokenEnd());
     }
 
     @Nullable

@@ -49,7 +49,7 @@ public record ProduceRequests(Platform platform, CompatibleProduce produce, Call
                 produce.call(call.request(), call.response(), target, -1),
                 new V3Stream(
                         cluster,
-                        target.topic(),
+                        () -> produce.current(target),
                         resolver(target),
                         platform.data().limits()));
     }

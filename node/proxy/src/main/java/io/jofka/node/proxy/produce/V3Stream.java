@@ -23,6 +23,7 @@ import java.util.Deque;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The concatenated JSON of a produce request of v3, and its response, which has a result for each record. Belongs to one request. */
@@ -30,7 +31,8 @@ final class V3Stream implements StreamFormat {
     private static final String END_OF_RESULT = "\r\n";
 
     private final String cluster;
-    private final TopicImage topic;
+    private final Supplier<TopicImage> topic;
+    private final String topicName;
     private final SchemaResolver resolver;
     private final DataLimits limits;
     private final DocumentEnds ends = new DocumentEnds();
@@ -49,9 +51,10 @@ final class V3Stream implements StreamFormat {
     private record Pending(
             long line, @Nullable Stored key, @Nullable Stored value) {}
 
-    V3Stream(String cluster, TopicImage topic, SchemaResolver resolver, DataLimits limits) {
+    V3Stream(String cluster, Supplier<TopicImage> topic, SchemaResolver resolver, DataLimits limits) {
         this.cluster = cluster;
         this.topic = topic;
+        this.topicName = topic.get().name();
         this.resolver = resolver;
         this.limits = limits;
     }
@@ -91,7 +94,7 @@ final class V3Stream implements StreamFormat {
                 new JsonInput(bytes, from, to, limits.maxJsonDepth()),
                 header -> into.addHeader(header.name(), header.value(), limits));
         if (sent.partition != JsonInput.ABSENT) {
-            var _ = ProxyError.requirePartition(topic, sent.partition);
+            var _ = ProxyError.requirePartition(topic.get(), sent.partition);
         }
         Map<RecordPart, ByteBuffer> encoded = new EnumMap<>(RecordPart.class);
         Map<RecordPart, Stored> stored = new EnumMap<>(RecordPart.class);
@@ -156,7 +159,7 @@ final class V3Stream implements StreamFormat {
         Invariant.check(
                 record.line() == line, "the result of line %d follows the record of line %d", line, record.line());
         out.ascii("{\"error_code\":200,\"cluster_id\":").string(cluster);
-        out.ascii(",\"topic_name\":").string(topic.name());
+        out.ascii(",\"topic_name\":").string(topicName);
         out.ascii(",\"partition_id\":").number(partition).ascii(",\"offset\":").number(offset);
         out.ascii(",\"timestamp\":").string(Instant.ofEpochMilli(timestampMs).toString());
         write(out, RecordPart.KEY, record.key());

@@ -7,6 +7,7 @@ import io.helidon.webserver.http.ServerResponse;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.broker.ProduceOutcome;
 import io.jofka.node.broker.ProduceService;
+import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.rest.Parameters;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.data.exchange.DataContext;
@@ -31,12 +32,17 @@ public final class CompatibleProduce {
         this.topics = topics;
         this.sticky = sticky;
         this.appends = new BatchAppends(log, context.metrics());
-        this.streams = new StreamProduce(context, sticky, appends);
+        this.streams = new StreamProduce(context, topics, sticky, appends);
     }
 
     /** Throws a problem if the topic does not exist or is internal. */
     public TopicTarget target(String topic) {
         return topics.find(topic);
+    }
+
+    /** The topic of a target as it is now. */
+    public TopicImage current(TopicTarget target) {
+        return topics.refresh(target).topic();
     }
 
     /**

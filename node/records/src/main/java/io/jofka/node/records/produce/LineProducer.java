@@ -6,7 +6,6 @@ import io.jofka.node.common.Clock;
 import io.jofka.node.records.produce.BodyChunks.Chunk;
 import io.jofka.node.rest.Problem;
 import io.jofka.node.rest.ProblemException;
-import io.jofka.node.rest.data.exchange.DataContext;
 import io.jofka.node.rest.data.exchange.DataLimits;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -32,37 +31,37 @@ final class LineProducer {
     private static final int STOP_CHECK_MS = 500;
     private static final long DISCARD_NANOS = TimeUnit.SECONDS.toNanos(2);
 
-    private final ProduceCall call;
     private final DataLimits limits;
     private final Clock clock;
-    private final PartitionChooser placement;
+    private final TopicTargets topics;
+    private final StickyPartitions sticky;
     private final BatchAppends appends;
     private final LineResults results;
     private final StreamFormat format;
     private final RecordFields fields = new RecordFields();
     private final RecordErrors errors = new RecordErrors();
     private final Deque<LineBatch> inFlight = new ArrayDeque<>();
+    private ProduceCall call;
     private LineBatch open;
     private long line;
 
-    LineProducer(
-            ProduceCall call,
-            DataContext context,
-            PartitionChooser placement,
-            BatchAppends appends,
-            StreamFormat format,
-            LineResults results) {
+    LineProducer(ProduceCall call, StreamProduce shared, StreamFormat format, LineResults results) {
         this.call = call;
-        this.limits = context.limits();
-        this.clock = context.clock();
-        this.placement = placement;
-        this.appends = appends;
+        this.limits = shared.context().limits();
+        this.clock = shared.context().clock();
+        this.topics = shared.topics();
+        this.sticky = shared.sticky();
+        this.appends = shared.appends();
         this.results = results;
         this.format = format;
         this.open = newBatch();
     }
 
+    /** A stream may stay open while its topic gets more partitions, and a key must go where other producers send it. */
     private LineBatch newBatch() {
+        call = call.withTarget(topics.refresh(call.target()));
+        PartitionChooser placement = PartitionChooser.byKey(
+                call.target().partitions(), sticky.of(call.target().topic()));
         return new LineBatch(
                 call.collector(placement, false, clock.wallMs(), call.encoding().ofNextBatch(call.target())));
     }

@@ -81,6 +81,11 @@ public record ProduceCall(
                 request, response, target, partition, options, producer, TraceHeaders.of(request), encoding);
     }
 
+    /** The same call, with the partitions and settings that its topic has now. */
+    ProduceCall withTarget(TopicTarget current) {
+        return new ProduceCall(request, response, current, partition, options, producer, trace, encoding);
+    }
+
     /** See {@link BatchCollector}. */
     BatchCollector collector(PartitionChooser placement, boolean oneBatch, long nowMs, RecordEncoding records) {
         return new BatchCollector(target, partition, placement, oneBatch, nowMs, trace, records);

@@ -77,7 +77,7 @@ public final class ProduceRoutes {
         this.json = new JsonRecords(limits);
         this.event = new CloudEventRecords(limits, false);
         this.events = new CloudEventRecords(limits, true);
-        this.lines = new StreamProduce(context, sticky, appends);
+        this.lines = new StreamProduce(context, topics, sticky, appends);
         this.batches = new BatchProduce(context, appends, inTransaction);
         this.producers = new ProducerCreation(producerIds, context.responses());
     }

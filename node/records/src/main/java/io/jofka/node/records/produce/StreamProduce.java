@@ -13,7 +13,7 @@ import io.jofka.node.rest.data.exchange.DataContext;
  * Memory use is bounded: a client that sends without reading the response is slowed down when the {@link ResponseQueue} is full, and
  * disconnected if it makes no progress. Thread-safe.
  */
-record StreamProduce(DataContext context, StickyPartitions sticky, BatchAppends appends) {
+record StreamProduce(DataContext context, TopicTargets topics, StickyPartitions sticky, BatchAppends appends) {
     private static final Header NO_STORE = HeaderValues.createCached(HeaderNames.CACHE_CONTROL, "no-store");
     /** Maximum memory of one stream: chunks, the batch being filled, batches in flight and responses. */
     private static final int RESERVED_BYTES = 4 << 20;
@@ -33,15 +33,13 @@ record StreamProduce(DataContext context, StickyPartitions sticky, BatchAppends 
         try {
             call.response().header(HeaderNames.CONTENT_TYPE, format.mediaType());
             call.response().header(NO_STORE);
-            PartitionChooser placement = PartitionChooser.byKey(
-                    call.target().partitions(), sticky.of(call.target().topic()));
             try (ResponseQueue backlog = ResponseQueue.open(
                             call.response().outputStream(),
                             context.streams(),
                             context.admission().bodies(),
                             context.limits().maxResponseBacklogBytes());
                     BodyChunks chunks = BodyChunks.start(request)) {
-                new LineProducer(call, context, placement, appends, format, new LineResults(format, backlog))
+                new LineProducer(call, this, format, new LineResults(format, backlog))
                         .run(chunks, context.streams()::isClosed);
                 backlog.finish();
             }

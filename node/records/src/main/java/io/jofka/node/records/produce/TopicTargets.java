@@ -45,11 +45,20 @@ public final class TopicTargets {
     /** Responds with 404 if the topic does not exist; the REST API never creates topics on write. */
     public TopicTarget find(String name) {
         TopicImage topic = TopicLookup.find(images, name);
-        ClusterImage image = images.current();
         if (topic.internal()) {
             throw new ProblemException(
                     Fault.INVALID_TOPIC, "Topic '" + name + "' is internal; only nodes can write to it.");
         }
+        return of(topic);
+    }
+
+    /** The target as it is now. That of a deleted topic stays the same, and its appends fail. */
+    public TopicTarget refresh(TopicTarget target) {
+        return images.current().topic(target.topic().id()).map(this::of).orElse(target);
+    }
+
+    private TopicTarget of(TopicImage topic) {
+        ClusterImage image = images.current();
         Defaults otherwise = defaults;
         if (otherwise.index() != image.index()) {
             otherwise = resolve(image);

@@ -145,6 +145,11 @@ final class AvroToJson {
 
     private void union(AvroType type, @Nullable Set<String> fields, int depth) {
         int branch = in.index(type);
+        if (isStandard && depth == 0) {
+            // a REST Proxy prints the value that it has decoded, which no longer knows its union
+            value(type.children[branch], null, depth);
+            return;
+        }
         if (isStandard && type.children[branch].kind != Schema.Type.NULL) {
             out.raw('{');
             label(type, branch).raw(':');

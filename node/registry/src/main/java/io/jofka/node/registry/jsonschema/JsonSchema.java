@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.networknt.schema.Error;
 import io.jofka.api.json.JsonFault;
 import io.jofka.api.json.JsonScanner;
+import io.jofka.api.json.JsonText;
 import io.jofka.api.json.Utf8;
 import io.jofka.node.registry.format.DefaultValues;
 import io.jofka.node.registry.format.InvalidSchema;
@@ -338,7 +339,11 @@ public final class JsonSchema implements ParsedSchema {
 
     @Override
     public void toJson(byte[] data, int from, int to, JsonView view, JsonOut out) {
-        checkSyntax(data, from, to);
+        if (view.isStandard()) {
+            checkSyntax(JsonText.replaceUnpairedSurrogates(data, from, to), 0, to - from);
+        } else {
+            checkSyntax(data, from, to);
+        }
         int start = out.length();
         JsonTree.compact(data, from, to, out);
         if (view.longs() == JsonView.Longs.STRINGS) {
@@ -363,6 +368,12 @@ public final class JsonSchema implements ParsedSchema {
         }
         check(data, 0, data.length);
         return data;
+    }
+
+    @Override
+    public byte[] fromStandardJson(byte[] json, int from, int to) {
+        var _ = fromJson(JsonText.replaceUnpairedSurrogates(json, from, to), 0, to - from, null, false);
+        return compact(json, Math.max(from, Utf8.start(json, from, to)), to);
     }
 
     @Override

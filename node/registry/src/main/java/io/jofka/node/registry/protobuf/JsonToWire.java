@@ -55,6 +55,9 @@ final class JsonToWire {
     private final MessageTypes types;
     private final WireWriter out;
 
+    /** Like Google's JsonFormat, takes a number or boolean as a string, and a boolean in quotes. */
+    private boolean convertsScalars;
+
     private JsonToWire(char[] json, JsonParser parser, MessageTypes types, WireWriter out) {
         this.json = json;
         this.parser = parser;
@@ -64,6 +67,13 @@ final class JsonToWire {
 
     static void write(String json, MessageType type, MessageTypes types, boolean coerce, WireWriter out) {
         parse(json, types, out, encoder -> encoder.root(type, coerce));
+    }
+
+    static void writeStandard(String json, MessageType type, MessageTypes types, WireWriter out) {
+        parse(json, types, out, encoder -> {
+            encoder.convertsScalars = true;
+            encoder.root(type, false);
+        });
     }
 
     private static void parse(String text, MessageTypes types, WireWriter out, Step step) {
@@ -283,7 +293,7 @@ final class JsonToWire {
         for (int index = 0; parser.nextToken() != JsonToken.END_ARRAY; index++) {
             try {
                 if (packed) {
-                    out.number(field.wireType, JsonScalars.bits(field, parser.currentToken(), parser.getText()));
+                    out.number(field.wireType, bits(field));
                 } else {
                     value(field, depth, true);
                 }
@@ -334,10 +344,24 @@ final class JsonToWire {
                 message(field.messageType(), depth + 1);
                 out.tag(field.number, WIRETYPE_END_GROUP);
             }
-            case STRING -> bytes(field.number, JsonScalars.utf8(string()), keepZero);
+            case STRING -> {
+                boolean converts = convertsScalars
+                        && (parser.currentToken().isNumeric()
+                                || parser.currentToken().isBoolean());
+                bytes(field.number, JsonScalars.utf8(converts ? parser.getText() : string()), keepZero);
+            }
             case BYTES -> bytes(field.number, JsonScalars.base64(string()), keepZero);
-            default -> number(field, JsonScalars.bits(field, parser.currentToken(), parser.getText()), keepZero);
+            default -> number(field, bits(field), keepZero);
         }
+    }
+
+    private long bits(Field field) throws IOException {
+        String text = parser.getText();
+        return convertsScalars
+                        && field.type == FieldDescriptor.Type.BOOL
+                        && (text.equals("true") || text.equals("false"))
+                ? JsonScalars.keyBits(field, text)
+                : JsonScalars.bits(field, parser.currentToken(), text);
     }
 
     private void bytes(int number, byte[] value, boolean keepEmpty) {

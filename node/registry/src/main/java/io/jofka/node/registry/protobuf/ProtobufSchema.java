@@ -111,15 +111,29 @@ public final class ProtobufSchema implements ParsedSchema {
 
     @Override
     public byte[] fromJson(byte[] json, int from, int to, @Nullable String message, boolean coerce) {
+        String text = decode(json, from, to);
+        MessageType type = messages.named(message);
+        var out = new WireWriter(to - from);
+        MessageIndexes.write(type, out);
+        JsonToWire.write(text, type, types, coerce, out);
+        return out.toArray();
+    }
+
+    @Override
+    public byte[] fromStandardJson(byte[] json, int from, int to) {
+        MessageType type = messages.named(null);
+        var out = new WireWriter(to - from);
+        MessageIndexes.write(type, out);
+        JsonToWire.writeStandard(decode(json, from, to), type, types, out);
+        return out.toArray();
+    }
+
+    private static String decode(byte[] json, int from, int to) {
         int start = Utf8.start(json, from, to);
         if (start < 0 || !Utf8.isValid(json, start, to)) {
             throw new InvalidValue("The JSON is not valid UTF-8.");
         }
-        MessageType type = messages.named(message);
-        var out = new WireWriter(to - from);
-        MessageIndexes.write(type, out);
-        JsonToWire.write(new String(json, start, to - start, UTF_8), type, types, coerce, out);
-        return out.toArray();
+        return new String(json, start, to - start, UTF_8);
     }
 
     @Override

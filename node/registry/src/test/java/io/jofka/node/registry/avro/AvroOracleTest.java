@@ -125,7 +125,7 @@ class AvroOracleTest {
                 // Avro writes nothing at all for a record without fields
                 byte[] json = written.length == 0 && data.length == 0 ? printed.getBytes(UTF_8) : written;
                 assertThat(schema + printed, parsed.fromStandardJson(json, 0, json.length), is(data));
-                assertThat(schema.toString(), tree(printed), is(tree(new String(json, UTF_8))));
+                assertThat(schema.toString(), tree(printed), is(withoutWrapper(schema, tree(new String(json, UTF_8)))));
             }
         });
     }
@@ -151,6 +151,10 @@ class AvroOracleTest {
                 assertThrows(InvalidValue.class, () -> schema(type).fromStandardJson(misspelled, 0, misspelled.length))
                         .rule(),
                 containsString("Unknown field"));
+    }
+
+    private static JsonNode withoutWrapper(Schema schema, JsonNode json) {
+        return schema.isUnion() && !json.isNull() ? json.elements().next() : json;
     }
 
     private static Object readJson(Schema schema, byte[] json) throws IOException {

@@ -149,6 +149,14 @@ record MemberCalls(GroupCalls groups, MetadataImages images, StartPositions star
                 session, session.uncommitted().stream().filter(this::isReadable).toList());
     }
 
+    /** Like {@link #commit(MemberSession)}, for a session that has never left this node. */
+    void commitWithoutCaller(MemberSession session) {
+        List<NewOffset> offsets = session.uncommitted();
+        if (!offsets.isEmpty()) {
+            var _ = store(session, offsets, !session.hasExplicitPosition());
+        }
+    }
+
     private boolean isReadable(NewOffset offset) {
         return images.current()
                 .topic(offset.partition().topicId())
@@ -166,13 +174,17 @@ record MemberCalls(GroupCalls groups, MetadataImages images, StartPositions star
 
     /** Commits the offsets. Returns the fault of each one, or empty if it was committed. */
     List<Optional<Fault>> commit(MemberSession session, List<NewOffset> offsets, boolean forwardOnly) {
-        MemberId memberId = session.memberId();
         // the cursor comes from the client and gives no rights
         offsets.stream()
                 .map(offset -> offset.partition().topicId())
                 .distinct()
                 .flatMap(id -> images.current().topic(id).stream())
                 .forEach(topic -> CallerAccess.current().require(AclOperation.READ, ResourceType.TOPIC, topic.name()));
+        return store(session, offsets, forwardOnly);
+    }
+
+    private List<Optional<Fault>> store(MemberSession session, List<NewOffset> offsets, boolean forwardOnly) {
+        MemberId memberId = session.memberId();
         return ask(
                         memberId,
                         new CommitOffsets(

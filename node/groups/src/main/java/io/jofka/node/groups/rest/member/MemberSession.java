@@ -197,6 +197,13 @@ final class MemberSession {
         return trackedPositions.values().stream().anyMatch(tracked -> tracked.mark() == CommitPosition.SET);
     }
 
+    /** Whether a partition that is no longer assigned has an explicit position that is not committed. */
+    boolean hasExplicitRevokedPosition() {
+        return trackedPositions.values().stream()
+                .anyMatch(tracked ->
+                        tracked.mark() == CommitPosition.SET && !assigned.contains(tracked.position.partition()));
+    }
+
     /** Marks these offsets as committed. */
     void committed(List<NewOffset> offsets) {
         for (NewOffset offset : offsets) {

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * A reader whose session stays on this node, for clients that keep no cursor. Like a Kafka consumer, it either subscribes as a member
  * of its group or is assigned partitions by its client. It releases partitions at its next read, or once their records are committed.
  *
- * <p>Methods block and throw problems. All but {@link #heartbeat} and {@link #leave} need a caller. Not thread-safe.
+ * <p>Methods block and throw problems. All but {@link #heartbeat} and {@link #close} need a caller. Not thread-safe.
  */
 public final class ResidentMember {
     private final MemberReader reader;
@@ -127,13 +127,18 @@ public final class ResidentMember {
         return session.assigned();
     }
 
+    /** The assignment, and the revoked partitions that it has not released yet. */
+    public PartitionSet owned() {
+        return session.assigned().plus(session.partitions());
+    }
+
     /** The number of partitions and topic names that it holds in memory. */
     public int size() {
-        return session.assigned().plus(session.partitions()).size()
+        return owned().size()
                 + (subscription == null ? 0 : subscription.topics().size());
     }
 
-    /** Moves all positions or none. The partitions must be in the {@link #assignment}. */
+    /** Moves all positions or none. The partitions must be {@link #owned}. */
     public void seek(Map<TopicPartition, OffsetSpec> targets) {
         Map<TopicPartition, Position> resolved = new LinkedHashMap<>();
         targets.forEach((partition, target) -> calls.images()
@@ -301,7 +306,9 @@ public final class ResidentMember {
             return;
         }
         calls.reportOwned(session, 0);
-        if (!session.assigned().containsAll(session.partitions()) && calls.isRevokedCommitted(session)) {
+        if (!session.assigned().containsAll(session.partitions())
+                && !session.hasExplicitRevokedPosition()
+                && calls.isRevokedCommitted(session)) {
             session.dropRevoked();
             calls.reportOwned(session, 0);
         }
@@ -316,8 +323,18 @@ public final class ResidentMember {
         }
     }
 
-    /** Gives up the subscription or the assigned partitions without a commit. */
-    public void leave() {
+    /** Like {@link #unsubscribe}, but without a caller. The reads and seeks have checked the rights to their positions. */
+    public void close() {
+        try {
+            if (commitsAutomatically) {
+                calls.commitWithoutCaller(session);
+            }
+        } finally {
+            leave();
+        }
+    }
+
+    private void leave() {
         boolean mayBeMember = subscription != null || mustJoin;
         subscription = null;
         mustJoin = false;
