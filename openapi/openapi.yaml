@@ -4469,7 +4469,7 @@ components:
         partitions: {type: integer, format: int32}
         lag: {type: integer, format: int64, description: "Offsets that the source has and the copy lacks; after a promotion, those that the source has got since. Missing if the source was not asked, or did not respond"}
         completeUntil: {type: string, format: date-time, description: "The copy has all that the source had at this time"}
-        detail: {type: string, description: "Why the topic is skipped or stopped"}
+        detail: {type: string, description: "Why the topic is skipped or stopped, or from where a promoted topic lacks records of the source"}
     PromotionSpec:
       type: object
       description: Which copies become writable

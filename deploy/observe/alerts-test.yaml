@@ -228,6 +228,14 @@ tests:
     promql_expr_test:
       - {expr: 'count by (alertname, job) (ALERTS{alertstate="firing"})', eval_time: 7m, exp_samples: [{labels: '{alertname="JofkaLinkBehind", job="jofka"}', value: 1}]}
 
+  - name: a link has errors
+    interval: 30s
+    input_series:
+      - {series: 'jofka_links_errors{job="jofka", instance="a"}', values: '1x20'}
+      - {series: 'jofka_links_errors{job="jofka-2", instance="b"}', values: '1x3 0x16'}
+    promql_expr_test:
+      - {expr: 'count by (alertname, job) (ALERTS{alertstate="firing"})', eval_time: 7m, exp_samples: [{labels: '{alertname="JofkaLinkFailing", job="jofka"}', value: 1}]}
+
   - name: a copy has stopped
     interval: 30s
     input_series:

@@ -148,6 +148,14 @@ groups:
           summary: "A copy in {{ $labels.job }} is {{ $value | humanizeDuration }} behind its source"
           description: A failover would lose everything since. The command "jofka link status NAME" says why.
 
+      - alert: JofkaLinkFailing
+        expr: max by (job) (jofka_links_errors) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "A link of {{ $labels.job }} cannot copy everything"
+          description: Schemas, ACLs or the offsets of groups may be out of date. The command "jofka link status NAME" says why.
+
       - alert: JofkaLinkStopped
         expr: max by (job) (jofka_links_stopped_topics) > 0
         for: 1m

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * @param state planned, skipped, following, promoted, diverged, source-gone, stale or unsupported
  * @param lag offsets that the source has and the copy lacks; after a promotion, those that the source has got since. Null if the source was not asked, or did not respond
  * @param completeUntil the copy has all that the source had at this time
- * @param detail why the topic is skipped or stopped
+ * @param detail why the topic is skipped or stopped, or from where a promoted topic lacks records of the source
  */
 public record LinkedTopic(
         String name,

@@ -1,6 +1,7 @@
 package io.jofka.tests.links;
 
 import static org.hamcrest.MatcherAssert.assertThat;
+import static org.hamcrest.Matchers.allOf;
 import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.hasItem;
@@ -12,7 +13,9 @@ import static org.hamcrest.Matchers.stringContainsInOrder;
 
 import io.jofka.tests.harness.Await;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -291,6 +294,66 @@ class LinkGroupsIT {
         east.cli("link promote revoked --within 3m").ok();
         assertThat(east.cli("acl list").ok(), not(containsString("User:bob")));
         east.cli("link delete revoked").ok();
+    }
+
+    @Test
+    void revocationsOfImportedAclsFollowUntilTheirTopicIsPromoted() throws IOException {
+        east.site.createTopic("staged-later", 1, Map.of());
+        for (LinkedNode site : List.of(east, west)) {
+            site.cli("acl allow sam read topic staged").ok();
+            site.cli("acl allow tom read topic staged-later").ok();
+        }
+        link("staged", "--acls");
+        west.cli("link promote staged --topics staged --within 3m").ok();
+        List.of("staged", "staged-later")
+                .forEach(topic -> east.node
+                        .api()
+                        .post("/acls/delete", "{\"resourceName\":\"" + topic + "\"}")
+                        .orFail());
+        assertThat(
+                west.cli("link promote staged --within 3m").ok(),
+                stringContainsInOrder("has removed these ACLs", "User:sam"));
+        assertThat(west.cli("acl list").ok(), allOf(containsString("User:sam"), not(containsString("User:tom"))));
+        west.node.api().post("/acls/delete", "{\"resourceName\":\"staged\"}").orFail();
+        west.cli("link delete staged").ok();
+    }
+
+    @Test
+    void aFailoverNamesAReplacedSchemaAndTheStatusTheLostOffsets() throws IOException {
+        String subject = "//subjects/replaced-value";
+        east.node
+                .api()
+                .post(subject + "/versions", "{\"schema\":\"\\\"int\\\"\"}")
+                .orFail();
+        east.site.createTopic("replaced", 1, Map.of());
+        east.site.produce("replaced", "a", "b");
+        west.connect("replaced", east.site);
+        Files.writeString(
+                west.connection("replaced"), "\nschema.registry.url=" + east.node.rest(), StandardOpenOption.APPEND);
+        west.cli("link create replaced --topics replaced --registry").ok();
+        Await.until(
+                Site.DEADLINE,
+                "the schema is copied",
+                () -> west.node.api().get(subject + "/versions/1").status() == 200);
+        west.awaitCopied("replaced", "replaced");
+        east.node.api().delete(subject).orFail();
+        east.node.api().delete(subject + "?permanent=true").orFail();
+        east.node
+                .api()
+                .post(subject + "/versions", "{\"schema\":\"\\\"string\\\"\"}")
+                .orFail();
+        Await.until(
+                Site.DEADLINE,
+                "a failover would name the conflict",
+                () -> west.cli("link promote replaced --accept-loss --dry-run")
+                        .ok()
+                        .contains("Version 1 of subject replaced-value"));
+        west.cli("link promote replaced --accept-loss").ok();
+        east.site.produce("replaced", "lost");
+        assertThat(
+                west.status("replaced", "replaced").path("detail").asText(),
+                is("Only the source has partition 0 from offset 2."));
+        west.cli("link delete replaced").ok();
     }
 
     @Test

@@ -110,6 +110,15 @@ public final class Links implements NodeFeature {
                 "jofka.links.stopped.topics",
                 "Topics that a link selects and does not copy, because they are stopped or skipped",
                 all -> all.mapToLong(LinkSync.Figures::stoppedTopics).sum());
+        Meters.gauge(
+                platform.node().metrics(),
+                "jofka.links.errors",
+                "Errors that the status of links shows for this node",
+                running,
+                all -> all.values().stream()
+                        .mapToInt(one -> one.copier().report().getErrorsCount()
+                                + one.sync().errors().size())
+                        .sum());
         gauge(
                 "jofka.links.promoted.source.offsets",
                 "Offsets that the sources of links have got in promoted topics",

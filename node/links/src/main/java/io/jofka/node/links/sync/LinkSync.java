@@ -149,9 +149,20 @@ public final class LinkSync implements AutoCloseable {
         found.addAll(aclErrors);
         sourceAcls.filter(_ -> acls.isActive()).ifPresent(read -> found.addAll(acls.run(read)));
         if (link.getRegistry()) {
-            found.addAll(schemas.runIfDue(link, admin.registry()).all());
+            found.addAll(copySchemas(link, admin));
         }
+        progress.storeErrors(found);
         return found;
+    }
+
+    private List<String> copySchemas(LinkRow link, SourceAdmin admin) {
+        try {
+            return schemas.runIfDue(link, admin.registry()).all();
+        } catch (SourceException e) {
+            // the next round reads the file of the connection again
+            context.sources().disconnect(name);
+            return List.of(String.valueOf(e.getMessage()));
+        }
     }
 
     /** ACLs that cannot be read do not hold up the rest. */

@@ -51,6 +51,7 @@ record LinkViews(LinkContext context, LinkRow link) {
         var local = context.offsetsOf(copies);
         for (TopicCopy copy : copies) {
             source.of(copy.name(), copy.row())
+                    .filter(_ -> copy.row().getState() != LinkedTopicRow.State.DIVERGED)
                     .flatMap(
                             topic -> source.lag(topic, copy.topic().partitions().size(), local))
                     .ifPresent(lag -> topics.computeIfPresent(copy.name(), (_, known) -> withLag(known, lag)));
@@ -58,7 +59,8 @@ record LinkViews(LinkContext context, LinkRow link) {
         LinkRows.topics(image, link.getName())
                 .forEach((name, row) -> source.writtenSince(name, row)
                         .filter(_ -> row.getState() == LinkedTopicRow.State.PROMOTED)
-                        .ifPresent(lag -> topics.computeIfPresent(name, (_, known) -> withLag(known, lag))));
+                        .ifPresent(lag -> topics.computeIfPresent(
+                                name, (_, known) -> promoted(known, lag, source.writtenFrom(name, row)))));
         NewTopics plan = NewTopics.plan(context, link, source);
         for (SourceTopic topic : plan.planned()) {
             String detail = plan.adopted().containsKey(topic) ? "It exists here, and becomes read-only." : null;
@@ -89,6 +91,11 @@ record LinkViews(LinkContext context, LinkRow link) {
         return info(topics.values(), errors, notes);
     }
 
+    private static LinkedTopic promoted(LinkedTopic topic, long lag, List<String> from) {
+        String detail = from.isEmpty() ? null : "Only the source has " + String.join(", ", from) + ".";
+        return new LinkedTopic(topic.name(), topic.state(), topic.partitions(), lag, null, detail);
+    }
+
     private static LinkedTopic withLag(LinkedTopic topic, long lag) {
         return new LinkedTopic(
                 topic.name(), topic.state(), topic.partitions(), lag, topic.completeUntil(), topic.detail());
@@ -99,8 +106,10 @@ record LinkViews(LinkContext context, LinkRow link) {
         ProgressRow progress = LinkRows.progress(image, link.getName());
         SortedMap<String, LinkedTopic> topics = new TreeMap<>();
         LinkRows.topics(image, link.getName()).forEach((name, row) -> {
-            long completeMs =
-                    row.getState() == LinkedTopicRow.State.PROMOTED ? 0 : LinkRows.completeUntilMs(progress, name);
+            // equal end offsets prove nothing about an adopted log that has diverged
+            boolean hasNoTime = row.getState() == LinkedTopicRow.State.PROMOTED
+                    || (row.getState() == LinkedTopicRow.State.DIVERGED && row.getHadRecords());
+            long completeMs = hasNoTime ? 0 : LinkRows.completeUntilMs(progress, name);
             if (NewTopics.isSettled(row, image)) {
                 topics.put(
                         name,

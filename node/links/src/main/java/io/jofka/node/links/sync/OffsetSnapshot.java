@@ -92,7 +92,7 @@ record OffsetSnapshot(
                 .filter(end ->
                         condition.test(local.getOrDefault(end.getKey(), PartitionOffsets.UNKNOWN), end.getValue()))
                 .map(Map.Entry::getKey)
-                .sorted(Comparator.comparing(SourcePartition::topic).thenComparing(SourcePartition::number))
+                .sorted(Comparator.comparing(SourcePartition::topic).thenComparingInt(SourcePartition::number))
                 .toList();
     }
 

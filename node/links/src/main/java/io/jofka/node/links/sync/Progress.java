@@ -1,16 +1,19 @@
 package io.jofka.node.links.sync;
 
+import com.google.common.base.Ascii;
 import io.jofka.node.broker.PartitionOffsets;
 import io.jofka.node.links.kafka.SourcePartition;
 import io.jofka.node.links.kafka.SourceTopic;
 import io.jofka.node.links.proto.ProgressRow;
 import io.jofka.node.links.state.LinkRows;
+import io.jofka.node.links.state.Sentences;
 import io.jofka.node.links.state.TopicCopy;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -19,6 +22,7 @@ final class Progress {
     private static final long STORE_PERIOD_MS = 30_000;
 
     private static final int MAX_SKIPPED = 100;
+    private static final int MAX_ERROR_CHARS = 500;
 
     /** The ends that the source had at a time. */
     private record Target(long ms, List<Long> ends) {}
@@ -30,6 +34,7 @@ final class Progress {
     private Set<UUID> storedIds = Set.of();
     private long storedMs;
     private long offsetsMs;
+    private long errorsStoredMs;
 
     Progress(LinkContext context, String link) {
         this.context = context;
@@ -83,15 +88,34 @@ final class Progress {
                 .limit(MAX_SKIPPED)
                 .collect(Collectors.toMap(SourceTopic::name, SourceTopic::partitionCount));
         if (!LinkRows.progress(context.image(), link).getSkippedMap().equals(skipped)) {
-            context.table()
-                    .change((image, rows) -> LinkRows.link(image, link)
-                            .ifPresent(_ -> rows.put(
-                                    LinkRows.progressKey(link),
-                                    LinkRows.progress(image, link).toBuilder()
-                                            .clearSkipped()
-                                            .putAllSkipped(skipped)
-                                            .build())));
+            update(row -> row.clearSkipped().putAllSkipped(skipped));
         }
+    }
+
+    /** A failover must name what was not copied before the source was lost. Changing texts are stored only now and then. */
+    void storeErrors(List<String> found) {
+        List<String> errors = found.stream()
+                .limit(Sentences.MAX_ITEMS)
+                .map(error -> Ascii.truncate(error, MAX_ERROR_CHARS, "..."))
+                .toList();
+        List<String> stored = LinkRows.progress(context.image(), link).getErrorsList();
+        long nowMs = context.wallMs();
+        if (errors.size() != stored.size()
+                || (!errors.equals(stored) && Math.abs(nowMs - errorsStoredMs) >= STORE_PERIOD_MS)) {
+            update(row -> row.setErrorsSinceMs(row.getErrorsCount() == 0 ? nowMs : row.getErrorsSinceMs())
+                    .clearErrors()
+                    .addAllErrors(errors));
+            errorsStoredMs = nowMs;
+        }
+    }
+
+    private void update(UnaryOperator<ProgressRow.Builder> change) {
+        context.table()
+                .change((image, rows) -> LinkRows.link(image, link)
+                        .ifPresent(_ -> rows.put(
+                                LinkRows.progressKey(link),
+                                change.apply(LinkRows.progress(image, link).toBuilder())
+                                        .build())));
     }
 
     /** Most topics share one time, so the row stays small. */

@@ -22,7 +22,6 @@ import io.jofka.node.metadata.proto.LinkedTopicRow;
 import io.jofka.node.rest.ProblemException;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -184,8 +183,9 @@ record Promoter(LinkContext context, LinkRow link, List<String> patterns, Suppli
         SchemaSync.Result schemas = new SchemaSync(context).run(link, source.registry(), dryRun);
         schemas.conflicts().stream().limit(Sentences.MAX_ITEMS).forEach(obstacles::add);
         if (!schemas.conflicts().isEmpty()) {
-            obstacles.add("A version that only this cluster has, and that no record needs, can be removed with"
-                    + " 'jofka schema delete SUBJECT --version N', and then the same with --permanent.");
+            obstacles.add(
+                    "A version that only this cluster has can be removed with 'jofka schema delete SUBJECT --version N',"
+                            + " and then the same with --permanent. Records with its id then cannot be decoded, so first import it under another subject with that id.");
         }
         notes.addAll(schemas.unsupported());
     }
@@ -196,7 +196,12 @@ record Promoter(LinkContext context, LinkRow link, List<String> patterns, Suppli
     }
 
     private List<String> notes(SourceAdmin source, PromotionCheck check) {
-        return new LinkNotes(context, link).of(source, check.sourceTopics());
+        List<String> notes = new LinkNotes(context, link).of(source, check.sourceTopics());
+        AclSync acls = new AclSync(context, link);
+        if (acls.isActive() && acls.hasPromoted()) {
+            acls.addDifferences(source.acls(), notes);
+        }
+        return notes;
     }
 
     /** Promotes what is here, without asking the source. */
@@ -210,6 +215,10 @@ record Promoter(LinkContext context, LinkRow link, List<String> patterns, Suppli
                         .add(copy.name()));
         List<String> notes = new ArrayList<>();
         addSkipped(notes);
+        if (progress.getErrorsCount() > 0) {
+            notes.add("The link has had errors since " + Instant.ofEpochMilli(progress.getErrorsSinceMs())
+                    + ", so what they name may be older, or missing. " + String.join(" ", progress.getErrorsList()));
+        }
         byTime.forEach((ms, names) -> notes.add(
                 ms == 0
                         ? "These copies are not known to have ever had all records of the source: "
@@ -239,8 +248,6 @@ record Promoter(LinkContext context, LinkRow link, List<String> patterns, Suppli
             Map<SourcePartition, PartitionOffsets> local,
             List<String> notes,
             Consumer<ClusterImage> precondition) {
-        Map<String, Long> ends = new HashMap<>();
-        local.forEach((partition, offsets) -> ends.merge(partition.topic(), offsets.highWatermark(), Long::sum));
         boolean copiedAcls = new AclSync(context, link).isActive();
         context.table().change((image, rows) -> {
             precondition.accept(image);
@@ -257,16 +264,28 @@ record Promoter(LinkContext context, LinkRow link, List<String> patterns, Suppli
                                 .setState(LinkedTopicRow.State.PROMOTED)
                                 .clearDetail()
                                 .clearConfigs()
-                                .setPromotedEnds(ends.getOrDefault(copy.name(), 0L))
+                                .clearPromotedEnds()
+                                .addAllPromotedEnds(ends(copy, local))
                                 .build());
             }
         });
         if (copiedAcls) {
-            notes.add("From now on, the link copies no changes of ACLs.");
+            notes.add(
+                    new AclSync(context, link).isActive()
+                            ? "From now on, the link copies only changes of ACLs that restrict the access to topics that are not promoted."
+                            : "From now on, the link copies no changes of ACLs.");
         }
         Sentences.addIfAny(
                 notes, "These topics accept records once their partitions have leaders: %s.", awaitLeaders(copies));
         return report(copies, List.of(), notes);
+    }
+
+    private static List<Long> ends(TopicCopy copy, Map<SourcePartition, PartitionOffsets> local) {
+        return copy.topic().partitions().stream()
+                .map(one ->
+                        local.getOrDefault(new SourcePartition(copy.name(), one.partition()), PartitionOffsets.UNKNOWN))
+                .map(offsets -> Math.max(0, offsets.highWatermark()))
+                .toList();
     }
 
     /** Returns the topics that are not writable in time. */

@@ -8,8 +8,9 @@ import io.jofka.node.links.state.LinkRows;
 import io.jofka.node.links.state.Sentences;
 import io.jofka.node.registry.machine.RegistryError;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
@@ -36,12 +37,16 @@ final class SchemaSync {
         }
     }
 
-    private record Version(String subject, int number, boolean isDeleted) {}
+    private record Version(String subject, int number, boolean isDeleted) {
+        String path() {
+            return SourceRegistry.path("/subjects", subject) + "/versions/" + number + "?deleted=true";
+        }
+    }
 
     private final LinkContext context;
 
-    /** The versions that are known to be equal in both registries. */
-    private final Set<Version> equal = new HashSet<>();
+    /** The ids of the versions that are known to be equal in both registries. */
+    private final Map<Version, Integer> equal = new HashMap<>();
 
     private Result last = new Result(List.of(), List.of());
     private int highestId;
@@ -64,8 +69,18 @@ final class SchemaSync {
         Result result = new Result(new ArrayList<>(), new ArrayList<>());
         SortedSet<String> subjects = source.subjects();
         List<Version> waiting = new ArrayList<>();
-        subjects.forEach(subject -> waiting.addAll(versions(source, subject)));
-        waiting.removeIf(version -> equal.contains(version) && (onlyAdds || hasSameState(version)));
+        for (String subject : subjects) {
+            List<Version> versions = versions(source, subject);
+            // the newest of those that were compared
+            if (versions.reversed().stream()
+                    .filter(equal::containsKey)
+                    .limit(1)
+                    .anyMatch(version -> hasOtherId(source, version))) {
+                equal.keySet().removeIf(version -> version.subject().equals(subject));
+            }
+            waiting.addAll(versions);
+        }
+        waiting.removeIf(version -> equal.containsKey(version) && (onlyAdds || hasSameState(version)));
         // a version that references others succeeds in a later pass
         for (int before = Integer.MAX_VALUE; waiting.size() < before && !waiting.isEmpty(); ) {
             before = waiting.size();
@@ -108,6 +123,13 @@ final class SchemaSync {
         return list.stream().flatMap(JsonNode::valueStream).map(JsonNode::asInt).toList();
     }
 
+    /** After a permanent deletion, the source uses the numbers of the versions again. */
+    private boolean hasOtherId(SourceRegistry source, Version version) {
+        return !source.find(version.path())
+                .map(found -> found.path("id").asInt())
+                .equals(Optional.ofNullable(equal.get(version)));
+    }
+
     private boolean hasSameState(Version version) {
         return context.schemas()
                 .isDeleted(version.subject(), version.number())
@@ -116,9 +138,7 @@ final class SchemaSync {
 
     private boolean copy(SourceRegistry source, Version version, boolean dryRun, boolean onlyAdds, Result result) {
         String what = "Version " + version.number() + " of subject " + version.subject();
-        String path =
-                SourceRegistry.path("/subjects", version.subject()) + "/versions/" + version.number() + "?deleted=true";
-        if (!(source.find(path).orElse(null) instanceof ObjectNode found)) {
+        if (!(source.find(version.path()).orElse(null) instanceof ObjectNode found)) {
             result.unsupported().add(what + " cannot be copied: the registry lists it, but does not return it.");
             return false;
         }
@@ -128,7 +148,7 @@ final class SchemaSync {
         boolean onlyCompares = dryRun || hasSameState(version) || (exists && onlyAdds);
         return attempt(what, result, () -> {
             context.schemas().add(version.subject(), found.put("deleted", version.isDeleted()), onlyCompares);
-            equal.add(version);
+            equal.put(version, found.path("id").asInt());
         });
     }
 

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.stream.IntStream;
 
 /**
  * The topics that a link selects or has copied, as the source has them now.
@@ -63,7 +64,21 @@ record SourceView(long askedMs, SortedMap<String, SourceTopic> topics, Map<Sourc
     Optional<Long> writtenSince(String name, LinkedTopicRow promoted) {
         return of(name, promoted)
                 .flatMap(this::endsOf)
-                .map(all -> all.stream().mapToLong(Long::longValue).sum())
-                .map(sum -> Math.max(0, sum - promoted.getPromotedEnds()));
+                .map(all -> IntStream.range(0, all.size())
+                        .mapToLong(number -> Math.max(0, all.get(number) - promotedEnd(promoted, number)))
+                        .sum());
+    }
+
+    /** Where these offsets begin, such as "partition 0 from offset 7". */
+    List<String> writtenFrom(String name, LinkedTopicRow promoted) {
+        List<Long> all = of(name, promoted).flatMap(this::endsOf).orElse(List.of());
+        return IntStream.range(0, all.size())
+                .filter(number -> all.get(number) > promotedEnd(promoted, number))
+                .mapToObj(number -> "partition " + number + " from offset " + promotedEnd(promoted, number))
+                .toList();
+    }
+
+    private static long promotedEnd(LinkedTopicRow promoted, int number) {
+        return number < promoted.getPromotedEndsCount() ? promoted.getPromotedEnds(number) : 0;
     }
 }
