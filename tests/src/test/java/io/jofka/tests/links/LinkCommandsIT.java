@@ -344,11 +344,9 @@ class LinkCommandsIT {
     }
 
     @Test
-    void aLinkRemovesOnlyTheAclsThatItHasAdded() throws IOException {
-        for (String user : List.of("ann", "bob")) {
-            east.cli("acl allow " + user + " read topic rights").ok();
-        }
-        west.cli("acl allow bob read topic rights").ok();
+    void aLinkRemovesOnlyTheAclsThatItsSourceHasHad() throws IOException {
+        east.cli("acl allow ann read topic rights").ok();
+        west.cli("acl allow cyd read topic rights").ok();
         link("rights", "--acls");
         Await.until(
                 Site.DEADLINE,
@@ -359,7 +357,7 @@ class LinkCommandsIT {
                 Site.DEADLINE,
                 "the ACL is removed",
                 () -> !west.cli("acl list").ok().contains("User:ann"));
-        assertThat(west.cli("acl list").ok(), containsString("User:bob"));
+        assertThat(west.cli("acl list").ok(), containsString("User:cyd"));
         remove(west, "rights");
     }
 

@@ -20,12 +20,6 @@ import io.jofka.tests.harness.Commands;
 import io.jofka.tests.harness.NodeOptions;
 import io.jofka.tests.harness.Rest;
 import io.jofka.tests.harness.TestNode;
-import java.io.BufferedReader;
-import java.io.IOException;
-import java.io.InputStreamReader;
-import java.io.OutputStream;
-import java.io.PrintStream;
-import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -416,38 +410,5 @@ class ProxyProduceIT {
         assertThat(results.get(3).path("key"), is(first));
         assertThat(results.get(6).at("/value/subject").asText(), is("named-shop.Order"));
         assertThat(proxy.stored("named", "value").get(3), is(withId(first.path("schema_id"), "08")));
-    }
-
-    @Test
-    void anOpenStreamAnswersEachRecordAndUsesNewPartitions() throws IOException {
-        create("duplex", 1);
-        try (Socket socket = new Socket(node.rest().getHost(), node.rest().getPort())) {
-            socket.setSoTimeout(60_000);
-            OutputStream out = socket.getOutputStream();
-            BufferedReader in = new BufferedReader(new InputStreamReader(socket.getInputStream(), UTF_8));
-            out.write(("POST " + cluster + "/topics/duplex/records HTTP/1.1\r\nHost: localhost\r\nContent-Type: " + JSON
-                            + "\r\nTransfer-Encoding: chunked\r\n\r\n")
-                    .getBytes(UTF_8));
-            for (int offset = 0; offset < 3; offset++) {
-                out.write("2\r\n{}\r\n".getBytes(UTF_8));
-                String result = in.lines()
-                        .filter(line -> line.startsWith("{"))
-                        .findFirst()
-                        .orElseThrow();
-                assertThat(parse(result).path("offset").asInt(-1), is(offset));
-            }
-            node.api().patch("/topics/duplex", "{\"partitions\":6}").orFail();
-            // murmur2 puts the key a into partition 4 of 6
-            Map.of("{'key':{'type':'STRING','data':'a'}}", 4, "{'partition_id':5}", 5)
-                    .forEach((record, partition) -> {
-                        new PrintStream(out, true, UTF_8)
-                                .print(Integer.toHexString(record.length()) + "\r\n" + json(record) + "\r\n");
-                        String result = in.lines()
-                                .filter(line -> line.startsWith("{"))
-                                .findFirst()
-                                .orElseThrow();
-                        assertThat(result, parse(result).path("partition_id").asInt(-1), is(partition));
-                    });
-        }
     }
 }

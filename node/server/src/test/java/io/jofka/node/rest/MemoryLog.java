@@ -34,17 +34,21 @@ import io.jofka.node.storage.log.LogDirectory;
 import java.nio.ByteBuffer;
 import java.nio.channels.WritableByteChannel;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 
 /**
  * The log of all partitions in memory, with real record batches: offsets, producer sequences, delete-records, waiting
  * fetches. One lock; a partition can be told to fail.
  */
 public final class MemoryLog implements ProduceService, FetchService, OffsetService, ReplicaDescriptions {
+    private final Set<TopicPartition> delayed = new HashSet<>();
     private final Map<TopicPartition, Partition> partitions = new ConcurrentHashMap<>();
     private TransactionAdmission admission =
             (_, _) -> CompletableFuture.completedFuture(new TransactionAdmission.Response.Admitted(1));
@@ -122,6 +126,11 @@ public final class MemoryLog implements ProduceService, FetchService, OffsetServ
         of(partition).batches.removeIf(batch -> batch.getLong(0) == baseOffset);
     }
 
+    /** The next append arrives late, so that one that does not wait for it overtakes it. */
+    public synchronized void delayNext(TopicPartition partition) {
+        delayed.add(partition);
+    }
+
     public synchronized void heal(TopicPartition partition) {
         of(partition).fails = false;
     }
@@ -147,6 +156,11 @@ public final class MemoryLog implements ProduceService, FetchService, OffsetServ
     @Override
     public synchronized CompletableFuture<ProduceOutcome> produce(
             TopicPartition partition, ByteBuffer batches, ProduceOptions options) {
+        if (delayed.remove(partition)) {
+            return CompletableFuture.supplyAsync(
+                    () -> produce(partition, batches, options).join(),
+                    CompletableFuture.delayedExecutor(500, TimeUnit.MILLISECONDS));
+        }
         return CompletableFuture.completedFuture(
                 switch (BatchChecks.structure(batches, 64 << 20)) {
                     case BatchCheck.Invalid invalid -> new ProduceOutcome.Rejected(invalid.fault(), invalid.detail());

@@ -74,6 +74,12 @@ final class V3Stream implements StreamFormat {
         return isBroken;
     }
 
+    /** It may lack its end, and would then swallow all later records. */
+    @Override
+    public void onLongLine() {
+        isBroken = true;
+    }
+
     @Override
     public boolean read(long line, byte[] bytes, int from, int to, RecordFields into, RecordErrors errors) {
         try {

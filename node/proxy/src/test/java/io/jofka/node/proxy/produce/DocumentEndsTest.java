@@ -40,4 +40,13 @@ class DocumentEndsTest {
     void aStringWithoutItsQuoteEndsWithItsLine() {
         assertThat(split("{\"a\":\"b}\n{}", 100), is(List.of("{\"a\":\"b}\n", "{}")));
     }
+
+    @Test
+    void aDocumentThatWasCutOffEndsWithinTheNextTwo() {
+        String document = "{\"key\":{\"data\":[1,\"a b\",true]},\"n\":10}";
+        for (int cut = 1; cut < document.length(); cut++) {
+            String text = document.substring(0, cut) + document + document;
+            assertThat(text, split(text, 7).isEmpty(), is(false));
+        }
+    }
 }

@@ -3,6 +3,7 @@ package io.jofka.node.records.produce;
 import io.helidon.webserver.http.ServerRequest;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.data.exchange.RequestBody;
+import io.jofka.node.rest.transport.TransportConfig;
 import java.io.InputStream;
 import java.util.Arrays;
 import java.util.concurrent.ArrayBlockingQueue;
@@ -17,6 +18,8 @@ import org.jspecify.annotations.Nullable;
 final class BodyChunks implements AutoCloseable {
     private static final int CHUNK_BYTES = 64 << 10;
     private static final int READ_AHEAD_CHUNKS = 4;
+    private static final int MAX_BODY_BYTES =
+            Math.toIntExact(TransportConfig.defaults().maxBodyBytes());
     private static final long JOIN_MS = 5_000;
 
     private final BlockingQueue<Chunk> queue = new ArrayBlockingQueue<>(READ_AHEAD_CHUNKS);
@@ -68,7 +71,7 @@ final class BodyChunks implements AutoCloseable {
         try {
             byte[] buffer = new byte[CHUNK_BYTES];
             while (true) {
-                int count = RequestBody.read(in, buffer, 0, buffer.length, Integer.MAX_VALUE);
+                int count = RequestBody.read(in, buffer, 0, buffer.length, MAX_BODY_BYTES);
                 if (count < 0) {
                     return new Chunk.End();
                 }

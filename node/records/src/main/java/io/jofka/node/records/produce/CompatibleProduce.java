@@ -1,7 +1,5 @@
 package io.jofka.node.records.produce;
 
-import io.helidon.http.HeaderNames;
-import io.helidon.http.ServerRequestHeaders;
 import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
 import io.jofka.api.fault.Fault;
@@ -16,11 +14,6 @@ import java.util.List;
 
 /** Appends records for an API that another product defines, which brings its own bodies and responses. Thread-safe. */
 public final class CompatibleProduce {
-    /** The buffers of a stream, apart from its records. */
-    private static final int STREAM_BYTES = 128 << 10;
-    /** A record exists in a chunk, a line, a batch and its copy. */
-    private static final int STREAM_COPIES = 4;
-
     private final DataContext context;
     private final TopicTargets topics;
     private final StickyPartitions sticky;
@@ -78,16 +71,8 @@ public final class CompatibleProduce {
         }
     }
 
-    /** Appends records as they arrive. A short body reserves little memory, since many clients send one record in each request. */
+    /** Appends records as they arrive. It reserves memory as it needs it, since many clients keep a stream open for a few records. */
     public void stream(ProduceCall call, StreamFormat format) {
-        ServerRequestHeaders headers = call.request().headers();
-        long length = headers.contains(HeaderNames.CONTENT_ENCODING)
-                ? -1
-                : headers.contentLength().orElse(-1);
-        long maxBytes = streams.maxBytes();
-        streams.serve(
-                call,
-                format,
-                length < 0 || length > maxBytes ? maxBytes : Math.min(maxBytes, STREAM_BYTES + STREAM_COPIES * length));
+        streams.serve(call, format, StreamMemory.MIN_BYTES);
     }
 }

@@ -1,32 +1,26 @@
 package io.jofka.node.records.produce;
 
 import io.jofka.api.fault.Fault;
-import io.jofka.node.broker.ProduceOutcome;
 import io.jofka.node.common.Clock;
+import io.jofka.node.metadata.TopicSettings;
 import io.jofka.node.records.produce.BodyChunks.Chunk;
 import io.jofka.node.rest.Problem;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.data.exchange.DataLimits;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Deque;
-import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Processes one stream: splits it into lines, batches them, keeps a few batches in flight and returns the
- * results in order. A batch is sent when it is full or the client pauses. Single-threaded.
+ * Processes one stream: splits it into lines, batches them, and returns the results in order. A batch is sent when it is full or the client
+ * pauses. Only one is in flight while the next is filled, because appends that are forwarded or retried may overtake each other.
+ * Single-threaded.
  */
 final class LineProducer {
-    private static final int BATCH_BYTES = 256 << 10;
-    private static final int BATCH_LINES = 5_000;
-    private static final int MAX_IN_FLIGHT = 4;
+    private static final int BATCH_BYTES = 1 << 20;
+    private static final int BATCH_LINES = 20_000;
     /** How long a partial batch waits for more lines. */
     private static final int LINGER_MS = 1;
-    /** Time without data after which the client is considered gone. */
-    private static final int IDLE_TIMEOUT_MS = 60_000;
 
     private static final int STOP_CHECK_MS = 500;
     private static final long DISCARD_NANOS = TimeUnit.SECONDS.toNanos(2);
@@ -40,12 +34,18 @@ final class LineProducer {
     private final StreamFormat format;
     private final RecordFields fields = new RecordFields();
     private final RecordErrors errors = new RecordErrors();
-    private final Deque<LineBatch> inFlight = new ArrayDeque<>();
+    private final StreamMemory memory;
+    private @Nullable LineBatch inFlight;
+    private TopicSettings settings;
     private ProduceCall call;
     private LineBatch open;
     private long line;
+    private long metadataIndex = -1;
 
-    LineProducer(ProduceCall call, StreamProduce shared, StreamFormat format, LineResults results) {
+    LineProducer(
+            ProduceCall call, StreamProduce shared, StreamFormat format, LineResults results, StreamMemory memory) {
+        this.memory = memory;
+        this.settings = shared.topics().settings(call.target());
         this.call = call;
         this.limits = shared.context().limits();
         this.clock = shared.context().clock();
@@ -59,7 +59,12 @@ final class LineProducer {
 
     /** A stream may stay open while its topic gets more partitions, and a key must go where other producers send it. */
     private LineBatch newBatch() {
-        call = call.withTarget(topics.refresh(call.target()));
+        long index = topics.metadataIndex();
+        if (index != metadataIndex) {
+            metadataIndex = index;
+            call = call.withTarget(topics.refresh(call.target()));
+            settings = topics.settings(call.target());
+        }
         PartitionChooser placement = PartitionChooser.byKey(
                 call.target().partitions(), sticky.of(call.target().topic()));
         return new LineBatch(
@@ -68,22 +73,22 @@ final class LineProducer {
 
     void run(BodyChunks chunks, BooleanSupplier isStopping) {
         LineSplitter lines = new LineSplitter(format, limits.maxLineBytes(), this::processLine, this::rejectLongLine);
-        int idleMs = 0;
         try {
             while (!isStopping.getAsBoolean()) {
-                boolean idle = open.size() == 0 && inFlight.isEmpty();
+                boolean idle = open.size() == 0 && inFlight == null;
+                if (idle) {
+                    memory.shrinkTo(lines.trim());
+                }
                 Chunk chunk = chunks.next(idle ? STOP_CHECK_MS : LINGER_MS);
-                idleMs = chunk == null && idle ? idleMs + STOP_CHECK_MS : 0;
-                if (idleMs >= IDLE_TIMEOUT_MS) {
-                    results.problem(Problem.of(Fault.MALFORMED_REQUEST, "No line was received for a minute."));
+                if (chunk instanceof Chunk.Bytes bytes && !reserve(lines, bytes.length())) {
+                    endEarly(chunks, Fault.OVERLOADED, "The node has no memory for more records now.");
                     return;
                 }
                 if (chunk != null && processChunk(chunk, lines)) {
                     return;
                 }
                 if ((chunk == null && !idle) || format.isBroken()) {
-                    send();
-                    awaitInFlight(0);
+                    drain();
                     results.flush();
                 }
                 if (format.isBroken()) {
@@ -91,19 +96,27 @@ final class LineProducer {
                     return;
                 }
             }
-            endForShutdown(chunks);
+            endEarly(chunks, Fault.SHUTTING_DOWN, "The node is shutting down.");
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
         }
     }
 
+    /** If the node is short of memory, it first stores the lines that it holds. */
+    private boolean reserve(LineSplitter lines, int moreBytes) {
+        if (memory.tryGrowTo(
+                (long) lines.bufferBytes() + moreBytes + open.bytes() + (inFlight == null ? 0 : inFlight.bytes()))) {
+            return true;
+        }
+        drain();
+        return memory.tryGrowTo((long) lines.bufferBytes() + moreBytes);
+    }
+
     /** Writes no summary, which would say that the whole body was processed. */
-    private void endForShutdown(BodyChunks chunks) throws InterruptedException {
-        send();
-        awaitInFlight(0);
-        results.problem(Problem.of(
-                Fault.SHUTTING_DOWN,
-                "The node is shutting down. Nothing after line " + line + " was stored; send the rest again."));
+    private void endEarly(BodyChunks chunks, Fault fault, String reason) throws InterruptedException {
+        drain();
+        results.problem(
+                Problem.of(fault, reason + " Nothing after line " + line + " was stored; send the rest again."));
         discard(chunks);
     }
 
@@ -125,8 +138,7 @@ final class LineProducer {
             }
             case Chunk.End end -> lines.end();
             case Chunk.Rejected rejected -> {
-                send();
-                awaitInFlight(0);
+                drain();
                 results.problem(rejected.refusal().problem());
             }
             case Chunk.Lost lost -> {
@@ -134,8 +146,7 @@ final class LineProducer {
                 throw lost.cause();
             }
         }
-        send();
-        awaitInFlight(0);
+        drain();
         results.summary(line);
         return true;
     }
@@ -153,6 +164,7 @@ final class LineProducer {
                 return;
             }
             if (errors.isEmpty()) {
+                checkTopicRules();
                 open.records().add(fields, RecordLocation.DOCUMENT, errors);
             }
             if (errors.isEmpty()) {
@@ -167,8 +179,29 @@ final class LineProducer {
         sendIfFull();
     }
 
+    /** The leader would reject the other lines of the batch too. */
+    private void checkTopicRules() {
+        if (settings.compact() && fields.key == null) {
+            throw new ProblemException(Fault.INVALID_RECORD, "Records in a compacted topic must have a key.");
+        }
+        if (fields.timestampMs < 0 || settings.logAppendTime()) {
+            return;
+        }
+        long aheadMs = fields.timestampMs - clock.wallMs();
+        if (aheadMs > settings.timestampAfterMaxMs() || -aheadMs > settings.timestampBeforeMaxMs()) {
+            throw new ProblemException(
+                    Fault.INVALID_TIMESTAMP,
+                    "The timestamp " + fields.timestampMs + " is further from the node's time than message.timestamp."
+                            + (aheadMs > 0 ? "after" : "before") + ".max.ms of the topic allows.");
+        }
+    }
+
     private void rejectLongLine() {
+        if (format.isBroken()) {
+            return;
+        }
         line++;
+        format.onLongLine();
         open.addFailure(
                 line,
                 Problem.of(
@@ -181,7 +214,6 @@ final class LineProducer {
     private void sendIfFull() {
         if (open.bytes() >= BATCH_BYTES || open.size() >= BATCH_LINES) {
             send();
-            awaitInFlight(MAX_IN_FLIGHT);
         }
     }
 
@@ -189,21 +221,26 @@ final class LineProducer {
         if (open.size() == 0) {
             return;
         }
+        awaitInFlight();
         open.start(call.target(), appends, call.options());
-        inFlight.add(open);
+        inFlight = open;
         open = newBatch();
     }
 
-    /** Waits, oldest batch first, until at most {@code maxInFlight} batches are in flight. */
-    private void awaitInFlight(int maxInFlight) {
-        while (inFlight.size() > maxInFlight) {
-            LineBatch batch = inFlight.remove();
-            List<ProduceOutcome> outcomes =
-                    new ArrayList<>(batch.pendingAppends().size());
-            for (CompletableFuture<ProduceOutcome> outcome : batch.pendingAppends()) {
-                outcomes.add(BatchAppends.await(outcome, call.options()));
-            }
-            results.add(batch, outcomes);
+    private void drain() {
+        send();
+        awaitInFlight();
+    }
+
+    private void awaitInFlight() {
+        LineBatch batch = inFlight;
+        if (batch != null) {
+            inFlight = null;
+            results.add(
+                    batch,
+                    batch.pendingAppends().stream()
+                            .map(outcome -> BatchAppends.await(outcome, call.options()))
+                            .toList());
         }
     }
 }

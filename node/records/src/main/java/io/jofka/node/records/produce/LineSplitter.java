@@ -4,7 +4,7 @@ import java.util.Arrays;
 
 /**
  * Splits chunks of bytes into lines. Lines within one chunk are not copied. A line over the limit is skipped and
- * reported once. Not thread-safe.
+ * reported once, as soon as it exceeds the limit. Not thread-safe.
  */
 final class LineSplitter {
     private static final int FIRST_BYTES = 4 << 10;
@@ -39,16 +39,31 @@ final class LineSplitter {
         keep(chunk, from, length);
     }
 
+    int bufferBytes() {
+        return carry.length;
+    }
+
+    /** Frees the buffer of a long line that has ended, and returns the size of what is left. */
+    int trim() {
+        if (carry.length > FIRST_BYTES && carried <= FIRST_BYTES) {
+            carry = Arrays.copyOf(carry, FIRST_BYTES);
+        }
+        return carry.length;
+    }
+
     /** Processes the last line if it has no line break. */
     void end() {
-        if (carried > 0 || skipping) {
+        if (carried > 0) {
             finish(carry, 0, 0);
         }
     }
 
     private void finish(byte[] chunk, int from, int to) {
-        if (skipping || carried + (to - from) > maxLineBytes) {
+        if (skipping) {
             skipping = false;
+            return;
+        }
+        if (carried + (to - from) > maxLineBytes) {
             carried = 0;
             tooLong.run();
             return;
@@ -71,6 +86,7 @@ final class LineSplitter {
         if (carried + size > maxLineBytes) {
             skipping = true;
             carried = 0;
+            tooLong.run();
             return;
         }
         if (carried + size > carry.length) {

@@ -26,6 +26,9 @@ public interface StreamFormat {
         return false;
     }
 
+    /** The current line has exceeded the limit, and is skipped. */
+    default void onLongLine() {}
+
     /** Results are written in the order of their lines. */
     void writeStored(JsonOut out, long line, int partition, long offset, long timestampMs);
 

@@ -6,6 +6,7 @@ import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.EffectiveConfigs;
 import io.jofka.node.metadata.TopicImage;
+import io.jofka.node.metadata.TopicSettings;
 import io.jofka.node.metadata.config.ConfigKey;
 import io.jofka.node.metadata.config.TopicConfigKeys;
 import io.jofka.node.rest.NumberParser;
@@ -55,6 +56,15 @@ public final class TopicTargets {
     /** The target as it is now. That of a deleted topic stays the same, and its appends fail. */
     public TopicTarget refresh(TopicTarget target) {
         return images.current().topic(target.topic().id()).map(this::of).orElse(target);
+    }
+
+    /** Changes whenever a target may have changed. */
+    long metadataIndex() {
+        return images.current().index();
+    }
+
+    TopicSettings settings(TopicTarget target) {
+        return configs.settings(images.current(), target.topic().configs());
     }
 
     private TopicTarget of(TopicImage topic) {

@@ -5,6 +5,7 @@ import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.hasSize;
 import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.startsWith;
+import static org.hamcrest.Matchers.stringContainsInOrder;
 
 import io.jofka.api.fault.Fault;
 import io.jofka.node.records.DataServer;
@@ -159,5 +160,27 @@ class NdjsonProduceTest {
         assertThat(
                 server.post("/topics/small/records", body, TYPE).body(),
                 containsString("{\"lines\":2,\"stored\":1,\"failed\":1}"));
+    }
+
+    @Test
+    void aLateAppendIsNotOvertaken() {
+        server.topic("late", 1);
+        server.log.delayNext(server.partition("late", 0));
+        String body = ("{\"value\":\"" + "x".repeat(100_000) + "\"}\n").repeat(30);
+        List<String> lines =
+                server.post("/topics/late/records", body, TYPE).body().lines().toList();
+        for (int i = 0; i < 30; i++) {
+            assertThat(lines.get(i), containsString("\"offset\":" + i + ","));
+        }
+    }
+
+    @Test
+    void aLineThatBreaksARuleOfTheTopicFailsAlone() {
+        server.images.topic("rules", 1, Map.of("cleanup.policy", "compact", "message.timestamp.after.max.ms", "1000"));
+        String body = "{\"key\":1}\n{\"value\":1}\n{\"key\":1,\"timestamp\":\"2200-01-01T00:00:00Z\"}\n{\"key\":2}\n";
+        assertThat(
+                server.post("/topics/rules/records", body, TYPE).body(),
+                stringContainsInOrder(
+                        "must have a key", "message.timestamp.after.max.ms", "\"stored\":2,\"failed\":2"));
     }
 }
