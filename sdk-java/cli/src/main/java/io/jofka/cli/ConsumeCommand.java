@@ -1,6 +1,7 @@
 package io.jofka.cli;
 
 import io.jofka.api.fault.Fault;
+import io.jofka.api.model.Partition;
 import io.jofka.sdk.Consumer;
 import io.jofka.sdk.ConsumerConfig;
 import io.jofka.sdk.ConsumerRecord;
@@ -109,6 +110,9 @@ final class ConsumeCommand implements Callable<Integer> {
                 reading.subscribe(topics, start);
             }
             main.out().records(recordFormat.heading());
+            if (end) {
+                noteOpenTransactions();
+            }
             print(consumer, reading, recordFormat);
         }
         return ExitCode.DONE.number();
@@ -135,6 +139,23 @@ final class ConsumeCommand implements Callable<Integer> {
         } catch (ProblemException e) {
             if (!e.is(Fault.GROUP_ID_NOT_FOUND)) {
                 throw e;
+            }
+        }
+    }
+
+    /** The output would look complete. */
+    private void noteOpenTransactions() {
+        for (String topic : topics) {
+            for (Partition one : main.admin().topics().partitions(topic)) {
+                Long stable = one.lastStableOffset();
+                Long highWatermark = one.highWatermark();
+                if (stable != null
+                        && highWatermark != null
+                        && stable < highWatermark
+                        && (partitions == null || partitions.contains(one.partition()))) {
+                    main.note("the output may end before offset " + stable + " of " + topic + "-" + one.partition()
+                            + ", where a transaction is open; the records after it can be read once it has ended");
+                }
             }
         }
     }

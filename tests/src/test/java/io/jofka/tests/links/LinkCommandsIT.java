@@ -81,7 +81,7 @@ class LinkCommandsIT {
                 plan.replaceAll(" +", " "),
                 stringContainsInOrder(
                         "plan-new planned 2",
-                        "plan-taken skipped 1 - - It exists here with records.",
+                        "plan-taken skipped 1 0 - It exists here with records.",
                         "Error: Topic plan-new cannot be created here",
                         "no topic of the source that matches typo",
                         "Schemas are not copied",

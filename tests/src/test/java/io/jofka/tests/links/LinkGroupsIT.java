@@ -274,6 +274,9 @@ class LinkGroupsIT {
                 "the list shows the topic",
                 () -> west.node.api().get("/links").text().contains("skipped"));
         assertThat(
+                west.status("smoke", "smoke-test").path("detail").asText(),
+                containsString("Only the source has its records"));
+        assertThat(
                 west.cli("link promote smoke --accept-loss").ok(), stringContainsInOrder("never copied", "smoke-test"));
         west.cli("link delete smoke").ok();
     }
@@ -348,12 +351,42 @@ class LinkGroupsIT {
                 () -> west.cli("link promote replaced --accept-loss --dry-run")
                         .ok()
                         .contains("Version 1 of subject replaced-value"));
-        west.cli("link promote replaced --accept-loss").ok();
+        try (KafkaProducer<String, String> producer = east.site.transactional("replaced")) {
+            producer.beginTransaction();
+            Site.send(producer, "replaced", "aborted by the failover");
+            west.awaitCopied("replaced", "replaced");
+            west.cli("link promote replaced --accept-loss").ok();
+            assertThat(east.cli("consume replaced --end").err(), containsString("before offset 2 of replaced-0"));
+            producer.commitTransaction();
+        }
         east.site.produce("replaced", "lost");
         assertThat(
                 west.status("replaced", "replaced").path("detail").asText(),
-                is("Only the source has partition 0 from offset 2."));
+                containsString("Only the source has partition 0 from offset 2 (up to offset 2,"));
         west.cli("link delete replaced").ok();
+
+        int lostId =
+                east.node.api().get(subject + "/versions/1").json().path("id").asInt();
+        int keptId =
+                west.node.api().get(subject + "/versions/1").json().path("id").asInt();
+        east.connect("replaced", west.site);
+        Files.writeString(
+                east.connection("replaced"), "\nschema.registry.url=" + west.node.rest(), StandardOpenOption.APPEND);
+        east.cli("link create replaced --topics replaced --registry --adopt").ok();
+        Await.until(
+                Site.DEADLINE,
+                "the way back replaces the version",
+                () -> east.node
+                                .api()
+                                .get(subject + "/versions/1")
+                                .json()
+                                .path("id")
+                                .asInt()
+                        == keptId);
+        assertThat(
+                east.node.api().get("//schemas/ids/" + lostId + "/subjects").text(),
+                containsString("replaced-value.lost-" + lostId));
+        failOver(east, "replaced");
     }
 
     @Test

@@ -11,6 +11,7 @@ import io.jofka.node.links.state.LinkRows;
 import io.jofka.node.links.state.Sentences;
 import io.jofka.node.links.state.TopicCopy;
 import io.jofka.node.metadata.ClusterImage;
+import io.jofka.node.metadata.LinkTables;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.metadata.proto.LinkedTopicRow;
 import java.time.Instant;
@@ -68,9 +69,15 @@ record LinkViews(LinkContext context, LinkRow link) {
             topics.put(
                     topic.name(), new LinkedTopic(topic.name(), "planned", topic.partitionCount(), lag, null, detail));
         }
+        boolean hasPromoted = LinkRows.hasPromoted(image, link.getName());
         plan.skipped().forEach((name, reason) -> {
-            int partitions = Objects.requireNonNull(source.topics().get(name)).partitionCount();
-            topics.put(name, new LinkedTopic(name, "skipped", partitions, null, null, reason));
+            SourceTopic topic = Objects.requireNonNull(source.topics().get(name));
+            Long lag = source.lag(topic, 0, Map.of()).orElse(null);
+            // clients may have created it here after a failover, and then it must not be deleted
+            String detail = hasPromoted && LinkTables.row(image, name).isEmpty()
+                    ? "Only the source has its records, from the first offset. The topic here is another one. It would be copied if you deleted it here, with its records."
+                    : reason;
+            topics.put(name, new LinkedTopic(name, "skipped", topic.partitionCount(), lag, null, detail));
         });
         List<String> notes = new ArrayList<>();
         Sentences.addIfAny(

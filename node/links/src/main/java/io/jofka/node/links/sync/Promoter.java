@@ -22,6 +22,7 @@ import io.jofka.node.metadata.proto.LinkedTopicRow;
 import io.jofka.node.rest.ProblemException;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -266,6 +267,8 @@ record Promoter(LinkContext context, LinkRow link, List<String> patterns, Suppli
                                 .clearConfigs()
                                 .clearPromotedEnds()
                                 .addAllPromotedEnds(ends(copy, local))
+                                .clearAbortedFrom()
+                                .putAllAbortedFrom(openTransactions(copy, local))
                                 .build());
             }
         });
@@ -278,6 +281,18 @@ record Promoter(LinkContext context, LinkRow link, List<String> patterns, Suppli
         Sentences.addIfAny(
                 notes, "These topics accept records once their partitions have leaders: %s.", awaitLeaders(copies));
         return report(copies, List.of(), notes);
+    }
+
+    private static Map<Integer, Long> openTransactions(TopicCopy copy, Map<SourcePartition, PartitionOffsets> local) {
+        Map<Integer, Long> starts = new HashMap<>();
+        for (int number = 0; number < copy.topic().partitions().size(); number++) {
+            PartitionOffsets offsets =
+                    local.getOrDefault(new SourcePartition(copy.name(), number), PartitionOffsets.UNKNOWN);
+            if (offsets.lastStableOffset() < offsets.highWatermark()) {
+                starts.put(number, offsets.lastStableOffset());
+            }
+        }
+        return starts;
     }
 
     private static List<Long> ends(TopicCopy copy, Map<SourcePartition, PartitionOffsets> local) {

@@ -86,7 +86,7 @@ final class SchemaSync {
             before = waiting.size();
             result.conflicts().clear();
             result.unsupported().clear();
-            waiting.removeIf(version -> copy(source, version, dryRun, onlyAdds, result));
+            waiting.removeIf(version -> copy(source, version, dryRun, link.getAdopt(), onlyAdds, result));
         }
         if (!dryRun && !link.getHasReservedIds()) {
             attempt("The ids of the source", result, () -> reserveIds(link, Math.max(maxId(source), highestId)));
@@ -136,13 +136,30 @@ final class SchemaSync {
                 .equals(Optional.of(version.isDeleted()));
     }
 
-    private boolean copy(SourceRegistry source, Version version, boolean dryRun, boolean onlyAdds, Result result) {
+    private boolean copy(
+            SourceRegistry source, Version version, boolean dryRun, boolean adopts, boolean onlyAdds, Result result) {
         String what = "Version " + version.number() + " of subject " + version.subject();
         if (!(source.find(version.path()).orElse(null) instanceof ObjectNode found)) {
             result.unsupported().add(what + " cannot be copied: the registry lists it, but does not return it.");
             return false;
         }
         highestId = Math.max(highestId, found.path("id").asInt());
+        Optional<Integer> replacedId = context.schemas()
+                .id(version.subject(), version.number())
+                .filter(id -> adopts && !onlyAdds && id != found.path("id").asInt());
+        if (replacedId.isPresent()) {
+            String aside = version.subject() + ".lost-" + replacedId.get();
+            boolean isFree = attempt(what, result, () -> {
+                // the version here stays unless that of the source can be stored
+                context.schemas().add(aside + "-successor", found, true);
+                if (!dryRun) {
+                    context.schemas().move(version.subject(), version.number(), aside);
+                }
+            });
+            if (!isFree || dryRun) {
+                return isFree;
+            }
+        }
         boolean exists =
                 context.schemas().isDeleted(version.subject(), version.number()).isPresent();
         boolean onlyCompares = dryRun || hasSameState(version) || (exists && onlyAdds);

@@ -74,7 +74,12 @@ record SourceView(long askedMs, SortedMap<String, SourceTopic> topics, Map<Sourc
         List<Long> all = of(name, promoted).flatMap(this::endsOf).orElse(List.of());
         return IntStream.range(0, all.size())
                 .filter(number -> all.get(number) > promotedEnd(promoted, number))
-                .mapToObj(number -> "partition " + number + " from offset " + promotedEnd(promoted, number))
+                .mapToObj(number -> "partition " + number + " from offset "
+                        + (promoted.containsAbortedFrom(number)
+                                ? promoted.getAbortedFromOrThrow(number) + " (up to offset "
+                                        + (promotedEnd(promoted, number) - 1)
+                                        + ", only the transactions that were aborted here)"
+                                : Long.toString(promotedEnd(promoted, number))))
                 .toList();
     }
 

@@ -6,8 +6,10 @@ import io.jofka.node.registry.catalog.RegistryReads;
 import io.jofka.node.registry.catalog.SchemaRequest;
 import io.jofka.node.registry.machine.RegistryError;
 import io.jofka.node.registry.machine.RegistryState;
+import io.jofka.node.registry.proto.DeleteVersions;
 import io.jofka.node.registry.proto.RegistryCommand;
 import io.jofka.node.registry.proto.SetConfig;
+import io.jofka.node.registry.proto.StoredSchema;
 import io.jofka.node.registry.proto.StoredVersion;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -37,6 +39,48 @@ public record SchemaImports(RegistryReads reads, Supplier<RegistryChanges> chang
         var _ = dryRun
                 ? changes.get().dryRun(request, true, ALL_RIGHTS)
                 : changes.get().register(request, true, ALL_RIGHTS);
+    }
+
+    /** Empty if the version does not exist. */
+    public Optional<Integer> id(String subject, int version) {
+        return reads.state().version(subject, version, true).map(StoredVersion::getId);
+    }
+
+    /** Makes a version the first of another subject, so that its number is free and its id stays valid. Can be repeated after a failure. */
+    public void move(String subject, int number, String toSubject) {
+        RegistryState state = reads.state();
+        StoredVersion version = state.requireVersion(subject, number, true);
+        StoredSchema schema = state.requireSchema(version.getId());
+        var _ = changes.get()
+                .register(
+                        new SchemaRequest(
+                                RegistryCall.validSubject(toSubject),
+                                schema,
+                                StoredVersion.newBuilder()
+                                        .setId(version.getId())
+                                        .setNumber(1)
+                                        .build(),
+                                Optional.of(schema.getMetadata()).filter(text -> !text.isEmpty()),
+                                Optional.of(schema.getRuleSet()).filter(text -> !text.isEmpty()),
+                                (_, _, _) -> {}),
+                        true,
+                        ALL_RIGHTS);
+        if (!version.getDeleted()) {
+            delete(subject, number, false);
+        }
+        delete(subject, number, true);
+    }
+
+    private void delete(String subject, int number, boolean permanent) {
+        var _ = changes.get()
+                .change(
+                        "deleteSchemaVersion",
+                        "permanent=" + permanent + " version=" + number,
+                        command(subject)
+                                .setDelete(DeleteVersions.newBuilder()
+                                        .setVersion(number)
+                                        .setPermanent(permanent))
+                                .build());
     }
 
     /** New schemas get higher ids from now on. */
