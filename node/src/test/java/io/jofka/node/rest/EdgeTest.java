@@ -227,6 +227,14 @@ class EdgeTest {
         assertThat(node.get("/health").statusCode(), is(200));
     }
 
+    @Test
+    void anAddressBeyondTheLimitIsRejectedInTheFormatOfItsApi() throws IOException {
+        String rest = "a".repeat(9_000) + " HTTP/1.1\r\nHost: localhost\r\n\r\n";
+        assertThat(raw("GET /subjects/" + rest), containsString("{\"error_code\":414,"));
+        assertThat(raw("GET /consumers/" + rest), containsString("application/vnd.kafka.v2+json"));
+        assertThat(raw("GET /api/v1/topics/" + rest), containsString("ADDRESS_TOO_LONG"));
+    }
+
     /** The answer to a request on a bare socket; the server leaves closing to the caller. */
     private static String raw(String request) throws IOException {
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), node.server.port())) {

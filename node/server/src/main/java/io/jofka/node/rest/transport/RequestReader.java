@@ -5,6 +5,7 @@ import io.helidon.common.buffers.LazyString;
 import io.helidon.http.DirectHandler.EventType;
 import io.helidon.http.RequestException;
 import io.helidon.http.Status;
+import io.helidon.webserver.http.DirectTransportRequest;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -78,7 +79,23 @@ final class RequestReader extends DataReader {
                 && getBuffer(length)
                         .readString(length, StandardCharsets.ISO_8859_1)
                         .contains("cursor=");
-        return cursor ? length : max;
+        if (!cursor) {
+            throw addressTooLong(room);
+        }
+        return length;
+    }
+
+    /** Has the start of the address, which selects the format of the error. */
+    private RequestException addressTooLong(int bufferedBytes) {
+        byte[] start = new byte[bufferedBytes];
+        getBuffer(bufferedBytes).read(start);
+        String line = new String(ascii(start), StandardCharsets.US_ASCII);
+        return RequestException.builder()
+                .type(EventType.BAD_REQUEST)
+                .status(Status.REQUEST_URI_TOO_LONG_414)
+                .request(DirectTransportRequest.create("", "", line.substring(line.indexOf(' ') + 1)))
+                .message("The request line is too long.")
+                .build();
     }
 
     private boolean acquirePermit() {
