@@ -4,11 +4,13 @@ import io.jofka.api.fault.Fault;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 
 /**
  * Requests to delete records. They are answered when all in-sync replicas have moved their log start, so that the records
- * do not return with the next leader (KIP-107). Owned by the leader machine.
+ * do not return with the next leader (KIP-107). While too few replicas are in sync, they wait, because others may then be elected
+ * (KIP-966). Owned by the leader machine.
  *
  * @param <T> the caller's ticket
  */
@@ -16,11 +18,13 @@ final class Deletions<T> {
     private record Waiting<T>(T ticket, long offset, long deadlineNanos) {}
 
     private final InSyncReplicas replicas;
+    private final IntSupplier minIsr;
     private final List<Waiting<T>> waiting = new ArrayList<>(0);
     private long requiredStart;
 
-    Deletions(InSyncReplicas replicas, long logStart) {
+    Deletions(InSyncReplicas replicas, IntSupplier minIsr, long logStart) {
         this.replicas = replicas;
+        this.minIsr = minIsr;
         requiredStart = logStart;
     }
 
@@ -50,7 +54,7 @@ final class Deletions<T> {
     }
 
     void confirm(long logStart, List<LeaderEffect<T>> effects) {
-        if (!waiting.isEmpty()) {
+        if (!waiting.isEmpty() && replicas.meetsMinIsr(minIsr.getAsInt())) {
             long common = replicas.commonStart(logStart);
             respond(
                     one -> one.offset() <= common,
@@ -65,7 +69,10 @@ final class Deletions<T> {
                 ticket -> new LeaderEffect.StartRejected<>(
                         ticket,
                         Fault.OUTCOME_UNKNOWN,
-                        "The leader has deleted the records, but not all in-sync replicas have confirmed it in time."),
+                        replicas.meetsMinIsr(minIsr.getAsInt())
+                                ? "The leader has deleted the records, but not all in-sync replicas have confirmed it in time."
+                                : "The leader has deleted the records, but the partition has fewer than min.insync.replicas in sync,"
+                                        + " so they can return with another leader."),
                 effects);
     }
 

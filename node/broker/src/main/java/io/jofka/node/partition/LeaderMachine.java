@@ -69,7 +69,7 @@ public final class LeaderMachine<T> {
         this.rules = rules;
         this.producers = producers;
         this.logStart = start.logStart();
-        this.deletions = new Deletions<>(this.replicas, logStart);
+        this.deletions = new Deletions<>(this.replicas, () -> this.rules.minInsyncReplicas(), logStart);
         this.end = start.end();
         this.plannedEnd = start.end();
         this.flushed = start.flushed();

@@ -65,6 +65,17 @@ final class DeletionsTest {
     }
 
     @Test
+    void theAnswerWaitsWhileAReplicaThatIsNotInSyncCanBeElected() {
+        leader.step(new LeaderEvent.RulesChanged<>(new LeaderRules(false, 2, false)));
+        leader.step(new LeaderEvent.IsrCommitted<>(new CommittedReplicas(1, Set.of(1), Set.of(1, 2, 3))));
+        assertThat(responses(), is(empty()));
+        fetch(3, 3);
+        assertThat(responses(), is(empty()));
+        leader.step(new LeaderEvent.IsrCommitted<>(new CommittedReplicas(2, Set.of(1, 3), Set.of(1, 2, 3))));
+        assertThat(responses(), contains("starts at 3"));
+    }
+
+    @Test
     void aSilentFollowerLeavesAlthoughNothingIsWritten() {
         leader.step(new LeaderEvent.IsrReviewed<>(100, 100));
         assertThat(leader.proposed, is(empty()));

@@ -78,11 +78,9 @@ public final class ReplicaChecks {
         return partitions[partition].start;
     }
 
-    /** Called when a leader confirms a deletion. Replicas that may lead without being in sync have not taken part. */
+    /** Called when a leader confirms a deletion. */
     void deleted(int partition, long before) {
-        if (world.controller.partition(partition).eligible().isEmpty()) {
-            partitions[partition].deleted = Math.max(partitions[partition].deleted, before);
-        }
+        partitions[partition].deleted = Math.max(partitions[partition].deleted, before);
     }
 
     /** Called when the end of a stopped node's log is cut off so that recovery cannot notice it. */

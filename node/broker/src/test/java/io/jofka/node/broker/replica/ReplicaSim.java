@@ -35,7 +35,7 @@ class ReplicaSim {
 
     @Test
     void promisesHoldUnderFaults() {
-        Seeds.of(1_000, 1_753, 2_782, 5_014, 5_111, 6_321, 17_150, 22_679, 311_106, 731_904_265_260L)
+        Seeds.of(1_000, 1_753, 2_782, 5_014, 5_111, 6_321, 17_150, 22_679, 311_106, 3_845_156_934L, 731_904_265_260L)
                 .forEach(seed -> run(seed, Planted.NOTHING));
     }
 
