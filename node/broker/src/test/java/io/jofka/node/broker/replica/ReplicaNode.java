@@ -140,7 +140,7 @@ public final class ReplicaNode implements Clock {
         deferred.clear();
         for (Runnable task : waiting) {
             deliver(task);
-            world.feature.ifPresent(feature -> feature.stepped(this));
+            world.check(id);
         }
     }
 

@@ -201,7 +201,8 @@ public final class ReplicaWorld {
         now = end;
     }
 
-    private void check(int id) {
+    /** Called after each step of a node. */
+    void check(int id) {
         ReplicaNode node = nodes.get(id);
         if (feature.isEmpty()) {
             checks.checkNode(id);
