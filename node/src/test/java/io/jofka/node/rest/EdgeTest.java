@@ -19,6 +19,7 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
@@ -230,8 +231,11 @@ class EdgeTest {
     @Test
     void anAddressBeyondTheLimitIsRejectedInTheFormatOfItsApi() throws IOException {
         String rest = "a".repeat(9_000) + " HTTP/1.1\r\nHost: localhost\r\n\r\n";
-        assertThat(raw("GET /subjects/" + rest), containsString("{\"error_code\":414,"));
-        assertThat(raw("GET /consumers/" + rest), containsString("application/vnd.kafka.v2+json"));
+        for (String root : List.of("/subjects/", "/consumers/", "/v3/")) {
+            String answer = raw("GET " + root + rest);
+            assertThat(answer, containsString("{\"error_code\":414,"));
+            assertThat(answer, containsString("Content-Type: application/json"));
+        }
         assertThat(raw("GET /api/v1/topics/" + rest), containsString("ADDRESS_TOO_LONG"));
     }
 

@@ -67,7 +67,7 @@ public final class TransportFaults implements DirectHandler {
         Optional<CompatibleApi> api = CompatibleApi.of(path);
         responseHeaders.set(
                 HeaderNames.CONTENT_TYPE,
-                api.map(its -> its.errorType(request.headers())).orElse(ProblemWriter.MEDIA_TYPE));
+                api.map(its -> errorType(its, request)).orElse(ProblemWriter.MEDIA_TYPE));
         return TransportResponse.builder()
                 .status(ProblemWriter.status(fault))
                 .headers(responseHeaders)
@@ -77,5 +77,10 @@ public final class TransportFaults implements DirectHandler {
                                 ? CompatibleApi.error(api.get().errorCode(problem), problem.detail())
                                 : problems.bytes(problem, Parameters.abbreviate(path), requestId))
                 .build();
+    }
+
+    /** A request that is rejected before its headers are read has an unknown Accept. All compatible APIs offer plain JSON. */
+    private static String errorType(CompatibleApi api, TransportRequest request) {
+        return request.headers().size() == 0 ? "application/json" : api.errorType(request.headers());
     }
 }
