@@ -77,7 +77,9 @@ public final class Main {
         Map<String, String> repeated = new LinkedHashMap<>(properties);
         repeated.keySet().removeAll(List.of("share", "lanes", "console.required"));
         Report report = new Report(project, repeated, jobs.size());
-        new TestRun(new WorkerCommand(project, properties), timeout, report::add).run(jobs, lanes);
+        boolean hasBlackBox = jobs.stream().anyMatch(job -> job.testClass().isBlackBox());
+        Map<String, String> environment = hasBlackBox ? NativeLibraries.build(project) : Map.of();
+        new TestRun(new WorkerCommand(project, properties, environment), timeout, report::add).run(jobs, lanes);
         boolean hasConsolePassed = console.join();
         if (!hasConsole
                 && report.count(Outcome.PASSED) + report.count(Outcome.FAILED) + report.count(Outcome.SKIPPED) == 0) {

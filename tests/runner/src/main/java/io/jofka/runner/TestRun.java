@@ -45,8 +45,7 @@ final class TestRun {
         Optional<Job> next = after.apply(null);
         while (next.isPresent()) {
             Job first = next.get();
-            try (WorkerProcess worker =
-                    new WorkerProcess(command.of(first), first.module().directory())) {
+            try (WorkerProcess worker = new WorkerProcess(command.of(first))) {
                 boolean isReusable = true;
                 while (isReusable && next.isPresent() && next.get().sharesJvmWith(first)) {
                     Job job = next.get();

@@ -10,8 +10,9 @@ import java.util.Map;
  * The command line of a {@link Worker}.
  *
  * @param properties the system properties of all tests
+ * @param blackBoxEnvironment further environment variables of black-box tests
  */
-record WorkerCommand(Project project, Map<String, String> properties) {
+record WorkerCommand(Project project, Map<String, String> properties, Map<String, String> blackBoxEnvironment) {
     /** Also for simulations, the C2 compiler costs as much as it saves. The last three ask quietly for large pages. */
     private static final List<String> JVM = List.of(
             "-ea",
@@ -30,7 +31,16 @@ record WorkerCommand(Project project, Map<String, String> properties) {
         return Path.of(System.getProperty("java.home"), "bin", name).toString();
     }
 
-    List<String> of(Job job) {
+    ProcessBuilder of(Job job) {
+        ProcessBuilder builder = new ProcessBuilder(words(job))
+                .directory(job.module().directory().toFile());
+        if (job.testClass().isBlackBox()) {
+            builder.environment().putAll(blackBoxEnvironment);
+        }
+        return builder;
+    }
+
+    private List<String> words(Job job) {
         List<String> command = new ArrayList<>(List.of(jdkProgram("java")));
         command.addAll(JVM);
         // black-box tests also hold embedded nodes

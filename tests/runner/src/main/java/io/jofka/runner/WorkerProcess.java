@@ -29,12 +29,9 @@ final class WorkerProcess implements AutoCloseable {
     private final Writer input;
     private volatile boolean hasTimedOut;
 
-    WorkerProcess(List<String> command, Path folder) {
+    WorkerProcess(ProcessBuilder command) {
         try {
-            process = new ProcessBuilder(command)
-                    .directory(folder.toFile())
-                    .redirectErrorStream(true)
-                    .start();
+            process = command.redirectErrorStream(true).start();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -27,6 +27,11 @@ record SampleCheckout(Path root) {
         TextFiles.write(root.resolve(file), text);
     }
 
+    void script(String file, String commands) {
+        write(file, "#!/bin/sh\n" + commands + "\n");
+        assertThat(root.resolve(file).toFile().setExecutable(true), is(true));
+    }
+
     /** Writes a test class of {@code api}. */
     void test(String name, String annotations, String body) {
         write(

@@ -38,7 +38,8 @@ class TestRunTest {
     private Report run(List<Job> jobs, Duration timeout) {
         passed.clear();
         Report report = new Report(checkout.project(), Map.of("seeds.base", "5"), jobs.size());
-        new TestRun(new WorkerCommand(checkout.project(), Map.of()), timeout, result -> {
+        Map<String, String> environment = NativeLibraries.build(checkout.project());
+        new TestRun(new WorkerCommand(checkout.project(), Map.of(), environment), timeout, result -> {
                     report.add(result);
                     result.with(Outcome.PASSED).forEach(test -> passed.add(test.method()));
                 })
@@ -74,6 +75,17 @@ class TestRunTest {
                 allOf(containsString("wrong sum"), containsString("no disk"), containsString("exit code 0")));
         assertThat(run(jobs(0, "api", "-Dtest=AssertsTest#fails"), NO_TIMEOUT).count(Outcome.FAILED), is(1L));
         assertThat(passed, empty());
+    }
+
+    @Test
+    void onlyBlackBoxTestsPreloadTheNativeLibraries() {
+        checkout.script("tests/native/build", "echo libm.so.6");
+        String preloaded = "\"libm.so.6\".equals(System.getenv(\"LD_PRELOAD\"))";
+        checkout.test("UnitTest", "", "@Test void unit() { Assertions.assertFalse(" + preloaded + "); }");
+        checkout.test("NodeIT", "", "@Test void node() { Assertions.assertTrue(" + preloaded + "); }");
+        checkout.compile();
+        run(jobs(0, "--ci"), NO_TIMEOUT);
+        assertThat(passed, containsInAnyOrder("unit", "node"));
     }
 
     @Test
