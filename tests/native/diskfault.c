@@ -1,5 +1,5 @@
 /*
- * A disk that is full, slow or failing, or system calls that are interrupted, for the files below one folder. Loaded with
+ * A disk that is full, slow or failing, or system calls that are interrupted, for the files below a folder. Loaded with
  * LD_PRELOAD, before powercut.c where both are used: what fails here never reaches its journal.
  *
  *   DISKFAULT_DIR      the folder that is disturbed (absolute, without a slash at the end)
@@ -8,12 +8,15 @@
  *                      byte 1  writes and forces take so many milliseconds longer
  *                      byte 2  1: writes fail (EIO); 2: forces do
  *                      byte 3  not 0: every other call is interrupted before it did anything (EINTR)
+ *
+ * A JVM with embedded nodes calls diskfault_watch and diskfault_end for the folder of each instead.
  */
 #define _GNU_SOURCE
 #include <dlfcn.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <limits.h>
+#include <pthread.h>
 #include <stdarg.h>
 #include <stdatomic.h>
 #include <stdio.h>
@@ -32,52 +35,80 @@
 enum { FULL, SLOW, FAILING, INTERRUPTED, BYTES };
 enum { WRITES = 1, FORCES = 2 };
 
-static volatile unsigned char *control;
-static char disturbed[PATH_MAX];
-static size_t disturbed_length;
+/* Never freed or unmapped, since calls read the list without a lock. */
+struct disk {
+    char *dir;
+    size_t length;
+    volatile unsigned char *control;
+    struct disk *_Atomic next;
+};
+
+static struct disk *_Atomic disks;
+static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER;
 static _Atomic unsigned calls;
 
-__attribute__((constructor)) static void begin(void) {
-    const char *dir = getenv("DISKFAULT_DIR"), *file = getenv("DISKFAULT_CONTROL");
-    if (!dir || !file) return;
-    snprintf(disturbed, sizeof disturbed, "%s", dir);
-    disturbed_length = strlen(disturbed);
+struct disk *diskfault_watch(const char *dir, const char *file) {
     REAL(int, "open", const char *, int, ...);
+    struct disk *d = calloc(1, sizeof *d);
     int fd = real(file, O_RDONLY | O_CLOEXEC);
     void *page = fd < 0 ? MAP_FAILED : mmap(NULL, BYTES, PROT_READ, MAP_SHARED, fd, 0);
-    if (page == MAP_FAILED) {
+    if (page == MAP_FAILED || !d || !(d->dir = strdup(dir))) {
         fprintf(stderr, "diskfault: %s: %s\n", file, strerror(errno));
         _exit(97);
     }
     close(fd);
-    control = page;
+    d->length = strlen(dir);
+    d->control = page;
+    pthread_mutex_lock(&lock);
+    d->next = disks;
+    disks = d;
+    pthread_mutex_unlock(&lock);
+    return d;
 }
 
-static int quiet(void) {
-    return !control || !(control[FULL] | control[SLOW] | control[FAILING] | control[INTERRUPTED]);
+void diskfault_end(struct disk *d) {
+    pthread_mutex_lock(&lock);
+    struct disk *_Atomic *at = &disks;
+    while (*at != d) at = &(*at)->next;
+    *at = d->next;
+    pthread_mutex_unlock(&lock);
 }
 
-static int below(const char *path) {
-    return strncmp(path, disturbed, disturbed_length) == 0
-            && (path[disturbed_length] == '/' || path[disturbed_length] == 0);
+__attribute__((constructor)) static void begin(void) {
+    const char *dir = getenv("DISKFAULT_DIR"), *file = getenv("DISKFAULT_CONTROL");
+    if (dir && file) diskfault_watch(dir, file);
 }
 
-static int is_below(int fd) {
+/* The first disk from this one on that has a fault. */
+static struct disk *disturbed(struct disk *d) {
+    while (d && !(d->control[FULL] | d->control[SLOW] | d->control[FAILING] | d->control[INTERRUPTED])) d = d->next;
+    return d;
+}
+
+/* The control bytes of the disturbed disk that has this path, or NULL. */
+static volatile unsigned char *faults_of_path(const char *path) {
+    for (struct disk *d = disturbed(disks); d; d = disturbed(d->next)) {
+        if (strncmp(path, d->dir, d->length) == 0 && (path[d->length] == '/' || path[d->length] == 0)) return d->control;
+    }
+    return NULL;
+}
+
+static volatile unsigned char *faults_of_file(int fd) {
     char link[64], path[PATH_MAX];
     snprintf(link, sizeof link, "/proc/self/fd/%d", fd);
     ssize_t n = readlink(link, path, sizeof path - 1);
-    if (n < 0) return 0;
+    if (n < 0) return NULL;
     path[n] = 0;
-    return below(path);
+    return faults_of_path(path);
 }
 
 /* Whether the call fails, with errno set; waits when the disk is slow. */
 static int fails(int fd, int kind) {
-    if (quiet()) return 0;
+    if (!disturbed(disks)) return 0;
     int saved = errno;
-    int here = is_below(fd);
+    volatile unsigned char *control = faults_of_file(fd);
     errno = saved;
-    if (!here) return 0;
+    if (!control) return 0;
     if (control[SLOW]) {
         struct timespec left = {0, control[SLOW] * 1000000L};
         while (nanosleep(&left, &left) != 0) {}
@@ -124,7 +155,8 @@ int fdatasync(int fd) {
 /* A full disk has no room for another file either. */
 static int refused(const char *path, int flags) {
     struct stat st;
-    if (quiet() || !control[FULL] || !(flags & O_CREAT) || !path || !below(path) || stat(path, &st) == 0) return 0;
+    volatile unsigned char *control = path && (flags & O_CREAT) ? faults_of_path(path) : NULL;
+    if (!control || !control[FULL] || stat(path, &st) == 0) return 0;
     errno = ENOSPC;
     return 1;
 }

@@ -1,9 +1,11 @@
 /*
- * A journal of what a process does to the files below one folder, so that a power cut can be simulated afterwards:
- * what was written but not forced is known byte by byte. Loaded with LD_PRELOAD.
+ * A journal of what a process does to the files below a folder, so that a crash can be simulated afterwards: what was
+ * written but not forced is known byte by byte. Loaded with LD_PRELOAD. A node's process is watched from its start:
  *
  *   POWERCUT_DIR      the folder that is watched (absolute, without a slash at the end)
  *   POWERCUT_JOURNAL  the file the journal is appended to (outside of that folder)
+ *
+ * A JVM with embedded nodes calls powercut_watch and powercut_end for the folder of each.
  *
  * An entry is written after the call has succeeded and before it returns to the process. A write that is not in the
  * journal is therefore one that nobody was told about, and a force that is in the journal covers the entries with a
@@ -41,13 +43,24 @@
     static type (*real)(__VA_ARGS__);                                                                                  \
     if (!real) real = (type(*)(__VA_ARGS__))dlsym(RTLD_NEXT, name)
 
+/* Never freed, since the slots of open files may outlive it. */
+struct watch {
+    char *dir;
+    size_t length;
+    int journal; /* -1 after the end */
+    _Atomic uint64_t entries;
+    struct watch *_Atomic next;
+};
+
 struct slot {
-    uint64_t ino; /* 0 = not watched */
+    struct watch *watch; /* NULL = not watched */
+    uint64_t ino;
     int sync_writes;
     int folder;
 };
 
 struct mapping {
+    struct watch *watch;
     char *start;
     size_t length;
     uint64_t ino;
@@ -57,34 +70,54 @@ struct mapping {
 
 static struct slot slots[MAX_FD];
 static struct mapping *mappings;
-static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER;
-static char watched[PATH_MAX];
-static size_t watched_length;
-static int journal = -1;
-static _Atomic uint64_t entries;
+static struct watch *_Atomic watches;
+/* Also held while a name is opened or changed, so that the journal has these calls in their real order. */
+static pthread_mutex_t lock = PTHREAD_RECURSIVE_MUTEX_INITIALIZER_NP;
 
 static void fatal(const char *what) {
     fprintf(stderr, "powercut: %s: %s\n", what, strerror(errno));
     _exit(97);
 }
 
+/* Begins the journal of a folder in which no file is open. */
+struct watch *powercut_watch(const char *dir, const char *file) {
+    struct watch *w = calloc(1, sizeof *w);
+    int fd = (int)syscall(SYS_openat, AT_FDCWD, file, O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0644);
+    if (!w || fd < 0 || !(w->dir = strdup(dir))) fatal(file);
+    w->length = strlen(dir);
+    w->journal = (int)syscall(SYS_fcntl, fd, F_DUPFD_CLOEXEC, 1000); /* out of the way of the process' own numbers */
+    if (w->journal < 0) w->journal = fd;
+    else syscall(SYS_close, fd);
+    pthread_mutex_lock(&lock);
+    w->next = watches;
+    watches = w;
+    pthread_mutex_unlock(&lock);
+    return w;
+}
+
+/* Ends a journal at the moment of a crash. Later calls still change the files, but are not recorded. */
+void powercut_end(struct watch *w) {
+    pthread_mutex_lock(&lock);
+    struct watch *_Atomic *at = &watches;
+    while (*at != w) at = &(*at)->next;
+    *at = w->next;
+    syscall(SYS_close, w->journal);
+    w->journal = -1;
+    pthread_mutex_unlock(&lock);
+}
+
 __attribute__((constructor)) static void begin(void) {
     const char *dir = getenv("POWERCUT_DIR"), *file = getenv("POWERCUT_JOURNAL");
-    if (!dir || !file) return;
-    snprintf(watched, sizeof watched, "%s", dir);
-    watched_length = strlen(watched);
-    int fd = (int)syscall(SYS_openat, AT_FDCWD, file, O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0644);
-    if (fd < 0) fatal(file);
-    journal = (int)syscall(SYS_fcntl, fd, F_DUPFD_CLOEXEC, 1000); /* out of the way of the process' own numbers */
-    if (journal < 0) journal = fd;
-    else syscall(SYS_close, fd);
+    if (dir && file) powercut_watch(dir, file);
+    else unsetenv("LD_PRELOAD"); /* the programs that a test starts do not need it */
 }
 
 /* Appends one entry; the caller holds the lock. */
-static void entry_locked(char type, uint64_t file, uint64_t a, uint64_t b, const struct iovec *data, int count) {
+static void entry_locked(struct watch *w, char type, uint64_t file, uint64_t a, uint64_t b, const struct iovec *data, int count) {
     unsigned char head[4 + 1 + 24];
     struct iovec all[66];
     uint64_t payload = 0;
+    if (w->journal < 0) return;
     if (count > 64) fatal("too many buffers");
     for (int i = 0; i < count; i++) {
         payload += data[i].iov_len;
@@ -98,62 +131,74 @@ static void entry_locked(char type, uint64_t file, uint64_t a, uint64_t b, const
     memcpy(head + 21, &b, 8);
     all[0].iov_base = head;
     all[0].iov_len = sizeof head;
-    ssize_t n = syscall(SYS_writev, journal, all, count + 1);
+    ssize_t n = syscall(SYS_writev, w->journal, all, count + 1);
     if (n != (ssize_t)(sizeof head + payload)) fatal("journal");
-    atomic_fetch_add(&entries, 1);
+    atomic_fetch_add(&w->entries, 1);
 }
 
-static void entry(char type, uint64_t file, uint64_t a, uint64_t b, const void *data, size_t length) {
+static void entry(struct watch *w, char type, uint64_t file, uint64_t a, uint64_t b, const void *data, size_t length) {
     int saved = errno;
     struct iovec one = {(void *)data, length};
     pthread_mutex_lock(&lock);
-    entry_locked(type, file, a, b, &one, length > 0 ? 1 : 0);
+    entry_locked(w, type, file, a, b, &one, length > 0 ? 1 : 0);
     pthread_mutex_unlock(&lock);
     errno = saved;
 }
 
-/* Makes a path absolute without resolving links; 0 when it is not below the watched folder. */
-static int below(int dirfd, const char *path, char *out) {
-    if (journal < 0 || !path) return 0;
+/* Makes a path absolute without resolving links; NULL when it is not below a watched folder. */
+static struct watch *below(int dirfd, const char *path, char *out) {
+    if (!watches || !path) return NULL;
     if (path[0] == '/') {
         snprintf(out, PATH_MAX, "%s", path);
     } else {
         char from[64], base[PATH_MAX];
         if (dirfd == AT_FDCWD) {
-            if (!getcwd(base, sizeof base)) return 0;
+            if (!getcwd(base, sizeof base)) return NULL;
         } else {
             snprintf(from, sizeof from, "/proc/self/fd/%d", dirfd);
             ssize_t n = readlink(from, base, sizeof base - 1);
-            if (n < 0) return 0;
+            if (n < 0) return NULL;
             base[n] = 0;
         }
-        if ((size_t)snprintf(out, PATH_MAX, "%s/%s", base, path) >= PATH_MAX) return 0;
+        if ((size_t)snprintf(out, PATH_MAX, "%s/%s", base, path) >= PATH_MAX) return NULL;
     }
-    return strncmp(out, watched, watched_length) == 0 && (out[watched_length] == '/' || out[watched_length] == 0);
+    struct watch *w = watches;
+    while (w && !(strncmp(out, w->dir, w->length) == 0 && (out[w->length] == '/' || out[w->length] == 0))) w = w->next;
+    return w;
 }
 
-static void opened(int fd, const char *path, int flags, int existed) {
+/* The same, and takes the lock for a call that names a watched path. */
+static struct watch *begin_naming(int dirfd, const char *path, char *out) {
+    struct watch *w = below(dirfd, path, out);
+    if (w) pthread_mutex_lock(&lock);
+    return w;
+}
+
+static int end_naming(struct watch *w, int result) {
+    if (w) pthread_mutex_unlock(&lock);
+    return result;
+}
+
+static void opened(struct watch *w, int fd, const char *path, int flags, int existed) {
     struct stat st;
     if (fd < 0) return;
     if (fd >= MAX_FD) fatal("file number");
     if (syscall(SYS_newfstatat, fd, "", &st, AT_EMPTY_PATH) != 0) fatal("stat");
-    slots[fd].ino = st.st_ino;
-    slots[fd].sync_writes = (flags & (O_SYNC | O_DSYNC)) != 0;
-    slots[fd].folder = S_ISDIR(st.st_mode);
+    slots[fd] = (struct slot){w, st.st_ino, (flags & (O_SYNC | O_DSYNC)) != 0, S_ISDIR(st.st_mode)};
     if (slots[fd].folder) return;
-    entry(existed ? 'O' : 'C', st.st_ino, 0, 0, path, strlen(path));
-    if ((flags & O_TRUNC) && existed) entry('T', st.st_ino, 0, 0, NULL, 0);
+    entry(w, existed ? 'O' : 'C', st.st_ino, 0, 0, path, strlen(path));
+    if ((flags & O_TRUNC) && existed) entry(w, 'T', st.st_ino, 0, 0, NULL, 0);
 }
 
 static int open_any(int dirfd, const char *path, int flags, mode_t mode) {
     char full[PATH_MAX];
-    int watch = below(dirfd, path, full);
+    struct watch *w = begin_naming(dirfd, path, full);
     struct stat st;
-    int existed = watch && syscall(SYS_newfstatat, AT_FDCWD, full, &st, 0) == 0;
+    int existed = w && syscall(SYS_newfstatat, AT_FDCWD, full, &st, 0) == 0;
     int fd = (int)syscall(SYS_openat, dirfd, path, flags, mode);
     if (fd >= 0 && fd < MAX_FD) memset(&slots[fd], 0, sizeof slots[fd]);
-    if (watch) opened(fd, full, flags, existed);
-    return fd;
+    if (w) opened(w, fd, full, flags, existed);
+    return end_naming(w, fd);
 }
 
 #define OPEN_BODY(dirfd)                                                                                               \
@@ -200,8 +245,12 @@ int dup3(int fd, int to, int flags) {
     return n;
 }
 
+/* A copy, since another thread may close the file meanwhile. */
 static struct slot *slot_of(int fd) {
-    return journal >= 0 && fd >= 0 && fd < MAX_FD && slots[fd].ino && !slots[fd].folder ? &slots[fd] : NULL;
+    static __thread struct slot copy __attribute__((tls_model("initial-exec")));
+    if (fd < 0 || fd >= MAX_FD || !slots[fd].watch) return NULL;
+    copy = slots[fd];
+    return copy.watch && !copy.folder ? &copy : NULL;
 }
 
 /* Notes that n bytes of the buffers are now at the offset. */
@@ -220,10 +269,10 @@ static void wrote(struct slot *s, uint64_t offset, const struct iovec *data, int
             bytes += part[k].iov_len;
             k++;
         }
-        entry_locked('W', s->ino, offset, 0, part, k);
+        entry_locked(s->watch, 'W', s->ino, offset, 0, part, k);
         offset += bytes;
     }
-    if (s->sync_writes) entry_locked('F', s->ino, 0, atomic_load(&entries), NULL, 0);
+    if (s->sync_writes) entry_locked(s->watch, 'F', s->ino, 0, atomic_load(&s->watch->entries), NULL, 0);
     pthread_mutex_unlock(&lock);
     errno = saved;
 }
@@ -298,7 +347,7 @@ ssize_t copy_file_range(int in, off64_t *in_at, int out, off64_t *out_at, size_t
 int ftruncate64(int fd, off64_t size) {
     int n = (int)syscall(SYS_ftruncate, fd, size);
     struct slot *s = slot_of(fd);
-    if (s && n == 0) entry('T', s->ino, (uint64_t)size, 0, NULL, 0);
+    if (s && n == 0) entry(s->watch, 'T', s->ino, (uint64_t)size, 0, NULL, 0);
     return n;
 }
 int ftruncate(int fd, off_t size) { return ftruncate64(fd, size); }
@@ -308,7 +357,7 @@ static int allocated(int fd, off64_t offset, off64_t length) {
     struct stat st;
     (void)offset;
     (void)length;
-    if (s && syscall(SYS_newfstatat, fd, "", &st, AT_EMPTY_PATH) == 0) entry('T', s->ino, (uint64_t)st.st_size, 0, NULL, 0);
+    if (s && syscall(SYS_newfstatat, fd, "", &st, AT_EMPTY_PATH) == 0) entry(s->watch, 'T', s->ino, (uint64_t)st.st_size, 0, NULL, 0);
     return 0;
 }
 
@@ -326,19 +375,22 @@ int posix_fallocate64(int fd, off64_t offset, off64_t length) {
 int posix_fallocate(int fd, off_t offset, off_t length) { return posix_fallocate64(fd, offset, length); }
 
 static int force(int fd, long call) {
-    uint64_t covered = atomic_load(&entries);
+    struct slot s = fd >= 0 && fd < MAX_FD ? slots[fd] : (struct slot){0};
+    uint64_t covered = s.watch ? atomic_load(&s.watch->entries) : 0;
     int n = (int)syscall(call, fd);
-    if (n == 0 && journal >= 0 && fd >= 0 && fd < MAX_FD && slots[fd].ino) {
-        if (slots[fd].folder) {
-            char from[64], path[PATH_MAX];
-            snprintf(from, sizeof from, "/proc/self/fd/%d", fd);
-            ssize_t length = readlink(from, path, sizeof path - 1);
-            if (length < 0) fatal("folder");
-            entry('D', slots[fd].ino, 0, covered, path, (size_t)length);
-        } else {
-            entry('F', slots[fd].ino, 0, covered, NULL, 0);
-        }
+    if (n != 0 || !s.watch) return n;
+    pthread_mutex_lock(&lock);
+    struct stat st;
+    if (!s.folder) {
+        entry(s.watch, 'F', s.ino, 0, covered, NULL, 0);
+    } else if (syscall(SYS_newfstatat, fd, "", &st, AT_EMPTY_PATH) == 0 && st.st_nlink > 0) {
+        char from[64], path[PATH_MAX];
+        snprintf(from, sizeof from, "/proc/self/fd/%d", fd);
+        ssize_t length = readlink(from, path, sizeof path - 1);
+        if (length < 0) fatal("folder");
+        entry(s.watch, 'D', s.ino, 0, covered, path, (size_t)length);
     }
+    pthread_mutex_unlock(&lock);
     return n;
 }
 int fsync(int fd) { return force(fd, SYS_fsync); }
@@ -350,7 +402,7 @@ void *mmap64(void *address, size_t length, int protection, int flags, int fd, of
     if (s && start != MAP_FAILED && (flags & MAP_SHARED) && (protection & PROT_WRITE)) {
         struct mapping *m = malloc(sizeof *m);
         if (!m) fatal("mapping");
-        *m = (struct mapping){start, length, s->ino, (uint64_t)offset, NULL};
+        *m = (struct mapping){s->watch, start, length, s->ino, (uint64_t)offset, NULL};
         pthread_mutex_lock(&lock);
         m->next = mappings;
         mappings = m;
@@ -363,7 +415,7 @@ void *mmap(void *address, size_t length, int protection, int flags, int fd, off_
 }
 
 int munmap(void *address, size_t length) {
-    if (journal >= 0 && mappings) {
+    if (mappings) {
         pthread_mutex_lock(&lock);
         for (struct mapping **at = &mappings; *at; at = &(*at)->next) {
             if ((*at)->start == address && (*at)->length == length) {
@@ -380,14 +432,14 @@ int munmap(void *address, size_t length) {
 
 int msync(void *address, size_t length, int flags) {
     int n = (int)syscall(SYS_msync, address, length, flags);
-    if (n != 0 || journal < 0) return n;
+    if (n != 0 || !mappings) return n;
     pthread_mutex_lock(&lock);
     for (struct mapping *m = mappings; m; m = m->next) {
         char *from = address;
         if (from >= m->start && from + length <= m->start + ((m->length + 4095) & ~(size_t)4095)) {
             struct iovec one = {from, length};
             if (from + length > m->start + m->length) one.iov_len = (size_t)(m->start + m->length - from);
-            entry_locked('M', m->ino, m->offset + (uint64_t)(from - m->start), 0, &one, 1);
+            entry_locked(m->watch, 'M', m->ino, m->offset + (uint64_t)(from - m->start), 0, &one, 1);
             break;
         }
     }
@@ -395,21 +447,21 @@ int msync(void *address, size_t length, int flags) {
     return n;
 }
 
-static void two(char type, const char *from, const char *to) {
+static void two(struct watch *w, char type, const char *from, const char *to) {
     int saved = errno;
     struct iovec data[2] = {{(void *)from, strlen(from) + 1}, {(void *)to, strlen(to)}};
     pthread_mutex_lock(&lock);
-    entry_locked(type, 0, 0, 0, data, 2);
+    entry_locked(w, type, 0, 0, 0, data, 2);
     pthread_mutex_unlock(&lock);
     errno = saved;
 }
 
 static int rename_any(int fromfd, const char *from, int tofd, const char *to, unsigned flags) {
     char a[PATH_MAX], b[PATH_MAX];
-    int watch = below(fromfd, from, a) && below(tofd, to, b);
+    struct watch *w = begin_naming(fromfd, from, a);
     int n = (int)syscall(SYS_renameat2, fromfd, from, tofd, to, flags);
-    if (n == 0 && watch) two('R', a, b);
-    return n;
+    if (n == 0 && w && below(tofd, to, b) == w) two(w, 'R', a, b);
+    return end_naming(w, n);
 }
 int rename(const char *from, const char *to) { return rename_any(AT_FDCWD, from, AT_FDCWD, to, 0); }
 int renameat(int fromfd, const char *from, int tofd, const char *to) { return rename_any(fromfd, from, tofd, to, 0); }
@@ -419,18 +471,18 @@ int renameat2(int fromfd, const char *from, int tofd, const char *to, unsigned f
 
 int link(const char *from, const char *to) {
     char a[PATH_MAX], b[PATH_MAX];
-    int watch = below(AT_FDCWD, from, a) && below(AT_FDCWD, to, b);
+    struct watch *w = begin_naming(AT_FDCWD, from, a);
     int n = (int)syscall(SYS_linkat, AT_FDCWD, from, AT_FDCWD, to, 0);
-    if (n == 0 && watch) two('L', a, b);
-    return n;
+    if (n == 0 && w && below(AT_FDCWD, to, b) == w) two(w, 'L', a, b);
+    return end_naming(w, n);
 }
 
 static int unlink_any(int dirfd, const char *path, int flags) {
     char full[PATH_MAX];
-    int watch = below(dirfd, path, full);
+    struct watch *w = begin_naming(dirfd, path, full);
     int n = (int)syscall(SYS_unlinkat, dirfd, path, flags);
-    if (n == 0 && watch) entry('U', 0, 0, 0, full, strlen(full));
-    return n;
+    if (n == 0 && w) entry(w, 'U', 0, 0, 0, full, strlen(full));
+    return end_naming(w, n);
 }
 int unlink(const char *path) { return unlink_any(AT_FDCWD, path, 0); }
 int unlinkat(int dirfd, const char *path, int flags) { return unlink_any(dirfd, path, flags); }
@@ -442,10 +494,10 @@ int remove(const char *path) {
 
 static int mkdir_any(int dirfd, const char *path, mode_t mode) {
     char full[PATH_MAX];
-    int watch = below(dirfd, path, full);
+    struct watch *w = begin_naming(dirfd, path, full);
     int n = (int)syscall(SYS_mkdirat, dirfd, path, mode);
-    if (n == 0 && watch) entry('K', 0, 0, 0, full, strlen(full));
-    return n;
+    if (n == 0 && w) entry(w, 'K', 0, 0, 0, full, strlen(full));
+    return end_naming(w, n);
 }
 int mkdir(const char *path, mode_t mode) { return mkdir_any(AT_FDCWD, path, mode); }
 int mkdirat(int dirfd, const char *path, mode_t mode) { return mkdir_any(dirfd, path, mode); }

@@ -4,18 +4,17 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.jofka.tests.harness.Await;
 import io.jofka.tests.harness.Folders;
+import io.jofka.tests.harness.NativeLibraries;
 import io.jofka.tests.harness.NodeOptions;
 import io.jofka.tests.harness.NodeProcess;
 import io.jofka.tests.history.History;
 import io.jofka.tests.powerloss.PowerCut;
-import io.jofka.tests.powerloss.Shim;
 import io.jofka.tests.workload.Target;
 import io.jofka.tests.workload.Workload;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
@@ -33,14 +32,13 @@ class PowerLossIT {
 
     @Test
     void nothingAcknowledgedOnAForcedTopicIsLostWhenThePowerFails() throws Exception {
-        Optional<Shim> shim = Shim.build();
-        assumeTrue(shim.isPresent(), "no C compiler: the power-loss test is skipped");
+        assumeTrue(NativeLibraries.exist(), "no C compiler: the power-loss test is skipped");
         Rounds rounds = Rounds.asked();
         Path scratch = Folders.temporary("powerloss");
         NodeOptions options = NodeOptions.fresh("powerloss")
                 .withProperty("log.durability", "replicated")
                 .withProperty("jofka.groups.partitions", "3");
-        Run run = new Run(shim.orElseThrow(), scratch, options);
+        Run run = new Run(scratch, options);
         try {
             run.start();
             run.node.api().createTopic("power", PARTITIONS, Map.of("durability", "forced", "segment.bytes", "1048576"));
@@ -84,9 +82,8 @@ class PowerLossIT {
         Folders.delete(scratch);
     }
 
-    /** The node under the shim, with a copy of its data from before each start. */
+    /** The node whose writes are recorded, with a copy of its data from before each start. */
     private static final class Run {
-        private final Shim shim;
         private final Path scratch;
         private final NodeOptions options;
         private int starts;
@@ -94,8 +91,7 @@ class PowerLossIT {
         @SuppressWarnings("NullAway.Init")
         private NodeProcess node;
 
-        Run(Shim shim, Path scratch, NodeOptions options) {
-            this.shim = shim;
+        Run(Path scratch, NodeOptions options) {
             this.scratch = scratch;
             this.options = options;
         }
@@ -103,7 +99,7 @@ class PowerLossIT {
         void start() {
             starts++;
             Folders.copy(options.data(), before());
-            node = NodeProcess.start(options.withEnvironment(shim.environment(options.data(), journal())));
+            node = NodeProcess.start(options.withEnvironment(NativeLibraries.recording(options.data(), journal())));
         }
 
         PowerCut.Damage cut(SplittableRandom random, Predicate<Path> losesAll) throws java.io.IOException {

@@ -6,11 +6,13 @@ import io.helidon.webserver.WebServer;
 import io.helidon.webserver.WebServerConfig;
 import io.helidon.webserver.http.HttpRouting;
 import io.jofka.node.boot.NodeAddresses.Advertised;
+import io.jofka.node.common.Clock;
 import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.lab.ProcessFaults;
 import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.server.EmbeddedContainer;
 import io.jofka.node.settings.Settings;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -35,17 +37,19 @@ public final class EmbeddedServer {
      * The callbacks run on threads of the node, and must not wait for it to stop.
      *
      * @param settings the only source of settings
+     * @param calendar the source of dates and timestamps
      * @param failed called after a fault with which the node must not serve any longer
      * @param abandoned called if {@link #stop} takes too long
      * @param killed called when the failure lab kills the node
      */
     public EmbeddedServer(
             Map<String, String> settings,
+            InstantSource calendar,
             BiConsumer<String, Throwable> failed,
             Consumer<String> abandoned,
             Runnable killed) {
         this.given = Map.copyOf(settings);
-        this.host = new Callbacks(failed, abandoned, ProcessFaults.ofEmbeddedNode(killed));
+        this.host = new Callbacks(new CalendarClock(calendar), failed, abandoned, ProcessFaults.ofEmbeddedNode(killed));
     }
 
     /**
@@ -131,8 +135,20 @@ public final class EmbeddedServer {
         }
     }
 
+    private record CalendarClock(InstantSource calendar) implements Clock {
+        @Override
+        public long wallMs() {
+            return calendar.millis();
+        }
+
+        @Override
+        public long nanos() {
+            return System.nanoTime();
+        }
+    }
+
     private record Callbacks(
-            BiConsumer<String, Throwable> failed, Consumer<String> abandoned, ProcessFaults processFaults)
+            Clock clock, BiConsumer<String, Throwable> failed, Consumer<String> abandoned, ProcessFaults processFaults)
             implements NodeHost {
         @Override
         public void fail(String what, Throwable cause) {

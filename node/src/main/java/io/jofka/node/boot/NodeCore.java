@@ -17,7 +17,6 @@ import io.jofka.node.common.NoNetwork;
 import io.jofka.node.common.NodeContext;
 import io.jofka.node.common.RandomSource;
 import io.jofka.node.common.SecureRandomSource;
-import io.jofka.node.common.SystemClock;
 import io.jofka.node.consensus.KafkaRaftMetadataLog;
 import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.controller.MetadataServices;
@@ -132,7 +131,7 @@ final class NodeCore implements AutoCloseable {
         this.settings = settings;
         this.addresses = addresses;
         tls = new NodeTls(settings);
-        Clock clock = new SystemClock();
+        Clock clock = host.clock();
         RandomSource random = new SecureRandomSource();
         int nodeId = settings.integer("server.node-id");
         live = new LivePlane(nodeId, clock, NodeConfigFactory.live(settings));

@@ -1,5 +1,7 @@
 package io.jofka.node.boot;
 
+import io.jofka.node.common.Clock;
+import io.jofka.node.common.SystemClock;
 import io.jofka.node.lab.ProcessFaults;
 
 /** The node has the process to itself, and ends it after a fault; its supervisor restarts it. */
@@ -17,6 +19,11 @@ final class ProcessHost implements NodeHost {
     public void abandon(String why) {
         LOGGER.log(System.Logger.Level.ERROR, why + ". The process exits; the next start checks the logs");
         Runtime.getRuntime().halt(EXIT_FAULT);
+    }
+
+    @Override
+    public Clock clock() {
+        return new SystemClock();
     }
 
     @Override

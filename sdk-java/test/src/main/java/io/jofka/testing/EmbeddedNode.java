@@ -3,6 +3,7 @@ package io.jofka.testing;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,8 +25,8 @@ public final class EmbeddedNode implements AutoCloseable {
     private final Path dataDirectory;
     private boolean closed;
 
-    private EmbeddedNode(Map<String, String> settings, @Nullable TemporaryDirectory directory) {
-        thread = new NodeThread(settings);
+    private EmbeddedNode(Map<String, String> settings, InstantSource calendar, @Nullable TemporaryDirectory directory) {
+        thread = new NodeThread(settings, calendar);
         this.directory = directory;
         List<?> started = thread.start();
         restUri = URI.create((String) started.get(0));
@@ -48,15 +49,23 @@ public final class EmbeddedNode implements AutoCloseable {
      * @throws IllegalStateException if the node cannot start, with the reason; it then holds no ports, files or threads
      */
     public static EmbeddedNode start(Map<String, String> settings) {
+        return start(settings, InstantSource.system());
+    }
+
+    /**
+     * Like {@link #start(Map)}, but the node reads dates from the given calendar, which a test may move. Timestamps,
+     * retention, delays and schedules follow it, while timeouts and heartbeats keep real time.
+     */
+    public static EmbeddedNode start(Map<String, String> settings, InstantSource calendar) {
         Map<String, String> all = new HashMap<>(Map.of("server.port", "0", "jofka.kafka.port", "0"));
         all.putAll(settings);
         TemporaryDirectory directory = all.getOrDefault(DATA_DIR, "").isEmpty() ? TemporaryDirectory.create() : null;
         if (directory == null) {
-            return new EmbeddedNode(all, null);
+            return new EmbeddedNode(all, calendar, null);
         }
         try {
             all.put(DATA_DIR, directory.path().toString());
-            return new EmbeddedNode(all, directory);
+            return new EmbeddedNode(all, calendar, directory);
         } catch (RuntimeException e) {
             directory.close();
             throw e;

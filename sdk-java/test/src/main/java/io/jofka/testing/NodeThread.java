@@ -5,6 +5,7 @@ import io.jofka.testing.isolation.NodeClassLoader;
 import io.jofka.testing.isolation.NodeTimer;
 import java.lang.reflect.InvocationTargetException;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,6 +25,7 @@ final class NodeThread {
 
     private final String name;
     private final Map<String, String> settings;
+    private final InstantSource calendar;
     private final String serverClass;
     private final Thread thread;
     private final CompletableFuture<List<?>> started = new CompletableFuture<>();
@@ -38,11 +40,12 @@ final class NodeThread {
     private volatile boolean killed;
     private boolean starting = true;
 
-    NodeThread(Map<String, String> settings) {
-        this(settings, NodeClassLoader.shared(), SERVER);
+    NodeThread(Map<String, String> settings, InstantSource calendar) {
+        this(settings, calendar, NodeClassLoader.shared(), SERVER);
     }
 
-    NodeThread(Map<String, String> settings, ClassLoader loader, String serverClass) {
+    NodeThread(Map<String, String> settings, InstantSource calendar, ClassLoader loader, String serverClass) {
+        this.calendar = calendar;
         this.serverClass = serverClass;
         this.name = "Node " + settings.getOrDefault("server.node-id", "1");
         this.settings = Map.copyOf(settings);
@@ -158,8 +161,8 @@ final class NodeThread {
         Consumer<String> abandoned = this::abandon;
         Runnable kill = this::kill;
         return Class.forName(serverClass, true, thread.getContextClassLoader())
-                .getConstructor(Map.class, BiConsumer.class, Consumer.class, Runnable.class)
-                .newInstance(settings, failed, abandoned, kill);
+                .getConstructor(Map.class, InstantSource.class, BiConsumer.class, Consumer.class, Runnable.class)
+                .newInstance(settings, calendar, failed, abandoned, kill);
     }
 
     private void fail(String what, Throwable cause) {

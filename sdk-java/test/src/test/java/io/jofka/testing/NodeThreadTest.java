@@ -3,6 +3,7 @@ package io.jofka.testing;
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.is;
 
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -20,6 +21,7 @@ class NodeThreadTest {
 
         public StuckServer(
                 Map<String, String> settings,
+                InstantSource calendar,
                 BiConsumer<String, Throwable> failed,
                 Consumer<String> abandoned,
                 Runnable killed) {
@@ -39,7 +41,8 @@ class NodeThreadTest {
     @Test
     @Timeout(value = 100, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void givesUpOnANodeThatDoesNotStop() {
-        NodeThread node = new NodeThread(Map.of(), StuckServer.class.getClassLoader(), StuckServer.class.getName());
+        NodeThread node = new NodeThread(
+                Map.of(), InstantSource.system(), StuckServer.class.getClassLoader(), StuckServer.class.getName());
         node.start();
         try {
             node.stop(true);

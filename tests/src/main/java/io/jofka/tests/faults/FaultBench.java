@@ -3,6 +3,7 @@ package io.jofka.tests.faults;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.jofka.tests.faults.Plan.Kind;
 import io.jofka.tests.harness.Folders;
+import io.jofka.tests.harness.NativeLibraries;
 import io.jofka.tests.harness.Rest;
 import io.jofka.tests.harness.TestCluster;
 import java.io.IOException;
@@ -13,7 +14,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -29,7 +29,6 @@ public final class FaultBench {
     private final int lengthMs;
     private final Set<Kind> kinds;
     private final Path folder = Folders.target().resolve("faults");
-    private final Optional<NodeDisks> disks = NodeDisks.build();
     private final List<Result> results = new ArrayList<>();
 
     /** @param lengthMs approximate duration of the faults in a run */
@@ -39,13 +38,13 @@ public final class FaultBench {
                 ? Stream.of(Kind.values())
                 : kinds.stream().map(kind -> Kind.valueOf(kind.toUpperCase(Locale.ROOT)));
         // disk faults require a C compiler
-        this.kinds =
-                asked.filter(kind -> disks.isPresent() || !kind.needsDisks()).collect(Collectors.toUnmodifiableSet());
+        this.kinds = asked.filter(kind -> NativeLibraries.exist() || !kind.needsDisks())
+                .collect(Collectors.toUnmodifiableSet());
     }
 
     /** Whether disk faults and power failures are possible. They require a C compiler. */
     public boolean hasDiskFaults() {
-        return disks.isPresent();
+        return NativeLibraries.exist();
     }
 
     /** The first seed from {@code base} on in which a disk fails, among other faults. */
@@ -72,11 +71,7 @@ public final class FaultBench {
             Files.deleteIfExists(folder.resolve("report.jsonl"));
             for (long seed = first; seed < first + count; seed++) {
                 if (cluster == null) {
-                    cluster = TestCluster.startRelayed(
-                            "faults",
-                            NODES,
-                            options ->
-                                    disks.map(below -> below.prepared(options)).orElse(options));
+                    cluster = TestCluster.startWithDisks("faults", NODES);
                 }
                 Result result = one(cluster, seed);
                 results.add(result);
@@ -96,7 +91,6 @@ public final class FaultBench {
             if (cluster != null) {
                 cluster.close();
             }
-            disks.ifPresent(NodeDisks::close);
         }
         return List.copyOf(results);
     }
@@ -108,7 +102,7 @@ public final class FaultBench {
     private Result one(TestCluster cluster, long seed) {
         Plan plan = Plan.of(seed, lengthMs, kinds);
         String topic = topic(seed);
-        Nemesis nemesis = new Nemesis(cluster, disks, topic);
+        Nemesis nemesis = new Nemesis(cluster, topic);
         try {
             FaultRun.Report report = FaultRun.withQueue(cluster, topic, clients -> nemesis.carryOut(plan, clients));
             return new Result(seed, nemesis.done(), report.withProblems(nemesis.problems()), nemesis.longestPause());

@@ -1,9 +1,10 @@
 package io.jofka.tests.faults;
 
-import io.jofka.tests.faults.DiskFaults.Trouble;
 import io.jofka.tests.faults.Plan.Episode;
 import io.jofka.tests.faults.Plan.Step;
 import io.jofka.tests.harness.Await;
+import io.jofka.tests.harness.NativeLibraries;
+import io.jofka.tests.harness.NodeDisk.Fault;
 import io.jofka.tests.harness.Rest;
 import io.jofka.tests.harness.TestCluster;
 import io.jofka.tests.history.Pace;
@@ -14,7 +15,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.locks.LockSupport;
@@ -26,7 +26,6 @@ final class Nemesis {
     private static final Duration DELAY = Duration.ofMillis(150);
 
     private final TestCluster cluster;
-    private final Optional<NodeDisks> disks;
     private final String topic;
     private final List<String> done = new ArrayList<>();
     private final Set<Integer> down = new HashSet<>();
@@ -46,12 +45,8 @@ final class Nemesis {
     private boolean otherSettings;
     private boolean hasDamage;
 
-    /**
-     * @param disks disks of the cluster's nodes; if empty, there are no disk faults, and power failures lose no data
-     */
-    Nemesis(TestCluster cluster, Optional<NodeDisks> disks, String topic) {
+    Nemesis(TestCluster cluster, String topic) {
         this.cluster = cluster;
-        this.disks = disks;
         this.topic = topic;
         this.policies = new TopicPolicies(cluster, topic);
         this.files = new FileDamage(cluster, topic);
@@ -164,11 +159,11 @@ final class Nemesis {
             case CUT_CLIENTS -> cluster.links().cutClients(node);
             case POWER -> powerOff(List.of(node));
             case POWER_ALL -> powerOff(cluster.ids());
-            case DISK_FULL -> trouble(node, Trouble.FULL);
-            case DISK_SLOW -> trouble(node, Trouble.SLOW);
-            case WRITES_FAIL -> breakDisk(node, Trouble.FAILING_WRITES);
-            case FORCES_FAIL -> breakDisk(node, Trouble.FAILING_FORCES);
-            case INTERRUPTS -> trouble(node, Trouble.INTERRUPTED);
+            case DISK_FULL -> trouble(node, Fault.FULL);
+            case DISK_SLOW -> trouble(node, Fault.SLOW);
+            case WRITES_FAIL -> breakDisk(node, Fault.FAILING_WRITES);
+            case FORCES_FAIL -> breakDisk(node, Fault.FAILING_FLUSHES);
+            case INTERRUPTS -> trouble(node, Fault.INTERRUPTED);
             case DAMAGE, DAMAGE_STOPPED -> {
                 return step.kind() + " "
                         + damage(
@@ -208,11 +203,11 @@ final class Nemesis {
                 .toList();
     }
 
-    private void trouble(int node, Trouble trouble) {
-        disks.ifPresent(below -> below.begin(cluster.options(node), trouble));
+    private void trouble(int node, Fault trouble) {
+        cluster.disk(node).begin(trouble);
     }
 
-    private void breakDisk(int node, Trouble trouble) {
+    private void breakDisk(int node, Fault trouble) {
         trouble(node, trouble);
         broken.add(node);
     }
@@ -262,13 +257,10 @@ final class Nemesis {
             }
         }
         broken.forEach(this::kill);
-        disks.ifPresent(below -> {
-            cluster.ids().forEach(node -> below.heal(cluster.options(node)));
-            dark.forEach(node -> below.cut(cluster.options(node), random));
-            cluster.ids().stream()
-                    .filter(node -> !cluster.runs(node))
-                    .forEach(node -> cluster.reconfigure(node, below::prepared));
-        });
+        if (NativeLibraries.exist()) {
+            cluster.ids().forEach(node -> cluster.disk(node).heal());
+            dark.forEach(node -> cluster.losePower(node, random));
+        }
         cluster.startAll();
         down.clear();
         dark.clear();

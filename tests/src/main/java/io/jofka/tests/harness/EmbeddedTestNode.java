@@ -6,6 +6,7 @@ import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.logging.Handler;
@@ -19,12 +20,14 @@ final class EmbeddedTestNode implements TestNode {
     private static final Logger ROOT_LOGGER = Logger.getLogger("");
 
     private final NodeOptions options;
+    private final InstantSource calendar;
     private final Path logFile;
     private final Handler log;
     private final EmbeddedNode node;
     private final Rest api;
 
-    EmbeddedTestNode(NodeOptions options) {
+    EmbeddedTestNode(NodeOptions options, InstantSource calendar) {
+        this.calendar = calendar;
         if (options.needsProcess()) {
             throw new IllegalArgumentException("only a NodeProcess can have these options: " + options);
         }
@@ -37,7 +40,7 @@ final class EmbeddedTestNode implements TestNode {
         Map<String, String> settings = new HashMap<>(options.testDefaults());
         settings.putAll(options.settings());
         try {
-            node = EmbeddedNode.start(settings);
+            node = EmbeddedNode.start(settings, calendar);
         } catch (RuntimeException e) {
             closeLog();
             throw e;
@@ -100,7 +103,7 @@ final class EmbeddedTestNode implements TestNode {
 
     @Override
     public TestNode again() {
-        return new EmbeddedTestNode(options);
+        return new EmbeddedTestNode(options, calendar);
     }
 
     @Override
@@ -109,12 +112,21 @@ final class EmbeddedTestNode implements TestNode {
     }
 
     @Override
-    public void close() {
+    public void kill() {
+        throw new IllegalStateException("an embedded node can be killed only in a TestCluster.crashable");
+    }
+
+    void stopWithoutHandover() {
         try {
             node.closeWithoutHandover();
         } finally {
             closeLog();
         }
+    }
+
+    @Override
+    public void close() {
+        stopWithoutHandover();
         Folders.delete(options.data());
     }
 }

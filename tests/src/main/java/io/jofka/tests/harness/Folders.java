@@ -72,6 +72,15 @@ public final class Folders {
         });
     }
 
+    /** Renames a folder within its file system. */
+    public static void move(Path from, Path to) {
+        try {
+            Files.move(from, to);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
     /** Copies a folder with its subfolders and regular files. */
     public static void copy(Path from, Path to) {
         walk(from, new SimpleFileVisitor<>() {

@@ -3,9 +3,13 @@ package io.jofka.tests.harness;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The network of a cluster, with faults on demand. For each ordered pair of nodes, the connections that the first opens
@@ -18,6 +22,7 @@ public final class Links implements AutoCloseable {
     private final Map<Link, Integer> ports = new HashMap<>();
     private final Map<Integer, List<Relay>> clients = new HashMap<>();
     private final Set<Integer> nodes;
+    private final Set<Integer> unplugged = new HashSet<>();
 
     /** @param peerPorts the first of the two ports of each node */
     Links(Map<Integer, Integer> peerPorts) {
@@ -32,8 +37,19 @@ public final class Links implements AutoCloseable {
                 }));
     }
 
+    /** The addresses of all nodes as one node sees them: through its own relays, if there are any. */
+    static String peers(int self, Map<Integer, Integer> ports, @Nullable Links links) {
+        return new TreeMap<>(ports)
+                .entrySet().stream()
+                        .map(entry -> entry.getKey() + "@127.0.0.1:"
+                                + (links == null || entry.getKey() == self
+                                        ? entry.getValue()
+                                        : links.port(self, entry.getKey())))
+                        .collect(Collectors.joining(","));
+    }
+
     /** The port at which {@code from} reaches {@code to}. */
-    int port(int from, int to) {
+    private int port(int from, int to) {
         return java.util.Objects.requireNonNull(ports.get(new Link(from, to)));
     }
 
@@ -42,6 +58,32 @@ public final class Links implements AutoCloseable {
         int port = Ports.free();
         clients.computeIfAbsent(node, _ -> new ArrayList<>()).add(new Relay(port, behind));
         return port;
+    }
+
+    /** Breaks all connections from and to a node and refuses new ones, as the end of its process does. */
+    synchronized void unplug(int node) {
+        unplugged.add(node);
+        applyPlugs();
+    }
+
+    synchronized void plugIn(int node) {
+        unplugged.remove(node);
+        applyPlugs();
+    }
+
+    private void applyPlugs() {
+        relays.forEach((link, both) -> both.forEach(
+                relay -> relay.enable(!unplugged.contains(link.from()) && !unplugged.contains(link.to()))));
+        clients.forEach((node, fronts) -> fronts.forEach(relay -> relay.enable(!unplugged.contains(node))));
+    }
+
+    /** Waits until clients can reach a node that listens. */
+    void awaitFronts(int node, Duration deadline) {
+        List<Relay> fronts;
+        synchronized (this) {
+            fronts = List.copyOf(clients.getOrDefault(node, List.of()));
+        }
+        Await.until(deadline, "the relays listen", () -> fronts.stream().allMatch(Relay::isListening));
     }
 
     /** Disconnects the node from clients, but not from other nodes. */

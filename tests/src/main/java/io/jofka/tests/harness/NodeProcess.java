@@ -186,7 +186,7 @@ public final class NodeProcess implements Server, TestNode {
         return server.log();
     }
 
-    /** Sends SIGKILL. */
+    @Override
     public void kill() {
         server.kill();
     }

@@ -17,17 +17,18 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Forwards connections to another port, and can hold back, delay or lose data, separately for each direction. Data that
  * was held back arrives when the direction is opened again, as with TCP after a network failure, unless the connections
- * are broken first. The relay listens only while the target does, so that callers see the same as without it.
+ * are broken first. The relay stops listening when its target refuses a connection, so that callers see the same as without it.
  * Thread-safe.
  */
 final class Relay implements AutoCloseable {
-    private static final int PIECE_BYTES = 64 << 10;
-    private static final int PIECES = 64;
-    private static final Duration LOOK_AGAIN = Duration.ofMillis(20);
+    private static final int PIECE_BYTES = 16 << 10;
+    private static final int PIECES = 256;
+    private static final Duration LOOK_AGAIN = Duration.ofMillis(40);
     private static final int CONNECT_MS = 1_000;
     /**
      * Maximum number of attempts to bind the port. A process that is being started briefly inherits the open sockets of
@@ -89,6 +90,8 @@ final class Relay implements AutoCloseable {
     private final Way back = new Way();
     private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
     private volatile boolean closed;
+    private volatile boolean isEnabled = true;
+    private volatile @Nullable ServerSocket listening;
 
     /** Starts to forward the loopback port {@code port} to {@code behind}. */
     Relay(int port, int behind) {
@@ -126,16 +129,35 @@ final class Relay implements AutoCloseable {
         sockets.forEach(Relay::reset);
     }
 
+    /** A relay that is not enabled has no connections and refuses new ones. */
+    synchronized void enable(boolean now) {
+        isEnabled = now;
+        if (!now) {
+            try (ServerSocket _ = listening) {
+                listening = null;
+                breakConnections();
+            } catch (IOException e) {
+                throw new UncheckedIOException("relay at " + port, e);
+            }
+        }
+    }
+
+    boolean isListening() {
+        return listening != null;
+    }
+
     @Override
     public void close() {
         closed = true;
-        breakConnections();
+        enable(false);
+        // ends the threads that hold data back
+        pass(true, true);
     }
 
     private void run() {
         int refusedBinds = 0;
         while (!closed) {
-            if (!listens()) {
+            if (!isEnabled || !Ports.accepts(behind)) {
                 LockSupport.parkNanos(LOOK_AGAIN.toNanos());
                 continue;
             }
@@ -143,50 +165,51 @@ final class Relay implements AutoCloseable {
                 server.setReuseAddress(true);
                 server.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
                 refusedBinds = 0;
-                server.setSoTimeout((int) LOOK_AGAIN.toMillis());
-                accept(server);
-            } catch (IOException e) {
-                if (e instanceof BindException && refusedBinds++ < BINDS) {
-                    LockSupport.parkNanos(LOOK_AGAIN.toNanos());
-                } else if (!closed) {
+                serve(server);
+            } catch (BindException e) {
+                if (refusedBinds++ == BINDS) {
                     throw new UncheckedIOException("relay at " + port, e);
                 }
+                LockSupport.parkNanos(LOOK_AGAIN.toNanos());
+            } catch (IOException e) {
+                // the relay was disabled, or the target has refused a connection
+            } finally {
+                listening = null;
             }
         }
     }
 
-    /** Accepts connections until the target stops listening. */
-    private void accept(ServerSocket server) throws IOException {
-        while (!closed) {
-            Socket caller;
-            try {
-                caller = server.accept();
-            } catch (java.net.SocketTimeoutException e) {
-                if (listens()) {
-                    continue;
-                }
+    private void serve(ServerSocket server) throws IOException {
+        synchronized (this) {
+            if (!isEnabled) {
                 return;
             }
+            listening = server;
+        }
+        while (true) {
+            Socket caller = server.accept();
             Socket target = new Socket();
             try {
                 target.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), behind), CONNECT_MS);
+                forward(caller, target);
             } catch (IOException e) {
                 reset(caller);
                 reset(target);
-                return;
+                throw e;
             }
-            caller.setTcpNoDelay(true);
-            target.setTcpNoDelay(true);
-            sockets.add(caller);
-            sockets.add(target);
-            pump(caller, target, there);
-            pump(target, caller, back);
         }
     }
 
-    /** Checks the system's table, since a test connection would be one more for the node to serve. */
-    private boolean listens() {
-        return Listeners.has(behind);
+    private synchronized void forward(Socket caller, Socket target) throws IOException {
+        if (!isEnabled) {
+            throw new IOException("the relay is disabled");
+        }
+        caller.setTcpNoDelay(true);
+        target.setTcpNoDelay(true);
+        sockets.add(caller);
+        sockets.add(target);
+        pump(caller, target, there);
+        pump(target, caller, back);
     }
 
     private void pump(Socket from, Socket to, Way way) {

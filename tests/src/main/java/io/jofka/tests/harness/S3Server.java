@@ -55,7 +55,7 @@ public final class S3Server implements AutoCloseable {
         Await.until(
                 DEADLINE,
                 process::tail,
-                () -> Listeners.has(port) && send("PUT", "", "").statusCode() == 200);
+                () -> Ports.accepts(port) && send("PUT", "", "").statusCode() == 200);
         try {
             proxy = new StoreProxy(port);
             readOnly = new StoreProxy(port);

@@ -1,6 +1,7 @@
 package io.jofka.tests.harness;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.jofka.tests.powerloss.PowerCut;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -17,6 +18,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +36,10 @@ public final class TestCluster implements AutoCloseable {
     /** Nodes that run another build than the one under test. */
     private final Map<Integer, Path> builds = new ConcurrentHashMap<>();
 
+    /** Empty unless the writes of the nodes are recorded. */
+    private final Map<Integer, NodeDisk> disks = new TreeMap<>();
+
+    private final TestCalendar calendar = new TestCalendar();
     private boolean isEmbedded;
 
     private final @Nullable Links links;
@@ -51,7 +57,7 @@ public final class TestCluster implements AutoCloseable {
                 id,
                 more.apply(fronted(id, NodeOptions.fresh(name + "-" + id))
                         .withProperty("server.node-id", Integer.toString(id))
-                        .withProperty("server.cluster.peers", peers(id, ports, between))
+                        .withProperty("server.cluster.peers", Links.peers(id, ports, between))
                         .withProperty("jofka.cluster.id", name)
                         .withProperty("jofka.peer.port", Integer.toString(port)))));
     }
@@ -68,17 +74,6 @@ public final class TestCluster implements AutoCloseable {
                 .withProperty("jofka.kafka.advertised-port", Integer.toString(kafka));
     }
 
-    /** The addresses of all nodes as one node sees them: through its own relays, if there are any. */
-    private static String peers(int self, Map<Integer, Integer> ports, @Nullable Links links) {
-        return new TreeMap<>(ports)
-                .entrySet().stream()
-                        .map(entry -> entry.getKey() + "@127.0.0.1:"
-                                + (links == null || entry.getKey() == self
-                                        ? entry.getValue()
-                                        : links.port(self, entry.getKey())))
-                        .collect(Collectors.joining(","));
-    }
-
     /** Starts the nodes and waits until all are ready. */
     public static TestCluster start(String name, int size) {
         return start(new TestCluster(name, size, false, UnaryOperator.identity()));
@@ -86,12 +81,13 @@ public final class TestCluster implements AutoCloseable {
 
     /** The same, with relays between the nodes and in front of them, so that {@link #links} can disturb the network. */
     public static TestCluster startRelayed(String name, int size) {
-        return startRelayed(name, size, UnaryOperator.identity());
+        return start(new TestCluster(name, size, true, UnaryOperator.identity()));
     }
 
-    /** The same, with extra options for each node. */
-    public static TestCluster startRelayed(String name, int size, UnaryOperator<NodeOptions> more) {
-        return start(new TestCluster(name, size, true, more));
+    /** Starts processes with relays and, if {@link NativeLibraries#exist}, with a {@link #disk} each. */
+    public static TestCluster startWithDisks(String name, int size) {
+        TestCluster cluster = new TestCluster(name, size, true, UnaryOperator.identity());
+        return start(NativeLibraries.exist() ? cluster.withDisks() : cluster);
     }
 
     /** Starts the nodes with extra options for each, and waits until all are ready. */
@@ -126,6 +122,29 @@ public final class TestCluster implements AutoCloseable {
         return embed(new TestCluster(name, size, true, more));
     }
 
+    /**
+     * Starts embedded nodes that can {@link #kill crash} and {@link #losePower lose power}, with {@link #links} and a
+     * {@link #disk} each. They have the usual sessions. A test first assumes {@link NativeLibraries#arePreloaded}.
+     */
+    public static TestCluster crashable(String name, int size, UnaryOperator<NodeOptions> more) {
+        return start(crashableUnstarted(name, size, more));
+    }
+
+    /** The same, but the caller starts the nodes. */
+    public static TestCluster crashableUnstarted(String name, int size, UnaryOperator<NodeOptions> more) {
+        if (!NativeLibraries.arePreloaded()) {
+            throw new IllegalStateException("crashes inside the JVM need Linux, a C compiler and ./jofka test");
+        }
+        TestCluster cluster = new TestCluster(name, size, true, more).withDisks();
+        cluster.isEmbedded = true;
+        return cluster;
+    }
+
+    private TestCluster withDisks() {
+        options.forEach((id, given) -> disks.put(id, new NodeDisk(given.data())));
+        return this;
+    }
+
     private static TestCluster embed(TestCluster cluster) {
         cluster.isEmbedded = true;
         return start(cluster);
@@ -153,15 +172,45 @@ public final class TestCluster implements AutoCloseable {
     }
 
     public void start(int id) {
-        nodes.put(
-                id,
-                isEmbedded
-                        ? TestNode.start(options(id))
-                        : NodeProcess.start(options(id), builds.getOrDefault(id, NodeProcess.jar())));
-        Front front = fronts.get(id);
-        if (front != null) {
-            Await.until(HEALED, "the relays listen", () -> Listeners.has(front.rest()) && Listeners.has(front.kafka()));
+        awaitEnd(id);
+        NodeDisk disk = disks.get(id);
+        if (!isEmbedded) {
+            NodeOptions watched = disk == null ? options(id) : disk.watchProcess(options(id));
+            nodes.put(id, NodeProcess.start(watched, builds.getOrDefault(id, NodeProcess.jar())));
+        } else if (disk == null) {
+            nodes.put(id, new EmbeddedTestNode(options(id), calendar));
+        } else {
+            nodes.put(id, new CrashableNode(options(id), links(), disk, calendar));
         }
+        if (links != null) {
+            links.awaitFronts(id, HEALED);
+        }
+    }
+
+    private void awaitEnd(int id) {
+        if (nodes.get(id) instanceof CrashableNode node) {
+            node.awaitEnd();
+        }
+    }
+
+    /** Ends a process, or a node of a {@link #crashable} cluster, as {@code kill -9} does. */
+    public void kill(int id) {
+        node(id).kill();
+    }
+
+    /** Leaves on the disk of a node that was killed or stopped only what a power failure would have left. */
+    public PowerCut.Damage losePower(int id, RandomGenerator random) {
+        awaitEnd(id);
+        return disk(id).losePower(random);
+    }
+
+    public NodeDisk disk(int id) {
+        return java.util.Objects.requireNonNull(disks.get(id), "the cluster was started without disks");
+    }
+
+    /** The date of the embedded nodes. */
+    public TestCalendar calendar() {
+        return calendar;
     }
 
     /** Stops a node and starts it with another build. */
@@ -208,6 +257,7 @@ public final class TestCluster implements AutoCloseable {
 
     /** Deletes all data of a node that has ended. */
     public void wipe(int id) {
+        awaitEnd(id);
         Folders.delete(options(id).data());
     }
 
@@ -282,9 +332,9 @@ public final class TestCluster implements AutoCloseable {
         return ids().stream().filter(other -> other != id).toList();
     }
 
-    /** Sends SIGKILL to all nodes at the same time. */
+    /** Kills all nodes at the same time. */
     public void killAll() {
-        Background.forEach(ids(), id -> process(id).kill());
+        Background.forEach(ids(), this::kill);
     }
 
     /** Waits until a partition has a leader, and returns it. */
@@ -306,7 +356,7 @@ public final class TestCluster implements AutoCloseable {
             groups.forEach(group -> found.add(coordinator("/groups/" + group)));
             return Set.copyOf(found).size() == 1;
         });
-        process(found.getFirst()).kill();
+        kill(found.getFirst());
         return found.getFirst();
     }
 
@@ -434,10 +484,11 @@ public final class TestCluster implements AutoCloseable {
 
     @Override
     public void close() {
-        Background.forEach(List.copyOf(nodes.values()), TestNode::close);
-        options.values().forEach(given -> Folders.delete(given.data()));
-        if (links != null) {
-            links.close();
+        try (links) {
+            Background.forEach(List.copyOf(nodes.values()), TestNode::close);
+        } finally {
+            disks.values().forEach(NodeDisk::close);
+            options.values().forEach(given -> Folders.delete(given.data()));
         }
     }
 }

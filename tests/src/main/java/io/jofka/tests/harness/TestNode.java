@@ -6,6 +6,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 
 /**
  * A node of this project under test. {@link #start} runs it inside this JVM, which costs a tenth of a process. A test that
@@ -20,7 +21,7 @@ public interface TestNode extends AutoCloseable {
 
     /** Starts an embedded node, and waits until it is ready. */
     static TestNode start(NodeOptions options) {
-        return new EmbeddedTestNode(options);
+        return new EmbeddedTestNode(options, InstantSource.system());
     }
 
     NodeOptions options();
@@ -37,6 +38,9 @@ public interface TestNode extends AutoCloseable {
 
     /** Stops the node in an orderly way, and keeps its data. */
     void stop();
+
+    /** Ends a process, or a node of {@link TestCluster#crashable}, as {@code kill -9} does. */
+    void kill();
 
     /** Starts the node again after it has ended, with the same data and ports. */
     TestNode again();

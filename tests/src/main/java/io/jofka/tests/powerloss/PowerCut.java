@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SplittableRandom;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -68,6 +69,30 @@ public final class PowerCut {
             return new Damage(entries, cut.lostWrites, cut.lostNames, cut.tornFiles);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Creates the folder as {@code kill -9} leaves it at the end of the journal: with every write that has returned. */
+    public static void imageAfterKill(Path before, Path watched, Path journal, Path image) {
+        PowerCut cut = new PowerCut(watched, new SplittableRandom(0), _ -> false);
+        try {
+            cut.load(before, cut.root);
+            Journal.read(journal, cut::replay);
+            flushAll(cut.root);
+            cut.write(cut.root, image);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static void flushAll(Tree node) {
+        switch (node) {
+            case Tree.File file -> file.forced(Long.MAX_VALUE);
+            case Tree.Folder folder -> {
+                folder.durable.clear();
+                folder.durable.putAll(folder.now);
+                folder.now.values().forEach(PowerCut::flushAll);
+            }
         }
     }
 

@@ -1,6 +1,6 @@
 /**
- * Simulates power failures of real nodes: records their file operations and builds the folders that a failure could leave.
- * Start with {@link io.jofka.tests.powerloss.WatchedDisks}.
+ * Builds the folders that a crash could leave, from the recorded file operations of a real node.
+ * Start with {@link io.jofka.tests.powerloss.PowerCut}.
  */
 @NullMarked
 package io.jofka.tests.powerloss;

@@ -10,13 +10,13 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.jofka.tests.harness.Commands;
 import io.jofka.tests.harness.Folders;
+import io.jofka.tests.harness.NativeLibraries;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -30,8 +30,7 @@ class PowerCutTest {
 
     @BeforeAll
     static void scribbleAndCut() throws IOException {
-        Optional<Shim> shim = Shim.build();
-        assumeTrue(shim.isPresent(), "needs a C compiler");
+        assumeTrue(NativeLibraries.exist(), "needs a C compiler");
         scratch = Folders.temporary("powercut");
         Path watched = Files.createDirectory(scratch.resolve("data"));
         Files.writeString(watched.resolve("state"), "1");
@@ -54,7 +53,7 @@ class PowerCutTest {
                         Scribbler.class.getName(),
                         watched.toString()),
                 new byte[0],
-                shim.orElseThrow().environment(watched, journal),
+                NativeLibraries.recording(watched, journal),
                 scratch);
         assertThat(result.toString(), result.exit(), is(9));
         for (int seed = 0; seed < SEEDS; seed++) {
@@ -90,6 +89,14 @@ class PowerCutTest {
         assertThat(texts, hasItem("forced"));
         assertThat(texts, hasItem("LOST!!"));
         assertThat(texts.stream().distinct().count(), is(2L));
+    }
+
+    @Test
+    void aKillKeepsUnforcedBytes() throws IOException {
+        Path image = scratch.resolve("killed");
+        PowerCut.imageAfterKill(scratch.resolve("before"), scratch.resolve("data"), scratch.resolve("journal"), image);
+        assertThat(Files.readAllBytes(image.resolve("log")), is(Files.readAllBytes(scratch.resolve("data/log"))));
+        assertThat(Files.readString(image.resolve("made/random")), startsWith("LOST!!"));
     }
 
     @Test
