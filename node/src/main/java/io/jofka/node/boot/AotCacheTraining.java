@@ -4,6 +4,7 @@ import io.jofka.node.peer.PeerAddress;
 import io.jofka.node.settings.Settings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -97,6 +98,7 @@ record AotCacheTraining(TrainingClient client, Settings settings, Optional<PeerA
                         "0",
                         "jofka.peer.port",
                         "0"),
+                InstantSource.system(),
                 (what, cause) -> System.err.println("training: " + what + ": " + cause),
                 System.err::println,
                 () -> {});
