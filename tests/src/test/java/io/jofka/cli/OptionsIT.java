@@ -37,7 +37,7 @@ import picocli.CommandLine;
  * Every option of every command, and every pair of them, changes what the command does, or the command fails. What it
  * does is what it prints, sends and stores.
  */
-@Tag("share-5")
+@Tag("extended")
 class OptionsIT {
     private static final String JSON = "--output=json";
 

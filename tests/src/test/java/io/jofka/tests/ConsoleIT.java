@@ -43,7 +43,7 @@ class ConsoleIT {
     }
 
     @Test
-    @Tag("share-2")
+    @Tag("extended")
     void everyScreenDoesItsJob(@TempDir Path scratch) {
         run(System.getProperty("console.tests", "screens"), scratch);
     }

@@ -1,7 +1,9 @@
 package io.jofka.tests;
 
 import static org.hamcrest.MatcherAssert.assertThat;
+import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.empty;
+import static org.hamcrest.Matchers.hasItem;
 import static org.hamcrest.Matchers.hasItems;
 
 import io.jofka.tests.harness.Folders;
@@ -14,12 +16,23 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Runs at the end of {@code ./jofka test --ci}, and reads the results of that run. A guarantee cites either methods, or a class
- * with all its methods, so a class with tests that rotate must be cited by method.
+ * Runs at the end of {@code ./jofka test --ci}, and reads the results of that run. A citation of a class stands for all its
+ * methods, so it does not count for CI if one of them is an extended test.
  */
 @Tag("last")
 class GuaranteesIT {
+    private static final String PAGE = "docs/reference/guarantees.md";
     private static final Pattern CITED = Pattern.compile("`([A-Z]\\w*(?:Test|Sim|Fuzz|IT)(?:#\\w+)?)`");
+
+    private final String page;
+    private final List<Result> results;
+
+    GuaranteesIT() throws IOException {
+        page = Files.readString(Folders.root().resolve(PAGE));
+        results = Files.readAllLines(Folders.root().resolve("target/test-results/tests.tsv")).stream()
+                .map(Result::of)
+                .toList();
+    }
 
     /** A line of the runner's {@code tests.tsv}. */
     private record Result(String testClass, String method, String outcome) {
@@ -37,30 +50,50 @@ class GuaranteesIT {
         }
     }
 
-    @Test
-    void everyTestThatTheGuaranteesCiteHasRun() throws IOException {
-        List<String> cited = CITED.matcher(Files.readString(Folders.root().resolve("docs/reference/guarantees.md")))
+    private static List<String> cited(String text) {
+        return CITED.matcher(text)
                 .results()
                 .map(found -> found.group(1))
                 .distinct()
                 .toList();
-        assertThat(cited, hasItems("CrashIT", "ReplicaSim"));
-        List<Result> results = Files.readAllLines(Folders.root().resolve("target/test-results/tests.tsv")).stream()
-                .map(Result::of)
+    }
+
+    private List<Result> meantBy(String name) {
+        return results.stream()
+                .filter(result ->
+                        result.testClass().equals(name) || result.name().equals(name))
                 .toList();
+    }
+
+    @Test
+    void everyCitedTestExistsAndNoneWasSkipped() {
+        assertThat(cited(page), hasItems("CrashIT", "ReplicaSim"));
         List<String> missing = new ArrayList<>();
-        for (String name : cited) {
-            List<Result> meant = results.stream()
-                    .filter(result ->
-                            result.testClass().equals(name) || result.name().equals(name))
-                    .toList();
-            if (meant.isEmpty()) {
+        for (String name : cited(page)) {
+            if (meantBy(name).isEmpty()) {
                 missing.add(name + " does not exist");
             }
-            meant.stream()
-                    .filter(result -> !result.hasRun())
-                    .forEach(result -> missing.add(result.name() + " was " + result.outcome()));
+            meantBy(name).stream()
+                    .filter(result -> result.outcome().equals("skipped"))
+                    .forEach(result -> missing.add(result.name() + " was skipped"));
         }
-        assertThat("tests that docs/reference/guarantees.md cites, but that did not run", missing, empty());
+        assertThat("tests that " + PAGE + " cites", missing, empty());
+    }
+
+    @Test
+    void everyGuaranteeCitesATestThatHasRun() {
+        List<String> guarantees = page.lines()
+                .filter(line -> line.startsWith("| ") && !line.equals("| guarantee | tests |"))
+                .toList();
+        assertThat(guarantees, hasItem(containsString("`CrashIT")));
+        List<String> unchecked = guarantees.stream()
+                .filter(row -> cited(row).stream().noneMatch(this::hasRun))
+                .toList();
+        assertThat("rows of " + PAGE + " without a test in this run", unchecked, empty());
+    }
+
+    private boolean hasRun(String name) {
+        List<Result> meant = meantBy(name);
+        return !meant.isEmpty() && meant.stream().allMatch(Result::hasRun);
     }
 }

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
  * {@code up} returns when its node is ready, as if it ran in another terminal. The next {@code up} stops that node.
  */
 @Tag("cluster")
-@Tag("share-4")
+@Tag("extended")
 class PagesIT {
     /** By {@code ReadmeIT}, {@code SdkPagesIT}, {@code StreamsPageIT} and {@code TestingPageIT}. */
     private static final Set<String> RUN_ELSEWHERE = Set.of(

@@ -5,10 +5,8 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -39,12 +37,12 @@ final class Build {
     /** Builds with Error Prone, the type checks and the format check. */
     void lint(List<MavenModule> modules) {
         // without its list of sources, Maven compiles again, and so lints, what a quick build has compiled
-        withDependencies(modules).stream()
+        project.withDependencies(modules).stream()
                 .filter(module -> !isLinted(module))
                 .flatMap(Build::sourceLists)
                 .forEach(TextFiles::delete);
         maven(modules, "verify", "-Ptest-class-path");
-        withDependencies(modules).forEach(module -> TextFiles.write(lintMarker(module), ""));
+        project.withDependencies(modules).forEach(module -> TextFiles.write(lintMarker(module), ""));
     }
 
     /** Whether the linters have passed since the module's classes and the options of the linters last changed. */
@@ -95,12 +93,6 @@ final class Build {
                 .filter(file -> file.endsWith("inputFiles.lst"));
     }
 
-    private Set<MavenModule> withDependencies(List<MavenModule> modules) {
-        Set<MavenModule> all = new LinkedHashSet<>(modules);
-        modules.forEach(module -> all.addAll(project.dependencies(module)));
-        return all;
-    }
-
     private void maven(List<MavenModule> modules, String goal, String profiles) {
         FileTime began = FileTime.from(Instant.now());
         List<String> command = new ArrayList<>(
@@ -117,7 +109,7 @@ final class Build {
         if (exit != 0) {
             throw new RunFailure("the build failed:\n" + errors(log) + "\nThe full output is in " + log);
         }
-        withDependencies(modules).forEach(module -> TextFiles.setModified(module.classPathFile(), began));
+        project.withDependencies(modules).forEach(module -> TextFiles.setModified(module.classPathFile(), began));
     }
 
     /** What compilers and npm have said, without Maven's progress. */

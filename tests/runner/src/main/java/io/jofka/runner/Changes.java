@@ -9,25 +9,33 @@ import java.util.Set;
  * What changed files can affect.
  *
  * @param modules the modules whose tests must run
- * @param blackBoxTests the simple names of black-box tests that have changed, or that read a changed file
+ * @param tests the simple names of the classes that run with all their tests: black-box tests that have changed or that read a
+ *     changed page, and the classes for which {@code tests/costs.tsv} names a changed path
  */
-record Changes(List<MavenModule> modules, Set<String> blackBoxTests) {
+record Changes(List<MavenModule> modules, Set<String> tests) {
     static Changes of(Project project, Git git) {
         Set<MavenModule> changed = new HashSet<>();
-        Set<String> blackBoxTests = new HashSet<>();
+        Set<String> tests = new HashSet<>();
+        Costs costs = Costs.read(project);
         for (String file : git.changedFiles()) {
             if (file.equals("pom.xml")) {
                 changed.addAll(project.modules());
+            }
+            for (Costs.Row row : costs.rows()) {
+                if (row.paths().stream().anyMatch(file::startsWith)) {
+                    changed.add(project.named(row.module()));
+                    tests.add(row.testClass());
+                }
             }
             for (String affected : withReaders(file, git)) {
                 // tests in node check the pages and scripts, which are in no module
                 changed.add(project.owner(affected).orElseGet(() -> project.named("node")));
                 if (affected.endsWith("IT.java")) {
-                    blackBoxTests.add(affected.replaceAll(".*/|\\.java$", ""));
+                    tests.add(affected.replaceAll(".*/|\\.java$", ""));
                 }
             }
         }
-        return new Changes(project.withDependents(changed), Set.copyOf(blackBoxTests));
+        return new Changes(project.withDependents(changed), Set.copyOf(tests));
     }
 
     /** A file, and the sources that read it without a Maven dependency. */
@@ -38,13 +46,6 @@ record Changes(List<MavenModule> modules, Set<String> blackBoxTests) {
             files.addAll(git.testsWith("class PagesIT"));
         } else if (file.equals("openapi/openapi.yaml")) {
             files.add("web-console/package.json");
-        } else if (file.startsWith("tests/src/test/resources/kafka/")) {
-            files.addAll(git.testsWith("class KafkaComparisonIT"));
-            files.addAll(git.testsWith("class ScenarioCoverageIT"));
-        } else if (file.startsWith("node/src/test/java/io/jofka/node/counters/")) {
-            files.addAll(git.testsWith("class ExampleFeatureIT"));
-        } else if (file.matches("sdk-java/examples/(helidon-mp|spring-boot)/.*")) {
-            files.addAll(git.testsWith("class FrameworkExamplesIT"));
         }
         return files;
     }

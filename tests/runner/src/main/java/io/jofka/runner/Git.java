@@ -13,7 +13,7 @@ import java.util.zip.CRC32;
 /** What the runner asks the repository. */
 record Git(Path root) {
     /**
-     * A number from the files of the last commit, from which new seeds start and the share is chosen. Pages are left out, so
+     * A number from the files of the last commit, from which new seeds start. Pages are left out, so
      * that the same code always gets the same tests. Without a repository, it is 1.
      */
     long seedsBase() {

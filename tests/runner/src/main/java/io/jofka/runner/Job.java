@@ -12,11 +12,14 @@ import java.util.Set;
 record Job(TestClass testClass, Kind kind, String tags, List<String> methods) {
     /** Jobs of different kinds do not share a JVM. */
     enum Kind {
+        /** Prepares what other black-box tests would wait for. */
+        FIRST("preparations"),
         UNIT("unit tests and simulations"),
         /** Lincheck installs an agent that slows down every later test. */
         MODEL("model checks"),
         BLACK_BOX("black-box tests"),
-        CLUSTER("clusters of processes"),
+        CLUSTER("clusters"),
+        RELEASE("tests of a release"),
         LAST("checks of the run");
 
         private final String title;
@@ -32,6 +35,10 @@ record Job(TestClass testClass, Kind kind, String tags, List<String> methods) {
         static Kind of(TestClass testClass, Set<String> tags) {
             if (tags.contains("last")) {
                 return LAST;
+            } else if (tags.contains("first")) {
+                return FIRST;
+            } else if (tags.contains("release")) {
+                return RELEASE;
             } else if (tags.contains("cluster")) {
                 return CLUSTER;
             } else if (testClass.isBlackBox()) {

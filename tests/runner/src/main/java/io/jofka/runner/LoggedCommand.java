@@ -14,6 +14,15 @@ import java.util.function.Consumer;
 final class LoggedCommand {
     private LoggedCommand() {}
 
+    /** Runs a step without which the run cannot go on, and returns its output. */
+    static String require(List<String> command, Project project, String logName) {
+        Path log = project.results().resolve(logName + ".log");
+        if (run(command, project.root(), log, _ -> {}) != 0) {
+            throw new RunFailure(String.join(" ", command) + " failed:\n" + TextFiles.read(log));
+        }
+        return TextFiles.read(log);
+    }
+
     /** Returns the exit code. {@code observer} sees each line of the output. */
     static int run(List<String> command, Path folder, Path log, Consumer<String> observer) {
         TextFiles.write(log, "");

@@ -7,9 +7,9 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.Consumer;
 
 /** Selects, builds, runs and reports. Exit codes: 0 if all tests passed, 1 if one failed, 2 if they could not run. */
 public final class Main {
@@ -51,7 +51,8 @@ public final class Main {
             return true;
         }
         int lanes = lanes();
-        Duration timeout = timeout();
+        Duration timeout = options.timeout(System.getenv("TEST_MINUTES"));
+        Costs costs = Costs.read(project);
         long seedsBase = options.positiveNumber("seeds.base").orElseGet(git::seedsBase);
         TextFiles.list(project.results()).forEach(TextFiles::delete);
         build(selection.modules());
@@ -59,34 +60,56 @@ public final class Main {
             Progress.print("built, without running tests");
             return true;
         }
-        List<Job> jobs = selection.jobs(TestClass::tags, seedsBase);
-        selection
-                .share(selection.shares(TestClass::tags), seedsBase)
-                .ifPresent(share ->
-                        Progress.print("This run has " + share + " of the rotating tests; " + "./jofka test --ci -D"
-                                + share.replace('-', '=') + " -Dseeds.base=" + seedsBase + " repeats it"));
+        List<Job> jobs = costs.costliestFirst(selection.jobs());
         Map<String, String> properties = new LinkedHashMap<>(options.properties());
         properties.put("seeds.base", Long.toString(seedsBase));
         Suite forSeeds = options.suite() == Suite.QUICK && !options.tests().isEmpty() ? Suite.CI : options.suite();
         properties.putIfAbsent("seeds.percent", Integer.toString(forSeeds.seedsPercent()));
+        Map<String, String> repeated = new LinkedHashMap<>(properties);
+        repeated.keySet().removeAll(List.of("costs", "lanes", "console.required"));
+        WorkerCommand command = prepareWorkers(jobs, properties);
         Progress.print("testing " + jobs.size() + " classes");
-        boolean hasConsole =
-                options.tests().isEmpty() && selection.modules().contains(project.named(ConsoleTests.MODULE));
+        boolean hasConsole = options.tests().isEmpty()
+                && options.suite() != Suite.EXTENDED
+                && selection.modules().contains(project.named(ConsoleTests.MODULE));
         CompletableFuture<Boolean> console = CompletableFuture.supplyAsync(
                 () -> !hasConsole || ConsoleTests.run(project), task -> new Thread(task).start());
-        Map<String, String> repeated = new LinkedHashMap<>(properties);
-        repeated.keySet().removeAll(List.of("share", "lanes", "console.required"));
         Report report = new Report(project, repeated, jobs.size());
-        boolean hasBlackBox = jobs.stream().anyMatch(job -> job.testClass().isBlackBox());
-        Map<String, String> environment = hasBlackBox ? NativeLibraries.build(project) : Map.of();
-        new TestRun(new WorkerCommand(project, properties, environment), timeout, report::add).run(jobs, lanes);
+        boolean checksCosts = options.measuresCosts() && !options.updatesCosts();
+        new TestRun(command, timeout, result -> report.add(checksCosts ? costs.check(result) : result))
+                .run(jobs, lanes);
         boolean hasConsolePassed = console.join();
         if (!hasConsole
                 && report.count(Outcome.PASSED) + report.count(Outcome.FAILED) + report.count(Outcome.SKIPPED) == 0) {
             throw new RunFailure(
                     "no test was selected; check the names of methods, and see tests/README.md for the tags");
         }
+        System.out.print("\n" + report.costs());
+        if (options.updatesCosts()) {
+            costs.update(report.results());
+        } else if (checksCosts) {
+            System.out.print(costs.comparison(report.results()));
+        }
+        if (options.coverage()) {
+            System.out.println("Coverage: " + new Coverage(project).report(selection.modules()));
+        }
         return summarize(report, hasConsolePassed);
+    }
+
+    /** Builds what these jobs need besides their classes. */
+    private WorkerCommand prepareWorkers(List<Job> jobs, Map<String, String> given) {
+        Map<String, String> properties = new LinkedHashMap<>(given);
+        if (!given.containsKey("jofka.release") && jobs.stream().anyMatch(job -> job.kind() == Job.Kind.RELEASE)) {
+            Progress.print("building a release");
+            LoggedCommand.require(List.of(project.root().resolve("jofka").toString(), "release"), project, "release");
+            properties.put("jofka.release", "target/release");
+        }
+        boolean hasBlackBox = jobs.stream().anyMatch(job -> job.testClass().isBlackBox());
+        return new WorkerCommand(
+                project,
+                properties,
+                options.coverage() ? List.of(new Coverage(project).prepare()) : List.of(),
+                hasBlackBox ? NativeLibraries.build(project) : Map.of());
     }
 
     private int lanes() {
@@ -98,24 +121,15 @@ public final class Main {
         return (int) lanes;
     }
 
-    private static Duration timeout() {
-        String minutes = Objects.requireNonNullElse(System.getenv("TEST_MINUTES"), "20");
-        if (!minutes.matches("[1-9][0-9]{0,5}")) {
-            throw new RunFailure("TEST_MINUTES must be a positive number, not '" + minutes + "'");
-        }
-        return Duration.ofMinutes(Long.parseLong(minutes));
-    }
-
     private void build(List<MavenModule> modules) {
         Build build = new Build(project, options.properties());
-        if (options.suite() == Suite.QUICK) {
-            build.update(modules);
-        } else if (options.flag("skipTests") || !modules.contains(project.named("tests"))) {
-            build.lint(modules);
+        Consumer<List<MavenModule>> compile = options.suite().hasLinters() ? build::lint : build::update;
+        if (options.suite() == Suite.QUICK || options.flag("skipTests") || !modules.contains(project.named("tests"))) {
+            compile.accept(modules);
         } else {
             CompletableFuture<Void> programs =
                     CompletableFuture.runAsync(() -> prepare("programs"), task -> new Thread(task).start());
-            build.lint(modules);
+            compile.accept(modules);
             // two Mavens must not download into one repository at the same time
             prepare("jars");
             try {
@@ -127,19 +141,15 @@ public final class Main {
     }
 
     private void prepare(String part) {
-        Path log = project.results().resolve("prepare-" + part + ".log");
         List<String> command = List.of(project.root().resolve("tests/prepare").toString(), part);
-        if (LoggedCommand.run(command, project.root(), log, _ -> {}) != 0) {
-            throw new RunFailure("tests/prepare " + part + " failed:\n" + TextFiles.read(log));
-        }
-        TextFiles.read(log)
+        LoggedCommand.require(command, project, "prepare-" + part)
                 .lines()
                 .filter(line -> line.contains("not installed"))
                 .forEach(Progress::print);
     }
 
     private boolean summarize(Report report, boolean hasConsolePassed) {
-        System.out.print("\n" + report.costs() + report.skipped() + report.failures());
+        System.out.print(report.skipped() + report.failures());
         List<String> commands = new ArrayList<>(report.repeatCommands());
         if (!hasConsolePassed) {
             System.out.print(ConsoleTests.failure(project));

@@ -55,6 +55,13 @@ record Project(Path root, List<MavenModule> modules) {
         return found;
     }
 
+    /** These modules and all that they need. */
+    Set<MavenModule> withDependencies(List<MavenModule> wanted) {
+        Set<MavenModule> all = new LinkedHashSet<>(wanted);
+        wanted.forEach(module -> all.addAll(dependencies(module)));
+        return all;
+    }
+
     /** These modules and all that need them. */
     List<MavenModule> withDependents(Set<MavenModule> changed) {
         return modules.stream()

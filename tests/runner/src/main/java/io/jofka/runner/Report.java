@@ -94,6 +94,10 @@ final class Report {
         return String.format(Locale.ROOT, "%.1f", time.toMillis() / 1000.0);
     }
 
+    synchronized List<ClassResult> results() {
+        return List.copyOf(results);
+    }
+
     synchronized long count(Outcome outcome) {
         return results.stream().mapToLong(result -> result.with(outcome).size()).sum();
     }
@@ -163,12 +167,16 @@ final class Report {
                 Matcher seed = SEED.matcher(test.detail());
                 boolean hasSeed = seed.find();
                 properties.forEach((key, value) -> {
-                    if (!hasSeed || !key.matches("seed|seeds\\.base|seeds\\.percent")) {
+                    if (!hasSeed || !key.matches("seed|seeds|seeds\\.base|seeds\\.percent")) {
                         words.add("-D" + key + "=" + value);
                     }
                 });
                 if (hasSeed) {
                     words.add(seed.group());
+                }
+                if (test.method().isEmpty() && test.detail().contains(Costs.FILE)) {
+                    words.removeIf(word -> word.startsWith("-Dseeds.percent="));
+                    words.add("-Dcosts=check");
                 }
                 commands.add(words.stream().map(Report::quoted).collect(Collectors.joining(" ")));
             }

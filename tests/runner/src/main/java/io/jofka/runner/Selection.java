@@ -4,26 +4,25 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
-import java.util.stream.Collectors;
 
 /** Decides which tests a run has. */
 final class Selection {
-    private static final String SHARE = "share-";
+    private static final String EVERY_TEST = "(any() | none())";
+    private static final String IN_CI = "!extended";
 
     private final Options options;
     private final List<MavenModule> modules;
-    private final Set<String> changedBlackBoxTests;
+    private final Set<String> changedTests;
 
     Selection(Project project, Options options, Git git) {
         this.options = options;
         if (options.onlyChanged()) {
             Changes changes = Changes.of(project, git);
             modules = changes.modules();
-            changedBlackBoxTests = changes.blackBoxTests();
+            changedTests = changes.tests();
             return;
         }
-        changedBlackBoxTests = Set.of();
+        changedTests = Set.of();
         List<MavenModule> named = options.modules().isEmpty()
                 ? project.modules()
                 : options.modules().stream().map(project::named).distinct().toList();
@@ -65,59 +64,47 @@ final class Selection {
         return modules;
     }
 
-    /** The tags of the shares, in their order. */
-    List<String> shares(Function<TestClass, Set<String>> tagsOf) {
-        return classesOf(modules).stream()
-                .flatMap(testClass -> tagsOf.apply(testClass).stream())
-                .filter(tag -> tag.startsWith(SHARE))
-                .distinct()
-                .sorted()
-                .toList();
-    }
-
-    /** The share of this run: the one that {@code -Dshare} names, or else the one that the commit selects. */
-    Optional<String> share(List<String> shares, long seedsBase) {
-        if (options.suite() != Suite.CI || !options.tests().isEmpty() || shares.isEmpty()) {
-            return Optional.empty();
-        }
-        String share = options.positiveNumber("share")
-                .map(number -> SHARE + number)
-                .orElseGet(() -> shares.get((int) (seedsBase % shares.size())));
-        if (!shares.contains(share)) {
-            throw new RunFailure("there is no " + share + "; these exist: " + String.join(", ", shares));
-        }
-        return Optional.of(share);
-    }
-
-    List<Job> jobs(Function<TestClass, Set<String>> tagsOf, long seedsBase) {
-        List<String> shares = shares(tagsOf);
-        Optional<String> share = share(shares, seedsBase);
-        String otherShares = shares.stream()
-                .filter(other -> share.isPresent() && !other.equals(share.get()))
-                .map(other -> " & !" + other)
-                .collect(Collectors.joining());
-        String notOnDemand = "!" + options.properties().getOrDefault("excluded.tags", "scale");
+    List<Job> jobs() {
+        List<String> excluded = List.of(
+                options.properties().getOrDefault("excluded.tags", "scale").split(",", -1));
+        String notExcluded = "!(" + String.join(" | ", excluded) + ")";
         List<Job> jobs = new ArrayList<>();
         for (TestClass testClass : classesOf(modules)) {
-            Set<String> tags = tagsOf.apply(testClass);
+            Set<String> tags = testClass.tags();
             Job.Kind kind = Job.Kind.of(testClass, tags);
-            if (!options.tests().isEmpty()) {
-                if (isNamed(testClass)) {
-                    jobs.add(new Job(testClass, kind, notOnDemand, methods(testClass)));
-                }
-            } else if (kind == Job.Kind.LAST) {
-                if (options.isWholeProject() && options.suite() != Suite.QUICK) {
-                    jobs.add(new Job(testClass, kind, notOnDemand, List.of()));
-                }
-            } else if (options.suite() != Suite.QUICK || changedBlackBoxTests.contains(testClass.simpleName())) {
-                jobs.add(new Job(testClass, kind, notOnDemand + otherShares, List.of()));
-            } else if (!testClass.isBlackBox()) {
-                jobs.add(new Job(testClass, kind, notOnDemand + " & !slow", List.of()));
-            } else if (tags.contains("quick")) {
-                jobs.add(new Job(testClass, kind, "quick", List.of()));
+            if (kind != Job.Kind.RELEASE || !excluded.contains("release")) {
+                wantedTags(testClass, kind, tags)
+                        .ifPresent(wanted ->
+                                jobs.add(new Job(testClass, kind, notExcluded + " & " + wanted, methods(testClass))));
             }
         }
         return jobs;
+    }
+
+    /** The tag expression for the tests of a class; empty if the run does not have the class. */
+    private Optional<String> wantedTags(TestClass testClass, Job.Kind kind, Set<String> tags) {
+        Suite suite = options.suite();
+        if (!options.tests().isEmpty()) {
+            return when(isNamed(testClass), options.measuresCosts() ? IN_CI : EVERY_TEST);
+        } else if (kind == Job.Kind.LAST) {
+            return when(options.isWholeProject() && suite.hasLinters(), EVERY_TEST);
+        } else if (changedTests.contains(testClass.simpleName())) {
+            return Optional.of(EVERY_TEST);
+        } else if (kind == Job.Kind.RELEASE) {
+            return when(suite == Suite.ALL, EVERY_TEST);
+        }
+        return switch (suite) {
+            case QUICK ->
+                testClass.isBlackBox() ? when(tags.contains("quick"), "quick") : Optional.of(IN_CI + " & !slow");
+            // also for a class without such tests, since GuaranteesIT reads which tests were omitted
+            case CI -> Optional.of(IN_CI);
+            case EXTENDED -> when(tags.contains("extended") || kind == Job.Kind.FIRST, "(extended | first)");
+            case ALL -> Optional.of(EVERY_TEST);
+        };
+    }
+
+    private static Optional<String> when(boolean isSelected, String tags) {
+        return isSelected ? Optional.of(tags) : Optional.empty();
     }
 
     private List<String> methods(TestClass testClass) {

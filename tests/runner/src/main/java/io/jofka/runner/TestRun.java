@@ -12,6 +12,7 @@ import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Runs jobs in lanes, each of which has one {@link Worker} at a time. */
@@ -36,8 +37,10 @@ final class TestRun {
                     .toList()
                     .forEach(CompletableFuture::join);
         }
-        Iterator<Job> last =
-                jobs.stream().filter(job -> job.kind() == Kind.LAST).iterator();
+        // the tests of a release use fixed ports and the same containers
+        Iterator<Job> last = Stream.of(Kind.RELEASE, Kind.LAST)
+                .flatMap(kind -> jobs.stream().filter(job -> job.kind() == kind))
+                .iterator();
         runLane(_ -> last.hasNext() ? Optional.of(last.next()) : Optional.empty());
     }
 
@@ -45,7 +48,8 @@ final class TestRun {
         Optional<Job> next = after.apply(null);
         while (next.isPresent()) {
             Job first = next.get();
-            try (WorkerProcess worker = new WorkerProcess(command.of(first))) {
+            Path launched = Path.of(log(first) + ".launched");
+            try (WorkerProcess worker = new WorkerProcess(command.of(first, launched), launched)) {
                 boolean isReusable = true;
                 while (isReusable && next.isPresent() && next.get().sharesJvmWith(first)) {
                     Job job = next.get();

@@ -10,9 +10,14 @@ import java.util.Map;
  * The command line of a {@link Worker}.
  *
  * @param properties the system properties of all tests
+ * @param jvmOptions further options of all JVMs
  * @param blackBoxEnvironment further environment variables of black-box tests
  */
-record WorkerCommand(Project project, Map<String, String> properties, Map<String, String> blackBoxEnvironment) {
+record WorkerCommand(
+        Project project,
+        Map<String, String> properties,
+        List<String> jvmOptions,
+        Map<String, String> blackBoxEnvironment) {
     /** Also for simulations, the C2 compiler costs as much as it saves. The last three ask quietly for large pages. */
     private static final List<String> JVM = List.of(
             "-ea",
@@ -31,11 +36,13 @@ record WorkerCommand(Project project, Map<String, String> properties, Map<String
         return Path.of(System.getProperty("java.home"), "bin", name).toString();
     }
 
-    ProcessBuilder of(Job job) {
+    /** @param launched the directory in which each node that a launcher starts leaves a file */
+    ProcessBuilder of(Job job, Path launched) {
         ProcessBuilder builder = new ProcessBuilder(words(job))
                 .directory(job.module().directory().toFile());
         if (job.testClass().isBlackBox()) {
             builder.environment().putAll(blackBoxEnvironment);
+            builder.command().add(1, "-Dlaunched.nodes=" + launched);
         }
         return builder;
     }
@@ -43,6 +50,7 @@ record WorkerCommand(Project project, Map<String, String> properties, Map<String
     private List<String> words(Job job) {
         List<String> command = new ArrayList<>(List.of(jdkProgram("java")));
         command.addAll(JVM);
+        command.addAll(jvmOptions);
         // black-box tests also hold embedded nodes
         command.add(job.testClass().isBlackBox() ? "-Xmx1536m" : "-Xmx1g");
         if (job.testClass().isBlackBox()) {

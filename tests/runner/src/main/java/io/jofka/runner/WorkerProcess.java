@@ -24,12 +24,15 @@ final class WorkerProcess implements AutoCloseable {
     private static final String EMBEDDED_NODE = "Starting the embedded node ";
     private static final int EXIT_TIMEOUT_S = 60;
 
+    private final Path launched;
     private final Process process;
     private final BufferedReader output;
     private final Writer input;
     private volatile boolean hasTimedOut;
 
-    WorkerProcess(ProcessBuilder command) {
+    /** @param launched the directory in which each node that a launcher starts leaves a file */
+    WorkerProcess(ProcessBuilder command, Path launched) {
+        this.launched = launched;
         try {
             process = command.redirectErrorStream(true).start();
         } catch (IOException e) {
@@ -90,9 +93,15 @@ final class WorkerProcess implements AutoCloseable {
                 List.copyOf(tests),
                 Duration.ofNanos(System.nanoTime() - began),
                 cpu.isNegative() ? Duration.ZERO : cpu,
-                processes,
+                processes + takeLaunchedNodes(),
                 starts.size() - processes,
                 logFile);
+    }
+
+    private int takeLaunchedNodes() {
+        List<Path> files = TextFiles.list(launched);
+        files.forEach(TextFiles::delete);
+        return files.size();
     }
 
     private boolean send(Job job) {

@@ -20,6 +20,7 @@ class ChangesTest {
         checkout.write("api/src/test/java/PageTest.java", "\"../docs/problems.md\"");
         checkout.write("node/src/test/java/PagesIT.java", "class PagesIT {}");
         checkout.write("docs/problems.md", "");
+        checkout.write(Costs.FILE, "header\napi\tLongIT\t0\t0\tdeploy/lib/ jofka\n");
         checkout.commit();
     }
 
@@ -39,7 +40,16 @@ class ChangesTest {
     void aChangedPageSelectsTheTestsThatReadIt() {
         checkout.write("docs/problems.md", "changed");
         assertThat(selected(), hasItem("api"));
-        assertThat(Changes.of(checkout.project(), new Git(checkout.root())).blackBoxTests(), contains("PagesIT"));
+        assertThat(Changes.of(checkout.project(), new Git(checkout.root())).tests(), contains("PagesIT"));
+    }
+
+    @Test
+    void aChangeSelectsTheClassesThatCoverItsPath() {
+        checkout.write("deploy/README", "");
+        assertThat(Changes.of(checkout.project(), new Git(checkout.root())).tests(), empty());
+        checkout.write("deploy/lib/run.sh", "");
+        assertThat(Changes.of(checkout.project(), new Git(checkout.root())).tests(), contains("LongIT"));
+        assertThat(selected(), hasItem("api"));
     }
 
     @Test

@@ -31,15 +31,15 @@ class TestRunTest {
         checkout = new SampleCheckout(root);
     }
 
-    private List<Job> jobs(long seedsBase, String... arguments) {
-        return checkout.select(arguments).jobs(TestClass::tags, seedsBase);
+    private List<Job> jobs(String... arguments) {
+        return checkout.select(arguments).jobs();
     }
 
     private Report run(List<Job> jobs, Duration timeout) {
         passed.clear();
         Report report = new Report(checkout.project(), Map.of("seeds.base", "5"), jobs.size());
         Map<String, String> environment = NativeLibraries.build(checkout.project());
-        new TestRun(new WorkerCommand(checkout.project(), Map.of(), environment), timeout, result -> {
+        new TestRun(new WorkerCommand(checkout.project(), Map.of(), List.of(), environment), timeout, result -> {
                     report.add(result);
                     result.with(Outcome.PASSED).forEach(test -> passed.add(test.method()));
                 })
@@ -60,7 +60,7 @@ class TestRunTest {
         checkout.test("NoisyTest", "", "@Test void prints() { System.out.print(\"no end of line\"); }");
         checkout.compile();
 
-        Report report = run(jobs(0), NO_TIMEOUT);
+        Report report = run(jobs(), NO_TIMEOUT);
 
         assertThat(passed, contains("passes", "prints"));
         assertThat(
@@ -73,7 +73,7 @@ class TestRunTest {
         assertThat(
                 report.failures(),
                 allOf(containsString("wrong sum"), containsString("no disk"), containsString("exit code 0")));
-        assertThat(run(jobs(0, "api", "-Dtest=AssertsTest#fails"), NO_TIMEOUT).count(Outcome.FAILED), is(1L));
+        assertThat(run(jobs("api", "-Dtest=AssertsTest#fails"), NO_TIMEOUT).count(Outcome.FAILED), is(1L));
         assertThat(passed, empty());
     }
 
@@ -84,7 +84,7 @@ class TestRunTest {
         checkout.test("UnitTest", "", "@Test void unit() { Assertions.assertFalse(" + preloaded + "); }");
         checkout.test("NodeIT", "", "@Test void node() { Assertions.assertTrue(" + preloaded + "); }");
         checkout.compile();
-        run(jobs(0, "--ci"), NO_TIMEOUT);
+        run(jobs("--ci"), NO_TIMEOUT);
         assertThat(passed, containsInAnyOrder("unit", "node"));
     }
 
@@ -92,28 +92,50 @@ class TestRunTest {
     void aClassThatHangsFails() {
         checkout.test("HangsTest", "", "@Test void hangs() throws Exception { Thread.currentThread().join(); }");
         checkout.compile();
-        assertThat(run(jobs(0), Duration.ofSeconds(1)).failures(), containsString("has not ended within 1 s"));
+        assertThat(run(jobs(), Duration.ofSeconds(1)).failures(), containsString("has not ended within 1 s"));
     }
 
     @Test
     void eachCommandRunsTheTestsOfItsTags() {
         checkout.test("UnitTest", "", "@Test void unit() {} @Test @Tag(\"slow\") void slow() {}");
-        checkout.test("LongIT", "@Tag(\"cluster\") @Tag(\"share-1\")", "@Test void first() {}");
+        checkout.test("LongIT", "@Tag(\"cluster\") @Tag(\"extended\")", "@Test void first() {}");
+        checkout.test("PackageIT", "@Tag(\"release\")", "@Test void release() {}");
         checkout.test("NodeIT", "", """
             @Test @Tag("quick") void quick() {}
             @Test void always() {}
-            @Test @Tag("share-2") void second() {}
+            @Test @Tag("extended") void second() {}
             @Test @Tag("scale") void onDemand() {}""");
         checkout.compile();
 
-        run(jobs(0), NO_TIMEOUT);
+        run(jobs(), NO_TIMEOUT);
         assertThat(passed, containsInAnyOrder("unit", "quick"));
-        run(jobs(0, "--ci"), NO_TIMEOUT);
-        assertThat(passed, containsInAnyOrder("unit", "slow", "quick", "always", "first"));
-        run(jobs(1, "--ci"), NO_TIMEOUT);
-        assertThat(passed, containsInAnyOrder("unit", "slow", "quick", "always", "second"));
-        run(jobs(0, "--all"), NO_TIMEOUT);
-        assertThat(passed, containsInAnyOrder("unit", "slow", "quick", "always", "first", "second"));
+        run(jobs("--ci"), NO_TIMEOUT);
+        assertThat(passed, containsInAnyOrder("unit", "slow", "quick", "always"));
+        run(jobs("--extended"), NO_TIMEOUT);
+        assertThat(passed, containsInAnyOrder("first", "second"));
+        run(jobs("--all"), NO_TIMEOUT);
+        assertThat(passed, containsInAnyOrder("unit", "slow", "quick", "always", "first", "second", "release"));
+        run(jobs("-Dtest=NodeIT"), NO_TIMEOUT);
+        assertThat(passed, containsInAnyOrder("quick", "always", "second"));
+        run(jobs("-Dtest=NodeIT", "-Dcosts=update"), NO_TIMEOUT);
+        assertThat(passed, containsInAnyOrder("quick", "always"));
+    }
+
+    @Test
+    void processesAreCountedWhetherTheHarnessOrALauncherStartsThem() {
+        checkout.test("NodeIT", "", """
+            @Test void starts() throws Exception {
+                System.out.println("Starting the node process one");
+                var launched = java.nio.file.Path.of(System.getProperty("launched.nodes"));
+                java.nio.file.Files.createFile(java.nio.file.Files.createDirectories(launched).resolve("4711"));
+            }""");
+        checkout.test("OtherIT", "", "@Test void startsNone() {}");
+        checkout.compile();
+        assertThat(
+                run(jobs("--ci"), NO_TIMEOUT).results().stream()
+                        .map(ClassResult::nodeProcesses)
+                        .toList(),
+                contains(2, 0));
     }
 
     @Test
@@ -121,15 +143,14 @@ class TestRunTest {
         checkout.test("UnitTest", "", "@Test void unit() {}");
         checkout.compile();
         assertThat(
-                assertThrows(RunFailure.class, () -> jobs(0, "-Dtest=UnitTest,Missing"))
+                assertThrows(RunFailure.class, () -> jobs("-Dtest=UnitTest,Missing"))
                         .getMessage(),
                 is("there is no test class 'Missing'"));
         assertThat(
-                assertThrows(RunFailure.class, () -> jobs(0, "gruops")).getMessage(),
+                assertThrows(RunFailure.class, () -> jobs("gruops")).getMessage(),
                 is("there is no module 'gruops'; these exist: api node groups"));
         assertThat(
-                run(jobs(0, "-Dtest=UnitTest#unit,UnitTest#missing"), NO_TIMEOUT)
-                        .failures(),
+                run(jobs("-Dtest=UnitTest#unit,UnitTest#missing"), NO_TIMEOUT).failures(),
                 containsString("The class has no test with this name."));
     }
 }

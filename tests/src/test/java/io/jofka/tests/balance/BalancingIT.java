@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 
 /** Clusters that balance themselves while clients of every kind write and read. Nodes 1 to 3 are the first brokers. */
 @Tag("cluster")
-@Tag("share-2")
+@Tag("extended")
 class BalancingIT {
     private static final Duration DEADLINE = Duration.ofMinutes(3);
     private static final List<Integer> FIRST = List.of(1, 2, 3);

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Adds the example feature to the node as docs/internals/architecture.md says: one line, and its operations in the OpenAPI document. */
 @Tag("cluster")
-@Tag("share-5")
+@Tag("extended")
 class ExampleFeatureIT {
     private static final String LINE = "io.jofka.node.counters.Counters.TYPE,";
     private static final String OPERATIONS = """

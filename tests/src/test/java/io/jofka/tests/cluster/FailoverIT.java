@@ -93,7 +93,7 @@ class FailoverIT {
     }
 
     @Test
-    @Tag("share-3")
+    @Tag("extended")
     void aBurstIsStoredOnceWhenItsLeaderIsKilledInTheMiddle() throws Exception {
         cluster.createTopicOn("burst", cluster.ids(), TWO_IN_SYNC);
         int leader = cluster.leader("burst", 0);
@@ -113,7 +113,7 @@ class FailoverIT {
     }
 
     @Test
-    @Tag("share-3")
+    @Tag("extended")
     void recordsSurviveAKillOfTheLeaderRightAfterTheirAcknowledgement() throws Exception {
         cluster.createTopicOn("acknowledged", cluster.ids().reversed(), TWO_IN_SYNC);
         int leader = cluster.leader("acknowledged", 0);
@@ -127,7 +127,7 @@ class FailoverIT {
     }
 
     @Test
-    @Tag("share-3")
+    @Tag("extended")
     void producingGoesOnWithoutANodeThatIsNotTheControllerAndItCatchesUp() throws Exception {
         cluster.createTopic("broker", 3, 3, TWO_IN_SYNC);
         int killed = cluster.others(cluster.controller()).getFirst();
@@ -142,7 +142,7 @@ class FailoverIT {
     }
 
     @Test
-    @Tag("share-3")
+    @Tag("extended")
     void allRecordsSurviveAStopAndAKillOfTheWholeCluster() throws Exception {
         cluster.createTopic("whole", 3, 3, TWO_IN_SYNC);
         try (var producer = NumberedRecords.producer(cluster.bootstrap(), "all")) {
@@ -161,7 +161,7 @@ class FailoverIT {
 
     /** From the second kill on, the majority needs the controller that was restarted before. */
     @Test
-    @Tag("share-3")
+    @Tag("extended")
     void topicsAreCreatedAfterEachKillOfTheActiveControllerAndARestartedOneVotes() {
         int asked = -1;
         for (int i = 0; i < 3; i++) {

@@ -39,7 +39,7 @@ class FaultBenchIT {
     }
 
     @Test
-    @Tag("share-3")
+    @Tag("extended")
     void theRegressionSeedHasNoAnomaly() {
         run(bench(SECONDS, ""), REGRESSION_SEED, 1, "");
     }

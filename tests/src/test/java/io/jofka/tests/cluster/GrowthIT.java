@@ -251,7 +251,7 @@ class GrowthIT {
     }
 
     @Test
-    @Tag("share-1")
+    @Tag("extended")
     void aSingleNodeOfTheLastReleaseGrowsIntoThree() {
         try (GrowingCluster cluster = new GrowingCluster("growth-earlier", NodeProcess::start)) {
             cluster.startSingleNode(options -> NodeProcess.start(options, EarlierBuild.jar()));

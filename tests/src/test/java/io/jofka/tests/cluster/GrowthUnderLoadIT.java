@@ -28,7 +28,7 @@ class GrowthUnderLoadIT {
     private static final List<Integer> FIVE = List.of(1, 2, 3, 4, 5);
 
     @Test
-    @Tag("share-5")
+    @Tag("extended")
     void nothingIsLostFromOneControllerToFiveAndBackToThree() {
         try (GrowingCluster cluster = new GrowingCluster("growth", NodeProcess::start)) {
             cluster.startSingleNode();

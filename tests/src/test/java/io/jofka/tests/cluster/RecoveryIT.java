@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 /** The stopwatch of a node that is killed under a demo load, as the two others tell it. */
 @Tag("cluster")
-@Tag("share-2")
+@Tag("extended")
 class RecoveryIT {
     private static final Duration DEADLINE = Duration.ofSeconds(60);
     /** From the kill, which comes a moment after its answer, until every node shows the other one dead. */

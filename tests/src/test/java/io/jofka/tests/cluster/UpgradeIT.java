@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 
 /** A cluster of {@linkplain EarlierBuild the last release} is upgraded node by node under load. */
 @Tag("cluster")
-@Tag("share-1")
+@Tag("extended")
 class UpgradeIT {
     private final Path earlier = EarlierBuild.jar();
 

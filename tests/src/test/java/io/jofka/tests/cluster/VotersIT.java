@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 
 /** Voters are changed by requests, with the settings of earlier versions: a fourth controller takes the place of one of three. */
 @Tag("cluster")
-@Tag("share-2")
+@Tag("extended")
 class VotersIT {
     private static final Duration DEADLINE = Duration.ofSeconds(60);
     private static final String GATE = "jofka.controller.voters-may-change";

@@ -24,14 +24,14 @@ import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
  * The image and the Compose files, as users run them. {@code -Djofka.release=} names the folder of a release. Uses the
  * ports of the Compose files.
  */
-@EnabledIfSystemProperty(named = "jofka.release", matches = ".+", disabledReason = "needs a release")
+@Tag("release")
 class ContainerIT {
     private static final Duration DEADLINE = Duration.ofMinutes(2);
     private static final String OUTSIDE = "localhost:19091,localhost:19092,localhost:19093";

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Clients are generated as docs/use/clients.md says, compiled, and do what the examples of {@code openapi/generators} show,
  * on a node that requires a login.
  */
-@Tag("share-4")
+@Tag("extended")
 @SuppressWarnings("NullAway.Init")
 class GeneratedClientsIT {
     private static final String DOCUMENT =

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** As {@link GeneratedClientsIT}, but in another share, since Kotlin's compiler takes as long as all the others. */
-@Tag("share-1")
+@Tag("extended")
 class KotlinClientIT {
     @Test
     void theClientCompilesAndRunsItsExample(@TempDir Path scratch) throws IOException, GeneralSecurityException {

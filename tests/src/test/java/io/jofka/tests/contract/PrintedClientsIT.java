@@ -39,7 +39,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The programs of docs/use/clients.md, as printed, while they and their node are killed. */
-@Tag("share-1")
+@Tag("extended")
 @Tag("cluster")
 @SuppressWarnings("NullAway.Init")
 class PrintedClientsIT {

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Groups of Java consumers on three nodes, whose members start together, join late, die and leave. */
 @Tag("cluster")
-@Tag("share-6")
+@Tag("extended")
 class RebalanceIT {
     private static final Duration DEADLINE = Duration.ofSeconds(60);
     private static final Map<String, String> TWO_IN_SYNC = Map.of("min.insync.replicas", "2");

@@ -67,7 +67,17 @@ public final class Checkout {
                 "JOFKA_HEAP",
                 "256m",
                 "JOFKA_OPTS",
-                String.join(" ", NodeProcess.quickStart()));
+                String.join(" ", NodeProcess.quickStart()) + " " + countedStart());
+    }
+
+    /** A JVM option with which a node leaves a file where the test runner counts it. */
+    static String countedStart() {
+        Path directory = Path.of(System.getProperty("launched.nodes", Folders.target() + "/launched"));
+        try {
+            return "-Xlog:os=error:file=" + Files.createDirectories(directory) + "/%p";
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** Runs a command in the folder of the launcher. */

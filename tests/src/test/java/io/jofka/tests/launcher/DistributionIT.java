@@ -27,7 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The archive of a release, made from the jars of this build and unpacked where nobody can write. */
-@Tag("share-4")
+@Tag("extended")
 class DistributionIT {
     private static final Duration DEADLINE = Duration.ofMinutes(2);
     private static final List<String> CODECS = List.of("none", "gzip", "snappy", "lz4", "zstd");
@@ -71,8 +71,9 @@ class DistributionIT {
     void storesRecordsOfEveryCodecWithoutATemporaryFolder() throws IOException {
         String before = files();
         Map<String, String> environment = Map.of("JOFKA_CACHE_DIR", "", "JAVA_HOME", System.getProperty("java.home"));
-        NodeOptions options =
-                NodeOptions.fresh("distribution").withEnvironment(environment).withJvm("-Djava.io.tmpdir=/nowhere");
+        NodeOptions options = NodeOptions.fresh("distribution")
+                .withEnvironment(environment)
+                .withJvm("-Djava.io.tmpdir=/nowhere", Checkout.countedStart());
         try (NodeProcess node = NodeProcess.startByLauncher(options, home.resolve("bin/jofka"))) {
             node.api().createTopic("codecs", 1, Map.of());
             for (String codec : CODECS) {

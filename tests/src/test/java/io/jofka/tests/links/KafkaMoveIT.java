@@ -38,7 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
  * {@code -Dbrokers=3} starts three Kafka brokers instead of one, and kills each node of both clusters.
  */
 @Tag("cluster")
-@Tag("share-4")
+@Tag("extended")
 class KafkaMoveIT {
     private static final int BROKERS = Integer.getInteger("brokers", 1);
     private static final String PASSWORD = "a password of the link";

@@ -18,14 +18,14 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
  * Projects of users, outside of the repository and with empty caches of Maven and Gradle. They consist of the blocks of
  * docs/use/sdk.md and docs/operate/install.md, and each writes and reads a record.
  */
-@EnabledIfSystemProperty(named = Release.PROPERTY, matches = ".+", disabledReason = "needs a release")
+@Tag("release")
 class SdkProjectsIT {
     private static final Duration DEADLINE = Duration.ofMinutes(10);
     private static final Path JAVA = Path.of(System.getProperty("java.home"));

@@ -153,7 +153,7 @@ class WorkerIT {
     }
 
     @Test
-    @Tag("share-2")
+    @Tag("extended")
     void jobsThatComputeOnAllCoresKeepTheirLocks() {
         int cores = Runtime.getRuntime().availableProcessors();
         TestQueue queue = TestQueue.create(node.api(), "busy", 1, "'queue.backoff.ms':''");

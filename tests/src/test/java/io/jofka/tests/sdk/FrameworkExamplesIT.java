@@ -44,7 +44,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * The applications of docs/use/frameworks.md: built and tested by Maven outside the checkout, and then stopped in the middle of
  * a batch. The test is their payment service, so it decides when a handler returns.
  */
-@Tag("share-3")
+@Tag("extended")
 class FrameworkExamplesIT {
     private static final Duration DEADLINE = Duration.ofMinutes(2);
     private static final int ORDERS = 10;

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Handlers throw, are interrupted, compute on all cores and block, and the processes get SIGTERM and SIGKILL while they block.
  */
 @Tag("cluster")
-@Tag("share-6")
+@Tag("extended")
 class PrintedProgramsIT {
     private static final String GUIDE = "docs/use/sdk.md";
     private static final Duration TIMEOUT = Duration.ofMinutes(4);

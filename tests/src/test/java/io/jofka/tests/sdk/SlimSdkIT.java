@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A Maven project that depends on jofka-sdk-slim. */
-@Tag("share-6")
+@Tag("extended")
 class SlimSdkIT {
     private static final String POM = """
             <project xmlns="http://maven.apache.org/POM/4.0.0">

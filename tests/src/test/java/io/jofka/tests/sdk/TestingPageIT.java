@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The project of docs/use/testing.md, outside the checkout and with its own versions of the node's libraries. */
-@Tag("share-5")
+@Tag("extended")
 class TestingPageIT {
     private final Path scratch = Folders.temporary("testing-page");
 

@@ -46,7 +46,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Three secured nodes back up to MinIO while {@link Applications} run and nodes are killed. From each backup, they continue on a new cluster. */
 @Tag("cluster")
-@Tag("share-3")
+@Tag("extended")
 class ApplicationRestoreIT {
     private static final Duration DEADLINE = Duration.ofMinutes(4);
     private static final int ROUNDS = Integer.getInteger("rounds", 1);

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The word count of docs/use/streams.md as it is printed, while requests are repeated and members and nodes are killed. */
 @Tag("cluster")
-@Tag("share-6")
+@Tag("extended")
 class PrintedWordCountIT {
     private static final Duration DEADLINE = Duration.ofMinutes(3);
     private static final Topic<String, String> COUNTS = Topic.of("counts", Serde.text(), Serde.text());

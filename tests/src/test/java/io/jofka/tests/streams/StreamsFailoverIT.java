@@ -16,7 +16,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * stopped and added by turns. It goes on for {@code -Dsoak.seconds=}.
  */
 @Tag("cluster")
-@Tag("share-6")
+@Tag("extended")
 class StreamsFailoverIT {
     @RegisterExtension
     static final SharedCluster SHARED = SharedCluster.common();

@@ -40,7 +40,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Kafka Streams with {@code group.protocol=streams}: the coordinator assigns the tasks (KIP-1071). */
-@Tag("share-6")
+@Tag("extended")
 class StreamsGroupIT {
     private static final Duration DEADLINE = Duration.ofMinutes(3);
     private static final int PARTITIONS = 4;

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
  * compacted one and as the offset of a group. In every restored cluster, the three must agree.
  */
 @Tag("cluster")
-@Tag("share-6")
+@Tag("extended")
 class BackupUnderLoadIT {
     private static final Duration DEADLINE = Duration.ofMinutes(3);
     private static final int ROUNDS = Integer.getInteger("rounds", 3);

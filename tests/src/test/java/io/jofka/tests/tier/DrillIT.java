@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Other nodes restore from a bucket that they can only read, while its cluster writes, deletes, compacts and backs up. */
 @Tag("cluster")
-@Tag("share-4")
+@Tag("extended")
 class DrillIT {
     private static final Duration DEADLINE = Duration.ofMinutes(3);
     private static final int KEPT = 40;

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Test;
 
 /** {@code ./jofka import kafka} copies from a real Kafka. */
 @Tag("cluster")
-@Tag("share-5")
+@Tag("extended")
 class KafkaImportIT {
 
     private static final AclBinding READ = acl("User:ann", PatternType.PREFIXED, "orders-", AclPermissionType.ALLOW);

@@ -43,7 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Follows docs/use/mirror-maker.md from a real Kafka to a node and back, with aborted transactions and a compacted topic. */
 @Tag("cluster")
-@Tag("share-5")
+@Tag("extended")
 class MirrorMakerIT {
     private static final Duration DEADLINE = Duration.ofMinutes(3);
     private static final String GROUP = "billing";
