@@ -17,6 +17,8 @@ final class Coverage {
     private static final String VERSION = "0.8.16";
     private static final String AGENT = "org.jacoco.agent";
     private static final String CLI = "org.jacoco.cli";
+    /** A directory of classes may also hold the jars of libraries. */
+    private static final String PACKAGES = "io/jofka";
 
     /** The kinds of blocks in a file of JaCoCo's agent. */
     private static final int HEADER = 0x01;
@@ -65,14 +67,16 @@ final class Coverage {
     /** Writes the report for the modules that were built, and returns its first page. */
     Path report(List<MavenModule> tested) {
         List<MavenModule> modules = project.withDependencies(tested).stream()
-                .filter(module -> !module.path().startsWith("tests") && Files.isDirectory(module.classes()))
+                .filter(module -> !module.path().startsWith("tests")
+                        && Files.isDirectory(module.classes().resolve(PACKAGES)))
                 .toList();
         List<String> command = new ArrayList<>(List.of(WorkerCommand.jdkProgram("java"), "-jar"));
         command.addAll(List.of(download(CLI, "nodeps").toString(), "report", measured.toString(), "--name", "Jofka"));
         command.addAll(List.of("--html", directory.toString(), "--xml", directory + "/jacoco.xml"));
         Map<String, Path> classFiles = new HashMap<>();
         for (MavenModule module : modules) {
-            command.addAll(List.of("--classfiles", module.classes().toString()));
+            command.addAll(
+                    List.of("--classfiles", module.classes().resolve(PACKAGES).toString()));
             command.addAll(List.of("--sourcefiles", module.directory() + "/src/main/java"));
             TextFiles.list(module.classes())
                     .forEach(file ->
