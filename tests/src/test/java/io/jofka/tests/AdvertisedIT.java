@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 class AdvertisedIT {
     @Test
     void clientsAreToldThePortsThatTheyCanReach() throws Exception {
-        try (TestCluster mapped = TestCluster.startRelayed("mapped", 1);
+        try (TestCluster mapped = TestCluster.embeddedRelayed("mapped", 1, NodeOptions::withLongSessions);
                 Admin admin = Admin.create(Map.of("bootstrap.servers", mapped.bootstrap()))) {
             assertThat(address(admin), equalTo(mapped.bootstrap()));
             JsonNode endpoints =

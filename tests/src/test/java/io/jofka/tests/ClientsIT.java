@@ -16,7 +16,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.jofka.tests.harness.Await;
 import io.jofka.tests.harness.Commands;
-import io.jofka.tests.harness.NodeProcess;
+import io.jofka.tests.harness.TestNode;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -64,14 +64,14 @@ class ClientsIT {
     private static final int RECORDS = 1_000;
 
     @SuppressWarnings("NullAway.Init")
-    private static NodeProcess node;
+    private static TestNode node;
 
     @SuppressWarnings("NullAway.Init")
     private static Admin admin;
 
     @BeforeAll
     static void start() {
-        node = NodeProcess.start("clients");
+        node = TestNode.start("clients");
         admin = Admin.create(Map.of(
                 "bootstrap.servers", node.kafka(), "request.timeout.ms", 15_000, "default.api.timeout.ms", 20_000));
     }

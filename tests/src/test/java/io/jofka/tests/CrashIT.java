@@ -6,6 +6,8 @@ import static org.hamcrest.Matchers.is;
 import io.jofka.tests.harness.Await;
 import io.jofka.tests.harness.NodeProcess;
 import io.jofka.tests.harness.NumberedRecords;
+import io.jofka.tests.harness.TestCluster;
+import io.jofka.tests.harness.TestNode;
 import io.jofka.tests.history.History;
 import io.jofka.tests.workload.Target;
 import io.jofka.tests.workload.Workload;
@@ -70,25 +72,25 @@ class CrashIT {
 
     @Test
     void recordsSurviveAKillRightAfterAcksAllAndAStopRightAfterAcksOne() throws Exception {
-        NodeProcess node = NodeProcess.start("crash-acks");
-        try {
+        try (TestCluster cluster = Killable.single("crash-acks")) {
+            TestNode node = cluster.node(1);
             node.api().createTopic("all", 1, Map.of());
             node.api().createTopic("leader", 1, Map.of());
             try (var producer = NumberedRecords.producer(node.kafka(), "all")) {
                 NumberedRecords.await(NumberedRecords.send(producer, "all", 0, 50, "a"));
                 node.kill();
             }
-            node = node.again();
+            cluster.start(1);
+            node = cluster.node(1);
             assertThat(NumberedRecords.read(node.kafka(), "all", 1), is(NumberedRecords.numbers(50)));
             try (var producer = NumberedRecords.producer(node.kafka(), "1")) {
                 NumberedRecords.await(NumberedRecords.send(producer, "leader", 0, 50, "a"));
                 node.stop();
             }
-            node = node.again();
+            cluster.start(1);
+            node = cluster.node(1);
             assertThat(NumberedRecords.read(node.kafka(), "leader", 1), is(NumberedRecords.numbers(50)));
             assertThat(NumberedRecords.read(node.kafka(), "all", 1), is(NumberedRecords.numbers(50)));
-        } finally {
-            node.close();
         }
     }
 }

@@ -14,6 +14,7 @@ import io.jofka.tests.harness.Folders;
 import io.jofka.tests.harness.NodeOptions;
 import io.jofka.tests.harness.NodeProcess;
 import io.jofka.tests.harness.Rest;
+import io.jofka.tests.harness.TestNode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -35,6 +36,7 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -81,11 +83,23 @@ class EarlierDataIT {
     private static final String LARGE = "large: " + "x".repeat(700_000) + " content-type=text/plain";
 
     @Test
-    void dataOfTheFirstVersionOpensWholeAndIsRecoveredAfterAKill() throws Exception {
+    void dataOfTheFirstVersionOpensWhole() throws Exception {
+        try (TestNode node = TestNode.start(withEarlierData())) {
+            assertWhole(node);
+        }
+    }
+
+    private static NodeOptions withEarlierData() throws IOException {
         // committed offsets of an empty group expire, and this folder gets older
         NodeOptions options = NodeOptions.fresh("earlier").withProperty("jofka.groups.offset-retention", "3650d");
         Folders.unzip(Objects.requireNonNull(EarlierDataIT.class.getResourceAsStream("data-0.1.zip")), options.data());
-        try (NodeProcess node = NodeProcess.start(options)) {
+        return options;
+    }
+
+    @Test
+    @Tag("extended")
+    void dataOfTheFirstVersionOpensWholeAndIsRecoveredAfterAKill() throws Exception {
+        try (NodeProcess node = NodeProcess.start(withEarlierData())) {
             assertWhole(node);
             node.kill();
             try (NodeProcess again = node.again()) {
@@ -94,7 +108,7 @@ class EarlierDataIT {
         }
     }
 
-    private static void assertWhole(NodeProcess node) throws GeneralSecurityException {
+    private static void assertWhole(TestNode node) throws GeneralSecurityException {
         Rest api = node.api();
         assertThat(api.get("/nodes").orFail().json().path("clusterId").asText(), equalTo("qxwabzBGRXKuNmmL_fNuLA"));
         assertTopics(api);
@@ -264,7 +278,7 @@ class EarlierDataIT {
     @Test
     void aBackupOfTheFirstVersionIsRestoredWithItsOffsets(@TempDir Path folder) throws IOException {
         Folders.unzip(Objects.requireNonNull(EarlierDataIT.class.getResourceAsStream("backup-0.1.zip")), folder);
-        try (NodeProcess node = NodeProcess.start("earlier-backup")) {
+        try (TestNode node = TestNode.start("earlier-backup")) {
             assertThat(
                     new Shell(node, folder).run("jofka restore backup").orFail(),
                     startsWith("Restored 6 topics with 1,064 records, and the offsets of 2 groups."));

@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A newcomer's first look: start a demo load, see records move, and open the console. */
@@ -98,6 +99,7 @@ class LiveIT {
     }
 
     @Test
+    @Tag("extended")
     void openStreamsEndCompletelyWhenTheNodeStops() throws Exception {
         HttpClient client = HttpClient.newBuilder().version(Version.HTTP_1_1).build();
         try (NodeProcess node = NodeProcess.start(NodeOptions.fresh("live-stop"))) {

@@ -32,12 +32,14 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.LongDeserializer;
 import org.apache.kafka.common.serialization.LongSerializer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Retention empties each partition at the moment at which somebody writes to it again. {@code -Dretention.seconds=600} goes
  * on for longer.
  */
+@Tag("extended")
 class RetentionIT {
     private static final String TOPIC = "short-lived";
     private static final int PARTITIONS = 300;

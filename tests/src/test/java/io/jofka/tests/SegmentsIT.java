@@ -7,6 +7,7 @@ import static org.hamcrest.Matchers.is;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.jofka.tests.harness.NodeProcess;
 import io.jofka.tests.harness.NumberedRecords;
+import io.jofka.tests.harness.TestNode;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -15,17 +16,17 @@ import org.junit.jupiter.api.Test;
 class SegmentsIT {
     @Test
     void fiveMebibytesAreReadFromManySegments() throws Exception {
-        writeAndRead(5 << 20, 1 << 20);
+        writeAndRead(TestNode.start("segments"), 5 << 20, 1 << 20);
     }
 
     @Test
     @Tag("scale")
     void fiveGibibytesAreReadFromManySegments() throws Exception {
-        writeAndRead(5L << 30, 16 << 20);
+        writeAndRead(NodeProcess.start("segments"), 5L << 30, 16 << 20);
     }
 
-    private static void writeAndRead(long bytes, int segmentBytes) throws Exception {
-        try (NodeProcess node = NodeProcess.start("segments")) {
+    private static void writeAndRead(TestNode node, long bytes, int segmentBytes) throws Exception {
+        try (node) {
             node.api().createTopic("big", 1, Map.of("segment.bytes", Integer.toString(segmentBytes)));
             String fill = "x".repeat(1 << 10);
             int count = Math.toIntExact(bytes / fill.length());

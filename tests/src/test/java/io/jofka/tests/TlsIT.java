@@ -15,6 +15,7 @@ import io.jofka.tests.harness.Commands;
 import io.jofka.tests.harness.Folders;
 import io.jofka.tests.harness.NodeOptions;
 import io.jofka.tests.harness.NodeProcess;
+import io.jofka.tests.harness.TestNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -46,13 +47,13 @@ class TlsIT {
     private static Path keys;
 
     @SuppressWarnings("NullAway.Init")
-    private static NodeProcess node;
+    private static TestNode node;
 
     @BeforeAll
     static void start() {
         keys = Folders.temporary("tls-keys");
         createCertificates();
-        node = NodeProcess.start(NodeOptions.fresh("tls")
+        node = TestNode.start(NodeOptions.fresh("tls")
                 .withProperty("jofka.tls.dir", keys.resolve("node-1").toString()));
     }
 

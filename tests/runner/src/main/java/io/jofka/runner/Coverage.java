@@ -95,7 +95,7 @@ final class Coverage {
      * JaCoCo identifies a class by a checksum, and would ignore the classes whose constants the loader of embedded nodes has
      * changed. Their code and so their probes are unchanged, so they get the checksums of their files.
      */
-    private static byte[] withIdsOf(Map<String, Path> classFiles, byte[] blocks) throws IOException {
+    static byte[] withIdsOf(Map<String, Path> classFiles, byte[] blocks) throws IOException {
         DataInputStream in = new DataInputStream(new ByteArrayInputStream(blocks));
         while (in.available() > 0) {
             switch (in.readByte()) {

@@ -9,6 +9,7 @@ import static org.hamcrest.Matchers.not;
 import io.jofka.tests.harness.NodeOptions;
 import io.jofka.tests.harness.NodeProcess;
 import io.jofka.tests.harness.Rest;
+import io.jofka.tests.harness.TestNode;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.URI;
@@ -22,12 +23,14 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.common.config.ConfigResource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Kafka's broker settings reach a node from all sources. The comparison with Kafka covers their effect on its port. */
 class BrokerSettingsIT {
     @Test
+    @Tag("extended")
     void settingsApplyOrAreNamedInAWarning(@TempDir Path folder) throws IOException {
         Path file = Files.writeString(folder.resolve("jofka.yaml"), """
             log:
@@ -66,7 +69,7 @@ class BrokerSettingsIT {
 
     @Test
     void keysThatOnlyOneInterfaceAcceptsKeepWorking(@TempDir Path folder) throws Exception {
-        try (NodeProcess node = NodeProcess.start("changes");
+        try (TestNode node = TestNode.start("changes");
                 Admin admin = Admin.create(Map.of("bootstrap.servers", node.kafka()))) {
             node.api().createTopic("tiered", 1, Map.of("remote.storage.enable", "true"));
             set(admin, new ConfigResource(ConfigResource.Type.TOPIC, "tiered"), "remote.storage.enable", "true");

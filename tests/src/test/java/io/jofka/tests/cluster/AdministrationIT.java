@@ -11,14 +11,15 @@ import static org.hamcrest.Matchers.not;
 import static org.hamcrest.Matchers.startsWith;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.jofka.tests.Killable;
 import io.jofka.tests.cli.Shell;
 import io.jofka.tests.harness.Await;
 import io.jofka.tests.harness.NodeOptions;
-import io.jofka.tests.harness.NodeProcess;
 import io.jofka.tests.harness.Ports;
 import io.jofka.tests.harness.Rest;
 import io.jofka.tests.harness.SharedCluster;
 import io.jofka.tests.harness.TestCluster;
+import io.jofka.tests.harness.TestNode;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -43,7 +44,7 @@ class AdministrationIT {
 
     @RegisterExtension
     static final SharedCluster SHARED =
-            SharedCluster.ofClass(() -> TestCluster.start("admin", 3, NodeOptions::withLongSessions));
+            SharedCluster.ofClass(() -> Killable.cluster("admin", 3, NodeOptions::withLongSessions));
 
     private final TestCluster cluster = SHARED.get();
 
@@ -203,7 +204,7 @@ class AdministrationIT {
                 .withProperty("jofka.cluster.id", "admin")
                 .withProperty("jofka.peer.port", Integer.toString(Ports.pair()));
         int asked = other(cluster.controller());
-        try (NodeProcess fourth = NodeProcess.start(options)) {
+        try (TestNode fourth = TestNode.start(options)) {
             Await.until(DEADLINE, "node 4 is online", () -> {
                 Rest.Answer answer = api(asked).get("/nodes/4");
                 return answer.status() == 200 && !answer.json().path("fenced").asBoolean(true);
@@ -244,13 +245,13 @@ class AdministrationIT {
         int only = other(stays, behind);
         create("lossy", only, behind);
         produce(stays, "lossy", 5);
-        cluster.process(behind).kill();
+        cluster.kill(behind);
         Await.until(
                 DEADLINE,
                 "it left the in-sync set",
                 () -> partition(stays, "lossy").path("isr").size() == 1);
         produce(stays, "lossy", 7);
-        cluster.process(only).kill();
+        cluster.kill(only);
         cluster.start(behind);
         String elect = "/topics/lossy/partitions/0/elect-leader";
         Await.until(DEADLINE, "nobody leads, and the replica that lives tells where it ends", () -> {

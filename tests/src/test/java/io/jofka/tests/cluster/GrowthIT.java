@@ -31,6 +31,7 @@ class GrowthIT {
     private static final List<Integer> THREE = List.of(1, 2, 3);
 
     @Test
+    @Tag("extended")
     void aGrownClusterSurvivesALostDiskAndIsRecoveredFromOneNode() {
         try (GrowingCluster cluster = new GrowingCluster("recover", TestNode::start)) {
             cluster.startSingleNode();

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The failure lab of the REST API on three nodes under load, every verb; and what an isolated leader still does. */
 @Tag("cluster")
+@Tag("extended")
 class LabIT {
     private static final Duration DEADLINE = Duration.ofSeconds(60);
     private static final int BRIEF_ISOLATION_S = 2;

@@ -28,8 +28,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * The image and the Compose files, as users run them. {@code -Djofka.release=} names the folder of a release. Uses the
- * ports of the Compose files.
+ * The image and the Compose files, as users run them. {@code -Djofka.release=} names the folder of a release, or the
+ * runner builds one. Uses the ports of the Compose files.
  */
 @Tag("release")
 class ContainerIT {

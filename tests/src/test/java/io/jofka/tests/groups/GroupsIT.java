@@ -7,9 +7,11 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.jofka.tests.KafkaJs;
+import io.jofka.tests.Killable;
 import io.jofka.tests.harness.Await;
 import io.jofka.tests.harness.Commands;
-import io.jofka.tests.harness.NodeProcess;
+import io.jofka.tests.harness.TestCluster;
+import io.jofka.tests.harness.TestNode;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -37,16 +39,20 @@ class GroupsIT {
     private static final int RECORDS = 3_000;
 
     @SuppressWarnings("NullAway.Init")
-    private static NodeProcess node;
+    private static TestCluster cluster;
+
+    @SuppressWarnings("NullAway.Init")
+    private static TestNode node;
 
     @BeforeAll
     static void start() {
-        node = NodeProcess.start("groups");
+        cluster = Killable.single("groups");
+        node = cluster.node(1);
     }
 
     @AfterAll
     static void stop() {
-        node.close();
+        cluster.close();
     }
 
     private static void create(String topic) throws Exception {
@@ -154,7 +160,8 @@ class GroupsIT {
             consumer.commitSync(Map.of(partition, new OffsetAndMetadata(42, "why")));
         }
         node.kill();
-        node = node.again();
+        cluster.start(1);
+        node = cluster.node(1);
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", node.kafka()))) {
             var offsets = admin.listConsumerGroupOffsets("keeper")
                     .partitionsToOffsetAndMetadata()

@@ -49,6 +49,7 @@ import org.junit.jupiter.api.io.TempDir;
  * them. Half way the node that coordinates their group is killed and comes back.
  */
 @Tag("cluster")
+@Tag("extended")
 class KafkaProgramsIT {
     private static final Duration DEADLINE = Duration.ofSeconds(90);
     private static final int PARTITIONS = 6;

@@ -5,9 +5,11 @@ import static org.hamcrest.Matchers.empty;
 import static org.hamcrest.Matchers.is;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.jofka.tests.Killable;
 import io.jofka.tests.harness.Await;
-import io.jofka.tests.harness.NodeProcess;
 import io.jofka.tests.harness.Rest;
+import io.jofka.tests.harness.TestCluster;
+import io.jofka.tests.harness.TestNode;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.time.Duration;
 import java.util.List;
@@ -26,16 +28,20 @@ class RestGroupsIT {
     private static final int PARTITIONS = 6;
 
     @SuppressWarnings("NullAway.Init")
-    private static NodeProcess node;
+    private static TestCluster cluster;
+
+    @SuppressWarnings("NullAway.Init")
+    private static TestNode node;
 
     @BeforeAll
     static void start() {
-        node = NodeProcess.start("rest-groups");
+        cluster = Killable.single("rest-groups");
+        node = cluster.node(1);
     }
 
     @AfterAll
     static void stop() {
-        node.close();
+        cluster.close();
     }
 
     /** Creates the topic and fills it. */
@@ -85,7 +91,8 @@ class RestGroupsIT {
             }
             Await.until(DEADLINE, "one has all again", () -> one.assigned() == PARTITIONS);
             node.kill();
-            node = node.again();
+            cluster.start(1);
+            node = cluster.node(1);
             fill("shared", 3_000);
             Await.until(DEADLINE, progress::toString, () -> progress.records() == 9_000);
         }

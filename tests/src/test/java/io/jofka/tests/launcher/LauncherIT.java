@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Test;
 
 /** {@code ./jofka up --nodes 3} and what follows, by script. */
 @Tag("cluster")
+@Tag("extended")
 class LauncherIT {
     private static final Duration DEADLINE = Duration.ofMinutes(6);
     private static final int MAX_NODES = 6;

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 
 /** {@code ./jofka up --secure}: the commands that it prints are run as they are. */
 @Tag("cluster")
+@Tag("extended")
 class SecureIT {
 
     private final Path scratch = Folders.temporary("secure");

@@ -6,8 +6,8 @@ import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.not;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.jofka.tests.harness.NodeProcess;
 import io.jofka.tests.harness.Rest;
+import io.jofka.tests.harness.TestNode;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +26,7 @@ class AuditLogIT {
 
     @Test
     void changesOfAllFacesAreInTheAuditLog() throws Exception {
-        try (NodeProcess node = NodeProcess.start("audit")) {
+        try (TestNode node = TestNode.start("audit")) {
             node.api().createTopic("before-the-first-user", 1, Map.of());
             node.api()
                     .send(

@@ -20,9 +20,11 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Alerts and dashboards use only metrics that a node has. */
+@Tag("extended")
 class MetricNamesIT {
     private static final Pattern NAME = Pattern.compile("\\b(?:jofka|jvm|process|system)_\\w+");
     private static final Pattern TEXT = Pattern.compile("\"[^\"]*\"");

@@ -12,10 +12,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.jofka.sdk.JofkaClient;
 import io.jofka.sdk.Transaction;
 import io.jofka.sdk.Transactions;
+import io.jofka.tests.Killable;
 import io.jofka.tests.harness.Await;
 import io.jofka.tests.harness.NodeOptions;
 import io.jofka.tests.harness.NodeProcess;
 import io.jofka.tests.harness.Rest;
+import io.jofka.tests.harness.TestCluster;
 import io.jofka.tests.harness.TestNode;
 import java.io.IOException;
 import java.net.Socket;
@@ -33,6 +35,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** REST workers on one node, in the situations that trap other queues. */
@@ -258,8 +261,8 @@ class QueuesIT {
 
     @Test
     void holesAndDelaysSurviveAKill() {
-        try (NodeProcess first =
-                NodeProcess.start(NodeOptions.fresh("queues-killed").withProperty("jofka.groups.partitions", "1"))) {
+        try (TestCluster cluster = Killable.single("queues-killed", "jofka.groups.partitions", "1")) {
+            TestNode first = cluster.node(1);
             TestQueue queue = TestQueue.create(first.api(), "holes", 1, AT_ONCE);
             queue.produce(1_001, i -> "{'value':'" + i + "'" + (i == 0 ? ",'delayMs':3600000}" : "}"));
             List<JsonNode> all = queue.receive(1_000);
@@ -269,15 +272,14 @@ class QueuesIT {
             List<JsonNode> odd = byParity.getOrDefault(false, List.of());
             queue.acknowledge(byParity.getOrDefault(true, List.of()), "").orFail();
             first.kill();
-            try (TestNode second = first.again()) {
-                TestQueue again = new TestQueue(second.api(), "holes");
-                assertThat("locks last", again.receive(1_000, 0), empty());
-                assertThat(again.acknowledge(odd, RELEASE).status(), is(200));
-                List<JsonNode> redelivered = again.receive(1_000);
-                assertThat(valuesOf(redelivered), is(valuesOf(odd)));
-                assertThat(redelivered.getFirst().path("deliveryCount").asInt(), is(2));
-                assertThat(valuesOf(again.peek("delayed")), contains("0"));
-            }
+            cluster.start(1);
+            TestQueue again = new TestQueue(cluster.node(1).api(), "holes");
+            assertThat("locks last", again.receive(1_000, 0), empty());
+            assertThat(again.acknowledge(odd, RELEASE).status(), is(200));
+            List<JsonNode> redelivered = again.receive(1_000);
+            assertThat(valuesOf(redelivered), is(valuesOf(odd)));
+            assertThat(redelivered.getFirst().path("deliveryCount").asInt(), is(2));
+            assertThat(valuesOf(again.peek("delayed")), contains("0"));
         }
     }
 
@@ -401,6 +403,7 @@ class QueuesIT {
     }
 
     @Test
+    @Tag("extended")
     void aQueueThatWasSetToTheEndFollowsALogThatLosesItsTail() throws IOException {
         try (NodeProcess first = NodeProcess.start(NodeOptions.fresh("queues-cut")
                 .withProperty("jofka.groups.partitions", "1")

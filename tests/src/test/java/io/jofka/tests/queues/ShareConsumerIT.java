@@ -5,9 +5,10 @@ import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.is;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.jofka.tests.Killable;
 import io.jofka.tests.harness.Await;
 import io.jofka.tests.harness.NodeOptions;
-import io.jofka.tests.harness.NodeProcess;
+import io.jofka.tests.harness.TestCluster;
 import io.jofka.tests.harness.TestNode;
 import io.jofka.tests.kafka.RawConnection;
 import java.time.Duration;
@@ -165,18 +166,17 @@ class ShareConsumerIT {
 
     @Test
     void aNewSessionAfterARestartGivesBackWhatTheOldOneHeld() {
-        try (NodeProcess first =
-                NodeProcess.start(NodeOptions.fresh("share-restart").withProperty("jofka.groups.partitions", "1"))) {
+        try (TestCluster cluster = Killable.single("share-restart", "jofka.groups.partitions", "1")) {
+            TestNode first = cluster.node(1);
             TestQueue.create(first.api(), "held", 1, "'share.record.lock.duration.ms':600000")
                     .produce(1);
             try (KafkaShareConsumer<String, String> consumer = consumer(first.kafka(), "held")) {
                 ConsumerRecord<String, String> running = poll(consumer).getFirst();
                 first.kill();
-                try (TestNode _ = first.again()) {
-                    consumer.acknowledge(running, AcknowledgeType.ACCEPT);
-                    assertThat(poll(consumer).getFirst().deliveryCount(), is(Optional.of((short) 1)));
-                    consumer.close(Duration.ofSeconds(1));
-                }
+                cluster.start(1);
+                consumer.acknowledge(running, AcknowledgeType.ACCEPT);
+                assertThat(poll(consumer).getFirst().deliveryCount(), is(Optional.of((short) 1)));
+                consumer.close(Duration.ofSeconds(1));
             }
         }
     }

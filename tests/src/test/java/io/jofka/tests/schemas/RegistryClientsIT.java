@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Test;
  * REST while the active controller is killed. They use one of the other nodes, and REST uses the third.
  */
 @Tag("cluster")
+@Tag("extended")
 class RegistryClientsIT {
     private final Map<Kind, Integer> rounds = new ConcurrentHashMap<>();
     private final Map<Integer, String> revisionsById = new ConcurrentHashMap<>();

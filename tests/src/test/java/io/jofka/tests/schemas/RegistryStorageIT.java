@@ -7,6 +7,7 @@ import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.everyItem;
 import static org.hamcrest.Matchers.is;
 
+import io.jofka.tests.Killable;
 import io.jofka.tests.harness.Await;
 import io.jofka.tests.harness.NodeOptions;
 import io.jofka.tests.harness.NodeProcess;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.Test;
 @Tag("cluster")
 class RegistryStorageIT {
     @Test
+    @Tag("extended")
     void aFullRegistrySurvivesASnapshotAndARestartOnASmallHeap() {
         try (NodeProcess node =
                 NodeProcess.start(NodeOptions.fresh("registry-full").withHeap(256))) {
@@ -71,7 +73,7 @@ class RegistryStorageIT {
 
     @Test
     void allNodesAgreeAndNoneDeniesASchemaWithoutAController() {
-        try (TestCluster cluster = TestCluster.start("registry", 3, NodeOptions::withLongSessions);
+        try (TestCluster cluster = Killable.cluster("registry", 3, NodeOptions::withLongSessions);
                 ExecutorService writers = Executors.newVirtualThreadPerTaskExecutor()) {
             List<RegistryCalls> nodes = cluster.ids().stream()
                     .map(id -> new RegistryCalls(cluster.node(id)))
@@ -105,7 +107,7 @@ class RegistryStorageIT {
                     node -> assertThat(node.ok("GET /subjects/all/versions").size(), is(24)));
 
             int survivor = cluster.others(cluster.controller()).getFirst();
-            cluster.others(survivor).forEach(id -> cluster.process(id).kill());
+            cluster.others(survivor).forEach(cluster::kill);
             RegistryCalls alone = new RegistryCalls(cluster.node(survivor));
             List<CompletableFuture<String>> unknown = Stream.of(
                             "GET /schemas/ids/99",

@@ -28,7 +28,7 @@ import io.jofka.sdk.TopicPartition;
 import io.jofka.sdk.error.JofkaException;
 import io.jofka.sdk.error.ProblemException;
 import io.jofka.tests.harness.Await;
-import io.jofka.tests.harness.NodeProcess;
+import io.jofka.tests.harness.TestNode;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -49,14 +49,14 @@ class SdkIT {
     private static final Duration DEADLINE = Duration.ofSeconds(30);
 
     @SuppressWarnings("NullAway.Init")
-    private static NodeProcess node;
+    private static TestNode node;
 
     @SuppressWarnings("NullAway.Init")
     private static JofkaClient client;
 
     @BeforeAll
     static void start() {
-        node = NodeProcess.start("sdk");
+        node = TestNode.start("sdk");
         client = JofkaClient.connect(node.rest().toString());
     }
 

@@ -22,6 +22,7 @@ import io.jofka.sdk.TopicPartition;
 import io.jofka.sdk.Transaction;
 import io.jofka.sdk.Transactions;
 import io.jofka.sdk.error.ProblemException;
+import io.jofka.tests.Killable;
 import io.jofka.tests.PageCode;
 import io.jofka.tests.harness.Await;
 import io.jofka.tests.harness.Background;
@@ -55,7 +56,8 @@ class SdkTransactionsIT {
     private static final int RECORDS = 6_000;
 
     @RegisterExtension
-    static final SharedCluster SHARED = SharedCluster.common();
+    static final SharedCluster SHARED = SharedCluster.ofClass(() -> Killable.cluster(
+            "sdk-transactions", 3, options -> options.withLongSessions().withProperty("jofka.groups.partitions", "6")));
 
     private final AtomicInteger failures = new AtomicInteger();
 
@@ -262,7 +264,7 @@ class SdkTransactionsIT {
                     copiers.await(DEADLINE, () -> "the work has failed", () -> failures.get() > 0);
                     client.admin().topics().updateConfigs("copy", Map.of(TOO_OLD, Long.MAX_VALUE));
                     copiers.await(DEADLINE, () -> "copying continues", () -> copied.getAsInt() > before);
-                    cluster.process(node).kill();
+                    cluster.kill(node);
                     producer.flush();
                     int during = sent;
                     copiers.await(

@@ -9,9 +9,10 @@ import io.jofka.sdk.Producer;
 import io.jofka.sdk.Serde;
 import io.jofka.streams.Streams;
 import io.jofka.streams.StreamsConfig;
+import io.jofka.tests.Killable;
 import io.jofka.tests.harness.Await;
 import io.jofka.tests.harness.Folders;
-import io.jofka.tests.harness.NodeProcess;
+import io.jofka.tests.harness.TestCluster;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -29,8 +30,8 @@ class NodeRestartIT {
     @ValueSource(booleans = {false, true})
     void aNodeThatFailsCostsTimeButNoCount(boolean exactlyOnce) {
         Path scratch = Folders.temporary("node-restart");
-        NodeProcess node = NodeProcess.start("node-restart");
-        try (JofkaClient client = JofkaClient.connect(node.rest().toString());
+        try (TestCluster cluster = Killable.single("node-restart");
+                JofkaClient client = JofkaClient.connect(cluster.node(1).rest().toString());
                 Producer<String, String> producer = client.producer(Serde.text(), Serde.text());
                 Latest<String, Long> counts = new Latest<>(client, WordCount.COUNTS, "counts")) {
             client.admin().topics().create("lines", 3);
@@ -47,8 +48,8 @@ class NodeRestartIT {
                     }
                     if (round < ROUNDS) {
                         // in the middle of the work
-                        node.kill();
-                        node = node.again();
+                        cluster.kill(1);
+                        cluster.start(1);
                     }
                 }
                 Map<String, Long> expected = new HashMap<>();
@@ -62,7 +63,6 @@ class NodeRestartIT {
                 assertThat(app.awaitReady(DEADLINE), is(true));
             }
         } finally {
-            node.close();
             Folders.delete(scratch);
         }
     }

@@ -11,6 +11,7 @@ import static org.hamcrest.Matchers.not;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.net.httpserver.HttpServer;
+import io.jofka.tests.Killable;
 import io.jofka.tests.cli.Shell;
 import io.jofka.tests.harness.Await;
 import io.jofka.tests.harness.Commands;
@@ -65,7 +66,7 @@ class LostClusterIT {
             exchange.close();
         });
         webhook.start();
-        try (TestCluster cluster = TestCluster.start("lost", 3, options -> withStore(options.withLongSessions()))) {
+        try (TestCluster cluster = Killable.cluster("lost", 3, options -> withStore(options.withLongSessions()))) {
             String first = generation(cluster.node(1));
             writeRecords(cluster);
             writeTheRest(cluster.node(1), webhook.getAddress().getPort());

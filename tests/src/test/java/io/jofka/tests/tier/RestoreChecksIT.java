@@ -12,7 +12,6 @@ import io.jofka.tests.harness.Await;
 import io.jofka.tests.harness.Commands;
 import io.jofka.tests.harness.Folders;
 import io.jofka.tests.harness.NodeOptions;
-import io.jofka.tests.harness.NodeProcess;
 import io.jofka.tests.harness.Rest;
 import io.jofka.tests.harness.S3Server;
 import io.jofka.tests.harness.TestCluster;
@@ -26,6 +25,7 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -50,7 +50,7 @@ class RestoreChecksIT {
 
     @BeforeAll
     static void loseANodeAndAnObject() throws IOException {
-        try (NodeProcess node = NodeProcess.start(options("checks-lost")
+        try (TestNode node = TestNode.start(options("checks-lost")
                 .withProperty("log.retention.ms", "-1")
                 .withProperty("message.max.bytes", "5000000"))) {
             Rest api = node.api();
@@ -72,7 +72,6 @@ class RestoreChecksIT {
                     .orFail();
             fill(api);
             new Shell(node, store).run("jofka backup .backup").orFail();
-            node.kill();
         }
         Files.writeString(Files.createDirectory(store.resolve("foreign")).resolve("cluster"), "not a generation");
         Path object = firstObject();
@@ -150,9 +149,8 @@ class RestoreChecksIT {
                 .withProperty("jofka.security.mode", "enforce")
                 .withProperty("jofka.security.bootstrap-file", users.toString())
                 .withProperty("jofka.security.super-users", "User:ANONYMOUS;User:admin");
-        try (NodeProcess node = NodeProcess.start(secured.apply(NodeOptions.fresh("secured-lost")))) {
+        try (TestNode node = TestNode.start(secured.apply(NodeOptions.fresh("secured-lost")))) {
             fill(node.api());
-            node.kill();
         }
         try (TestCluster cluster = TestCluster.embedded("secured-new", 3, secured)) {
             Shell shell = new Shell(cluster.node(1), other);
@@ -211,10 +209,11 @@ class RestoreChecksIT {
     }
 
     @Test
+    @Tag("extended")
     void metadataThatNeedsSeveralStepsComesBackFromMinio() {
         try (S3Server minio = S3Server.minio()) {
             String schemas;
-            try (NodeProcess node = NodeProcess.start(minio.configure(options("minio-lost")))) {
+            try (TestNode node = TestNode.start(minio.configure(options("minio-lost")))) {
                 Rest api = node.api();
                 for (int i = 0; i < 4; i++) {
                     String schema = "{\"type\":\"record\",\"name\":\"R" + i + "\",\"fields\":[],\"doc\":\""
@@ -226,9 +225,8 @@ class RestoreChecksIT {
                 }
                 schemas = api.get("//schemas").orFail().text();
                 fill(api);
-                node.kill();
             }
-            try (NodeProcess node = NodeProcess.start(minio.configure(options("minio-new")))) {
+            try (TestNode node = TestNode.start(minio.configure(options("minio-new")))) {
                 assertThat(
                         new Shell(node, store)
                                 .run("jofka restore " + minio.url()

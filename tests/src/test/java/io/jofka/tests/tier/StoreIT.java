@@ -30,6 +30,7 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.config.ConfigResource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -51,6 +52,7 @@ class StoreIT {
     }
 
     @Test
+    @Tag("extended")
     void theStatusFollowsTheStoreAndShowsNoSecret() throws Exception {
         assumeTrue(Commands.find("minio").isPresent(), "minio is not installed");
         NodeOptions plain = NodeOptions.fresh("store");
@@ -87,7 +89,7 @@ class StoreIT {
     @Test
     void foreignFoldersAreReportedAndAMissingStoreIsNotCreated(@TempDir Path folder) throws IOException {
         Path store = folder.resolve("my store");
-        try (NodeProcess node = NodeProcess.start(NodeOptions.fresh("folder-store")
+        try (TestNode node = TestNode.start(NodeOptions.fresh("folder-store")
                 .withProperty("jofka.tier.url", store.toUri().toString())
                 .withProperty("jofka.tier.interval", "100ms"))) {
             String own = await(node, "/nodes/0/problem", ".*my store does not exist.*")

@@ -33,6 +33,7 @@ import org.junit.jupiter.api.Test;
  * of every kind run all the time. A bulk producer runs while the disks are less than half full.
  */
 @Tag("cluster")
+@Tag("extended")
 class TieringIT {
     private static final long DISK_BYTES = Long.getLong("tier.disk", 32) << 20;
     private static final Duration OUTAGE = Duration.ofSeconds(Long.getLong("tier.outage", 6));

@@ -17,12 +17,14 @@ import java.io.IOException;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** What operators change with Kafka's command line tools beside topics: groups, metrics of clients, loggers and nodes. */
 @Timeout(120)
+@Tag("extended")
 class KafkaOperationsIT {
     private static final Duration DEADLINE = Duration.ofSeconds(60);
 

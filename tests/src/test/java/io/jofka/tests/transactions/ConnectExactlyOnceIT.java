@@ -28,6 +28,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A source of Kafka Connect with {@code exactly.once.support=required}, whose worker and whose node are killed. */
 @Tag("cluster")
+@Tag("extended")
 class ConnectExactlyOnceIT {
     private static final Duration DEADLINE = Duration.ofMinutes(2);
     private static final int LINES = 2_000;
