@@ -14,9 +14,8 @@ import io.jofka.tests.workload.Workload;
 import java.time.Duration;
 import java.util.Map;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * kill -9 under load, again and again on the same data: nothing acknowledged is lost, nothing is twice for producers
@@ -26,9 +25,19 @@ class CrashIT {
     private static final int PARTITIONS = 6;
     private static final Duration DEADLINE = Duration.ofSeconds(90);
 
-    @ParameterizedTest
-    @ValueSource(strings = {"forced", "replicated"})
-    void nothingAcknowledgedIsLostWhenTheNodeIsKilled(String durability) {
+    @Test
+    void nothingAcknowledgedIsLostWhenTheNodeIsKilled() {
+        killUnderLoad("replicated");
+    }
+
+    /** {@link PowerLossIT} also kills a node with such a topic. */
+    @Test
+    @Tag("extended")
+    void nothingAcknowledgedOnAForcedTopicIsLostWhenTheNodeIsKilled() {
+        killUnderLoad("forced");
+    }
+
+    private static void killUnderLoad(String durability) {
         Rounds rounds = Rounds.asked();
         NodeProcess node = NodeProcess.start("crash-" + durability);
         try {

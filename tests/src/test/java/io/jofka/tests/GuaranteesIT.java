@@ -67,7 +67,7 @@ class GuaranteesIT {
 
     @Test
     void everyCitedTestExistsAndNoneWasSkipped() {
-        assertThat(cited(page), hasItems("CrashIT", "ReplicaSim"));
+        assertThat(cited(page), hasItems("PowerLossIT", "ReplicaSim"));
         List<String> missing = new ArrayList<>();
         for (String name : cited(page)) {
             if (meantBy(name).isEmpty()) {

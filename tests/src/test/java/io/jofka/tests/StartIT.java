@@ -22,7 +22,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -54,7 +53,6 @@ class StartIT {
     }
 
     @Test
-    @Tag("extended")
     void theStartupCacheIsNotTrainedOnExistingData(@TempDir Path folder) throws IOException {
         Files.createDirectory(folder.resolve("logs"));
         NodeOptions options = NodeOptions.fresh("train")
@@ -82,7 +80,6 @@ class StartIT {
 
     /** Kubernetes describes the services of a namespace in variables whose names may be those of settings. */
     @Test
-    @Tag("extended")
     void variablesThatDescribeServicesAreNoSettings() {
         NodeOptions options = NodeOptions.fresh("services")
                 .withEnvironment(Map.of("JOFKA_PEER_PORT", "tcp://10.0.0.7:9190", "JOFKA_SERVICE_HOST", "10.0.0.7"));

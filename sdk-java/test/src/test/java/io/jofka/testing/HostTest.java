@@ -12,6 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What nodes do to the JVM that they run in. It is a new one, since other tests may have started nodes in this one. */
 @Tag("slow")
+@Tag("extended")
 class HostTest {
     @Test
     void nodesIgnoreTheSettingsOfTheirHostAndLeaveNothingBehind(@TempDir Path directory) throws Exception {

@@ -41,6 +41,7 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A backup of one node, restored into another. */
@@ -253,6 +254,7 @@ class BackupIT {
     }
 
     @Test
+    @Tag("extended")
     void anInterruptedRestoreContinues() throws IOException, InterruptedException {
         Process first = new Shell(target, scratch)
                 .start("restore", scratch.resolve("saved").toString(), "--prefix", "half.");
@@ -278,6 +280,7 @@ class BackupIT {
     }
 
     @Test
+    @Tag("extended")
     void aTopicWithOtherRecordsIsNotTouched() {
         target.api().createTopic("other.codecs", CODECS.size(), Map.of());
         target.api()
@@ -290,6 +293,7 @@ class BackupIT {
     }
 
     @Test
+    @Tag("extended")
     void aDryRunFindsAllObstaclesAndChangesNothing() {
         assertThat(restore(" --prefix dry. --dry-run").orFail(), startsWith("Would restore 6 topics"));
         target.api().createTopic("dry.empty", 1, Map.of());
@@ -366,6 +370,7 @@ class BackupIT {
     }
 
     @Test
+    @Tag("extended")
     void aUserWhoMayNotSeeEverythingHasToSelectTopics() throws IOException {
         Path folder = Files.createDirectory(scratch.resolve("restricted"));
         Path users = Files.writeString(folder.resolve("users"), "admin:admin-secret\nsaver:saver-secret\n");
@@ -397,6 +402,7 @@ class BackupIT {
     }
 
     @Test
+    @Tag("extended")
     void aTopicThatLacksRecordsOfTheBackupOrHasEarlierOnesIsNotTouched() {
         restore(" --prefix cut. --topic stamped").orFail();
         Shell shell = new Shell(target, scratch);
@@ -416,6 +422,7 @@ class BackupIT {
     }
 
     @Test
+    @Tag("extended")
     void offsetsBeyondTheRangeOfSequenceNumbersAreKept() {
         source.api().createTopic("far", 1, Map.of());
         long producer = source.api()

@@ -10,9 +10,11 @@ import io.jofka.tests.harness.TestNode;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What goes in by the command line is what comes out of it. */
+@Tag("extended")
 class InputIT {
     @SuppressWarnings("NullAway.Init")
     private static TestNode node;

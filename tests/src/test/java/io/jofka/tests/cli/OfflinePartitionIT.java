@@ -13,11 +13,13 @@ import io.jofka.tests.harness.TestCluster;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Commands and defaults around topics with one replica, and a node that is down. */
+@Tag("extended")
 class OfflinePartitionIT {
     @RegisterExtension
     static final SharedCluster SHARED = SharedCluster.embedded("offline-partition");

@@ -11,8 +11,10 @@ import io.jofka.tests.harness.TestNode;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("extended")
 class TransactionCommandsIT {
     @Test
     void aTransactionIsFoundShownAndAborted() {

@@ -12,12 +12,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * The sessions in docs/use/cli.md ({@code console} blocks) are what the command line prints: every line behind {@code $} is run.
  * {@code -Dgolden=update} records them anew. Times, ids and rates may differ.
  */
+@Tag("extended")
 class TranscriptIT {
     private static final Path PAGE = Folders.root().resolve("docs/use/cli.md");
     private static final String PROMPT = "$ ";

@@ -39,6 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What an operator does to a running cluster of three, asked at nodes that have to hand it on; and Kafka's Admin. */
 @Tag("cluster")
+@Tag("extended")
 class AdministrationIT {
     private static final Duration DEADLINE = Duration.ofSeconds(60);
 

@@ -27,11 +27,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** A single node becomes a cluster, by the steps of the manual. */
 @Tag("cluster")
+@Tag("extended")
 class GrowthIT {
     private static final List<Integer> THREE = List.of(1, 2, 3);
 
     @Test
-    @Tag("extended")
     void aGrownClusterSurvivesALostDiskAndIsRecoveredFromOneNode() {
         try (GrowingCluster cluster = new GrowingCluster("recover", TestNode::start)) {
             cluster.startSingleNode();
@@ -252,7 +252,6 @@ class GrowthIT {
     }
 
     @Test
-    @Tag("extended")
     void aSingleNodeOfTheLastReleaseGrowsIntoThree() {
         try (GrowingCluster cluster = new GrowingCluster("growth-earlier", NodeProcess::start)) {
             cluster.startSingleNode(options -> NodeProcess.start(options, EarlierBuild.jar()));

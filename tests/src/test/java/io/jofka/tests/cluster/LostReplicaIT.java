@@ -32,6 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The only complete replica of a partition loses its disk. */
 @Tag("cluster")
+@Tag("extended")
 class LostReplicaIT {
     private static final Duration DEADLINE = Duration.ofSeconds(90);
 

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -42,6 +43,7 @@ class ContractFuzzIT {
     }
 
     @Test
+    @Tag("extended")
     void aClusterAnswersAsTheDocumentSays(@TempDir Path store, @TempDir Path links) throws IOException {
         try (Receiver webhook = new Receiver(_ -> 200);
                 TestNode source = startSource(links);

@@ -16,12 +16,14 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Clients differ in the versions that they send and in the errors that they retry; all of them survive these. */
+@Tag("extended")
 class KafkaClientSituationsIT {
     private static final Duration DEADLINE = Duration.ofMinutes(2);
     private static final Path PROGRAMS = Folders.root().resolve("tests/data");

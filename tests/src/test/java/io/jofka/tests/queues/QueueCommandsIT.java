@@ -18,10 +18,12 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code jofka queue}, and queues in backups. */
+@Tag("extended")
 class QueueCommandsIT {
     private static final String SLOW_JOB = "bye() { touch terminated; exit 1; }; trap bye TERM; sleep 600 & wait";
 

@@ -34,6 +34,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -233,6 +234,7 @@ class TypedRestIT {
     }
 
     @Test
+    @Tag("extended")
     void largeJsonValuesAtTheSameTimeDoNotExhaustTheHeap() {
         // the node validates them one after the other, so the last request waits for all others
         Rest patient = new Rest(node.rest(), TypedTopic.DEADLINE.multipliedBy(2));

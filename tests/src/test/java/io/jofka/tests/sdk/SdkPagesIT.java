@@ -19,9 +19,11 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The first steps of docs/use/sdk.md as a newcomer takes them, and the examples. */
+@Tag("extended")
 class SdkPagesIT {
     private static final Duration DEADLINE = Duration.ofSeconds(30);
 

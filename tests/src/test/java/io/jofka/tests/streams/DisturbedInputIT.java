@@ -29,10 +29,12 @@ import java.util.Objects;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An application notices what is wrong with its input and its results. */
+@Tag("extended")
 class DisturbedInputIT {
     private static final Duration DEADLINE = Duration.ofSeconds(60);
 

@@ -48,6 +48,7 @@ import org.junit.jupiter.api.Test;
  * order. {@code -Drecords=10000000} compares more of them, in an hour.
  */
 @Tag("slow")
+@Tag("extended")
 class ExamplesComparisonTest {
     private static final int RECORDS = Integer.getInteger("records", 20_000);
     /** After so many records, their memory is freed. */

@@ -20,9 +20,11 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The examples with time, as programs. Their records are from the past, so that no test waits for a window to end. */
+@Tag("extended")
 class ExamplesIT {
     private static final Duration DEADLINE = Duration.ofSeconds(60);
 

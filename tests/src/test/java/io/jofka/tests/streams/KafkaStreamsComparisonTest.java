@@ -38,6 +38,7 @@ import org.junit.jupiter.api.Test;
 
 /** The same program, written for both libraries, has the same results for the same random records. */
 @Tag("slow")
+@Tag("extended")
 class KafkaStreamsComparisonTest {
     private static final Topic<String, String> LEFT = Topic.of("left", Serde.text(), Serde.text());
     private static final Topic<String, String> RIGHT = Topic.of("right", Serde.text(), Serde.text());

@@ -37,10 +37,12 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Backups with stream processing in them, restored into a new node. */
+@Tag("extended")
 class LiveBackupIT {
     private static final Duration DEADLINE = Duration.ofMinutes(2);
     private static final int KEYS = 20;

@@ -20,9 +20,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The first steps of docs/use/streams.md as a newcomer takes them. */
+@Tag("extended")
 class StreamsPageIT {
     private static final Topic<String, String> COUNTS = Topic.of("counts", Serde.text(), Serde.text());
 

@@ -39,9 +39,11 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A word count with members at two of three nodes, seen and asked from both of them. */
+@Tag("extended")
 class StreamsViewIT {
     private static final Duration DEADLINE = Duration.ofSeconds(30);
     private static final int TASKS = 4;

@@ -44,6 +44,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** One history: a drill, the loss of all data folders, a restore, the loss of its source, and a second restore. */
 @Tag("cluster")
+@Tag("extended")
 class LostClusterIT {
     private static final Duration DEADLINE = Duration.ofSeconds(90);
     private static final TopicPartition PLAIN = new TopicPartition("orders", 0);

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Restores of a single node, and what stops them. */
+@Tag("extended")
 class RestoreChecksIT {
     private static final Duration DEADLINE = Duration.ofSeconds(60);
 
@@ -209,7 +210,6 @@ class RestoreChecksIT {
     }
 
     @Test
-    @Tag("extended")
     void metadataThatNeedsSeveralStepsComesBackFromMinio() {
         try (S3Server minio = S3Server.minio()) {
             String schemas;

@@ -21,9 +21,11 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Kafka's own tool finds and ends a transaction whose coordinator has lost it. */
+@Tag("extended")
 class HangingTransactionIT {
     private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
     private static final String FIND = "kafka-transactions find-hanging --broker-id 1 --max-transaction-timeout 0";

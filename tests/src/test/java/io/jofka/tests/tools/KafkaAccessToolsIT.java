@@ -15,12 +15,14 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Kafka's own tools manage ACLs and quotas. */
 @Timeout(120)
+@Tag("extended")
 class KafkaAccessToolsIT {
     @RegisterExtension
     static final SharedCluster SHARED = SharedCluster.ofClass(() -> TestCluster.embedded("access-tools", 1));

@@ -9,9 +9,11 @@ import static org.hamcrest.Matchers.stringContainsInOrder;
 import io.jofka.tests.harness.NodeOptions;
 import io.jofka.tests.harness.TestNode;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Kafka's four tools for share groups. */
+@Tag("extended")
 class KafkaShareToolsIT {
     @Test
     void theToolsConsumeDescribeResetAndDelete() throws Exception {

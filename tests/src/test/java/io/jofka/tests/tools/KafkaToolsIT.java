@@ -32,6 +32,7 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -39,6 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Kafka's command line tools at three nodes: what they print, how they end, and what REST sees of it. */
 @Timeout(120)
+@Tag("extended")
 class KafkaToolsIT {
     private static final Duration DEADLINE = Duration.ofSeconds(60);
     private static final int RECORDS = 30;

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** kill -9 at any moment, again and again on the same folder: what was acknowledged is there, under the same id. */
 @Tag("slow")
+@Tag("extended")
 class MetadataKillTest {
     private static final int KILLS = 12;
 
