@@ -161,14 +161,14 @@ public final class FaultRun {
      *
      * @throws AssertionError if a deadline passes; includes the ends of all logs
      */
-    public static Report under(TestCluster cluster, String topic, Fault fault) {
+    public static Report under(TestCluster cluster, String topic, Load load, Fault fault) {
         History history = new History();
         Workload started = null;
         try (StallWatch _ = new StallWatch(cluster, history.pace())) {
             cluster.createTopic(topic, PARTITIONS, REPLICAS, CONFIGS);
             cluster.awaitInSync(topic, REPLICAS);
             Target target = new Target(cluster.rest(), cluster.bootstrap(), topic, PARTITIONS, history);
-            Workload workload = new Workload(target, topic, Load.moderate());
+            Workload workload = new Workload(target, topic, load);
             started = workload;
             Clients clients = new Clients(topic, workload, history);
             clients.await(
@@ -212,7 +212,7 @@ public final class FaultRun {
     static Report withQueue(TestCluster cluster, String topic, Fault fault) {
         Target target = new Target(cluster.rest(), cluster.bootstrap(), topic, PARTITIONS, new History());
         try (QueueWorker worker = new QueueWorker(target)) {
-            Report report = under(cluster, topic, clients -> {
+            Report report = under(cluster, topic, Load.moderate(), clients -> {
                 worker.begin();
                 cluster.awaitInSync("__jofka.queues", REPLICAS);
                 fault.happen(clients);

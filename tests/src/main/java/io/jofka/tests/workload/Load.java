@@ -4,7 +4,7 @@ package io.jofka.tests.workload;
  * The load that the clients of a workload create.
  *
  * @param fill number of characters added to each record
- * @param restPerSecond maximum requests per second of each REST producer
+ * @param restPerSecond maximum requests per second of each REST client
  * @param kafkaPerSecond maximum records per second of each Kafka producer
  */
 public record Load(int fill, int restPerSecond, int kafkaPerSecond) {
@@ -19,5 +19,10 @@ public record Load(int fill, int restPerSecond, int kafkaPerSecond) {
      */
     public static Load moderate() {
         return new Load(300, 15, 100);
+    }
+
+    /** A quarter of {@link #moderate}, also in bursts, for tests that run often. */
+    public static Load light() {
+        return new Load(300, 4, 25);
     }
 }

@@ -6,6 +6,7 @@ import java.time.Duration;
 final class Rates {
     private static final int BURST_REST_PER_SECOND = 50;
     private static final int BURST_KAFKA_PER_SECOND = 400;
+    private static final long MAX_BURST_FACTOR = 4;
     private static final long SECOND_NANOS = Duration.ofSeconds(1).toNanos();
 
     /** Covers a fault and the failover, and leaves the processor to a node that restarts afterwards. */
@@ -23,7 +24,7 @@ final class Rates {
         burstEndNanos = System.nanoTime() + BURST.toNanos();
     }
 
-    /** Time between two requests of a REST producer. */
+    /** Time between two requests of a REST client. */
     long restIntervalNanos() {
         return intervalNanos(load.restPerSecond(), BURST_REST_PER_SECOND);
     }
@@ -34,6 +35,7 @@ final class Rates {
     }
 
     private long intervalNanos(int usual, int inBurst) {
-        return SECOND_NANOS / (System.nanoTime() - burstEndNanos < 0 ? Math.max(usual, inBurst) : usual);
+        boolean isBurst = System.nanoTime() - burstEndNanos < 0;
+        return SECOND_NANOS / (isBurst ? Math.clamp(inBurst, usual, MAX_BURST_FACTOR * usual) : usual);
     }
 }

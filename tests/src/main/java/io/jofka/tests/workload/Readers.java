@@ -75,16 +75,19 @@ public final class Readers {
     /** A REST client that reads all partitions page by page. */
     static final class Paging extends Client {
         private final Nodes nodes;
+        private final Rates rates;
         private final Map<Integer, Long> next = new HashMap<>();
 
-        Paging(Target target, String name) {
+        Paging(Target target, String name, Rates rates) {
             super(target, name);
+            this.rates = rates;
             this.nodes = new Nodes(target.rest(), 0);
         }
 
         @Override
         void step() {
             for (int partition = 0; partition < target.partitions() && running(); partition++) {
+                until(System.nanoTime() + rates.restIntervalNanos());
                 try {
                     Page page = page(nodes.current(), target.place(partition), next.getOrDefault(partition, 0L), 20);
                     next.put(partition, page.nextOffset());

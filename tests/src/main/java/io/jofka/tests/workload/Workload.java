@@ -41,7 +41,7 @@ public final class Workload {
             producers.add(new KcatProducer(target, "kcat" + suffix, fill));
         }
         readers.add(new Readers.Following(target, "kafka-reader" + suffix));
-        readers.add(new Readers.Paging(target, "rest-reader" + suffix));
+        readers.add(new Readers.Paging(target, "rest-reader" + suffix, rates));
         producers.forEach(Client::start);
         readers.forEach(Client::start);
     }
