@@ -2,40 +2,52 @@ package io.jofka.tests.cluster;
 
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.is;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.jofka.tests.harness.Await;
 import io.jofka.tests.harness.Background;
+import io.jofka.tests.harness.NativeLibraries;
+import io.jofka.tests.harness.NodeDisk;
 import io.jofka.tests.harness.NumberedRecords;
 import io.jofka.tests.harness.SharedCluster;
 import io.jofka.tests.harness.TestCluster;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Future;
 import org.apache.kafka.clients.producer.RecordMetadata;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * A cluster of three under load (kafka-clients, kcat, REST plain, with sequences and with keys) loses processes in every
+ * A cluster of three under load (kafka-clients, kcat, REST plain, with sequences and with keys) loses nodes in every
  * way: nothing acknowledged is lost, nothing is twice for producers that can retry, each producer's order is kept, and
  * the nodes come back into every in-sync set by themselves.
  */
 @Tag("cluster")
 class FailoverIT {
+    private static final Duration DEADLINE = Duration.ofSeconds(60);
     private static final Map<String, String> TWO_IN_SYNC = Map.of("min.insync.replicas", "2");
 
     @RegisterExtension
-    static final SharedCluster SHARED = SharedCluster.common();
+    static final SharedCluster SHARED = SharedCluster.crashable("failover");
 
     private final TestCluster cluster = SHARED.get();
+
+    @BeforeAll
+    static void assumeCrashes() {
+        assumeTrue(NativeLibraries.arePreloaded(), "crashes inside the JVM need Linux and a C compiler");
+    }
 
     @Test
     @Tag("quick")
     void leaderKilled() {
-        UnderLoad.run(cluster, "killed", clients -> {
+        UnderLoad.runLight(cluster, "killed", clients -> {
             int leader = cluster.leader("killed", 0);
-            cluster.process(leader).kill();
+            cluster.kill(leader);
             cluster.awaitDeposed(cluster.others(leader).getFirst(), leader);
             clients.awaitAllServed();
             cluster.start(leader);
@@ -43,10 +55,11 @@ class FailoverIT {
     }
 
     @Test
+    @Tag("extended")
     void controllerLeaderKilled() {
-        UnderLoad.run(cluster, "controller-killed", _ -> {
+        UnderLoad.runLight(cluster, "controller-killed", _ -> {
             int controller = cluster.controller();
-            cluster.process(controller).kill();
+            cluster.kill(controller);
             cluster.controller(cluster.others(controller), cluster.others(controller));
             cluster.start(controller);
         });
@@ -54,7 +67,7 @@ class FailoverIT {
 
     @Test
     void allKilledAtOnce() {
-        UnderLoad.run(cluster, "all-killed", _ -> {
+        UnderLoad.runLight(cluster, "all-killed", _ -> {
             cluster.killAll();
             cluster.startAll();
         });
@@ -62,16 +75,17 @@ class FailoverIT {
 
     @Test
     void nodeWiped() {
-        UnderLoad.run(cluster, "wiped", _ -> {
-            cluster.process(3).kill();
+        UnderLoad.runLight(cluster, "wiped", _ -> {
+            cluster.kill(3);
             cluster.wipe(3);
             cluster.start(3);
         });
     }
 
     @Test
+    @Tag("extended")
     void nodesRestartedOneByOne() {
-        UnderLoad.run(
+        UnderLoad.runLight(
                 cluster,
                 "rolling",
                 clients -> cluster.ids().forEach(id -> {
@@ -83,12 +97,19 @@ class FailoverIT {
     }
 
     @Test
-    void leaderPaused() {
-        UnderLoad.run(cluster, "paused", _ -> {
-            int leader = cluster.leader("paused", 0);
-            cluster.process(leader).pause();
-            cluster.awaitDeposed(cluster.others(leader).getFirst(), leader);
-            cluster.process(leader).resume();
+    void diskFailed() {
+        UnderLoad.runLight(cluster, "disk-failed", clients -> {
+            int leader = cluster.leader("disk-failed", 0);
+            cluster.disk(leader).begin(NodeDisk.Fault.FAILING_WRITES);
+            int other = cluster.others(leader).getFirst();
+            Await.until(
+                    DEADLINE,
+                    "another replica leads",
+                    () -> cluster.others(leader).contains(cluster.leader(other, "disk-failed", 0)));
+            clients.awaitAllServed();
+            cluster.kill(leader);
+            cluster.disk(leader).heal();
+            cluster.start(leader);
         });
     }
 
@@ -103,7 +124,7 @@ class FailoverIT {
                     new ArrayList<>(NumberedRecords.send(producer, "burst", 500, 8_000, "b"));
             burst.getFirst().get();
             burst.addAll(NumberedRecords.send(producer, "burst", 8_000, 10_000, "b"));
-            cluster.process(leader).kill();
+            cluster.kill(leader);
             burst.addAll(NumberedRecords.send(producer, "burst", 10_000, 10_500, "b"));
             NumberedRecords.await(burst);
         }
@@ -119,7 +140,7 @@ class FailoverIT {
         int leader = cluster.leader("acknowledged", 0);
         try (var producer = NumberedRecords.producer(cluster.bootstrap(), "all")) {
             NumberedRecords.await(NumberedRecords.send(producer, "acknowledged", 0, 6_000, "a"));
-            cluster.process(leader).kill();
+            cluster.kill(leader);
         }
         assertThat(NumberedRecords.read(cluster.bootstrap(), "acknowledged", 1), is(NumberedRecords.numbers(6_000)));
         cluster.start(leader);
@@ -133,7 +154,7 @@ class FailoverIT {
         int killed = cluster.others(cluster.controller()).getFirst();
         try (var producer = NumberedRecords.producer(cluster.bootstrap(), "all")) {
             NumberedRecords.await(NumberedRecords.send(producer, "broker", 0, 100, "a"));
-            cluster.process(killed).kill();
+            cluster.kill(killed);
             NumberedRecords.await(NumberedRecords.send(producer, "broker", 100, 1_100, "b"));
         }
         cluster.start(killed);
@@ -167,7 +188,7 @@ class FailoverIT {
         for (int i = 0; i < 3; i++) {
             int controller = cluster.controller();
             List<Integer> left = cluster.others(controller);
-            cluster.process(controller).kill();
+            cluster.kill(controller);
             cluster.controller(left, left);
             String topic = "after-" + i;
             cluster.node(left.contains(asked) ? asked : left.getFirst())

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /** The fault bench: random faults of processes, the network, disks, files and the power. */
 @Tag("cluster")
+@Tag("extended")
 class FaultBenchIT {
     private static final int SECONDS = 40;
     private static final long MAX_PAUSE_MS = 10_000;
@@ -39,7 +40,6 @@ class FaultBenchIT {
     }
 
     @Test
-    @Tag("extended")
     void theRegressionSeedHasNoAnomaly() {
         run(bench(SECONDS, ""), REGRESSION_SEED, 1, "");
     }

@@ -23,12 +23,12 @@ import org.junit.jupiter.api.Test;
 
 /** A single node grows and shrinks under load, and each node is killed at each step. */
 @Tag("cluster")
+@Tag("extended")
 class GrowthUnderLoadIT {
     private static final List<Integer> THREE = List.of(1, 2, 3);
     private static final List<Integer> FIVE = List.of(1, 2, 3, 4, 5);
 
     @Test
-    @Tag("extended")
     void nothingIsLostFromOneControllerToFiveAndBackToThree() {
         try (GrowingCluster cluster = new GrowingCluster("growth", NodeProcess::start)) {
             cluster.startSingleNode();

@@ -41,7 +41,7 @@ class PartitionIT {
 
     @Test
     void leaderIsolatedBeyondAllTimeouts() {
-        UnderLoad.run(cluster, "isolated", clients -> {
+        UnderLoad.runLight(cluster, "isolated", clients -> {
             int leader = cluster.leader("isolated", 0);
             cluster.links().isolate(leader);
             long isolated = System.nanoTime();
@@ -54,7 +54,7 @@ class PartitionIT {
 
     @Test
     void controllerLeaderIsolated() {
-        UnderLoad.run(cluster, "controller-isolated", _ -> {
+        UnderLoad.runLight(cluster, "controller-isolated", _ -> {
             int controller = cluster.controller();
             cluster.links().isolate(controller);
             int successor = cluster.controller(cluster.others(controller), cluster.others(controller));
@@ -65,7 +65,7 @@ class PartitionIT {
 
     @Test
     void minorityCutOffFromMajority() {
-        UnderLoad.run(cluster, "split", _ -> {
+        UnderLoad.runLight(cluster, "split", _ -> {
             int leader = cluster.leader("split", 0);
             cluster.links().split(Set.of(leader));
             cluster.awaitDeposed(cluster.others(leader).getFirst(), leader);
@@ -75,7 +75,7 @@ class PartitionIT {
 
     @Test
     void everybodyCutOffFromEverybody() {
-        UnderLoad.run(cluster, "scattered", clients -> {
+        UnderLoad.runLight(cluster, "scattered", clients -> {
             cluster.ids().forEach(id -> cluster.links().isolate(id));
             clients.awaitStalled(Duration.ofSeconds(4));
             cluster.links().heal();
@@ -84,7 +84,7 @@ class PartitionIT {
 
     @Test
     void oneWayCutFromTheLeader() {
-        UnderLoad.run(cluster, "one-way", clients -> {
+        UnderLoad.runLight(cluster, "one-way", clients -> {
             int leader = cluster.leader("one-way", 0);
             cluster.links().cutOneWay(leader, cluster.others(leader).getFirst());
             awaitUnderReplicated("one-way", cluster.others(leader).getLast());
@@ -95,7 +95,7 @@ class PartitionIT {
 
     @Test
     void oneWayCutToTheLeader() {
-        UnderLoad.run(cluster, "one-way-back", clients -> {
+        UnderLoad.runLight(cluster, "one-way-back", clients -> {
             int leader = cluster.leader("one-way-back", 0);
             cluster.others(leader).forEach(other -> cluster.links().cutOneWay(other, leader));
             awaitUnderReplicated("one-way-back", cluster.others(leader).getLast());
@@ -106,7 +106,7 @@ class PartitionIT {
 
     @Test
     void twoNodesThatOnlyAThirdSees() {
-        UnderLoad.run(cluster, "bridge", clients -> {
+        UnderLoad.runLight(cluster, "bridge", clients -> {
             int leader = cluster.leader("bridge", 0);
             cluster.links().cut(leader, cluster.others(leader).getFirst());
             awaitUnderReplicated("bridge", cluster.others(leader).getLast());

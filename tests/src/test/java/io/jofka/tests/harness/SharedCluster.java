@@ -52,6 +52,11 @@ public final class SharedCluster implements AfterEachCallback, AfterAllCallback 
         return new SharedCluster(() -> TestCluster.embedded(name, 3, SharedCluster::commonOptions), true);
     }
 
+    /** The same with nodes that can {@linkplain TestCluster#crashable crash}. */
+    public static SharedCluster crashable(String name) {
+        return new SharedCluster(() -> TestCluster.crashable(name, 3, SharedCluster::commonOptions), true);
+    }
+
     /** A cluster for the tests of one class. It keeps what they create. */
     public static SharedCluster ofClass(Supplier<TestCluster> start) {
         return new SharedCluster(start, false);

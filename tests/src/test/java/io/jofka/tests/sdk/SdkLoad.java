@@ -5,26 +5,27 @@ import io.jofka.sdk.ConsumerConfig;
 import io.jofka.sdk.JofkaClient;
 import io.jofka.sdk.Producer;
 import io.jofka.sdk.Serde;
+import io.jofka.tests.harness.Await;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.locks.LockSupport;
 
 /** Threads that send numbered records with one producer, and consumers of one group that read them. */
 final class SdkLoad implements AutoCloseable {
     private static final Executor THREADS =
             task -> Thread.ofPlatform().daemon().name("sdk-load").start(task);
-    private static final int PACED = 100;
+    private static final Duration DEADLINE = Duration.ofMinutes(2);
+    private static final int STEP = 10;
 
     private final JofkaClient client;
     private final String topic;
     private final Ledger ledger;
     private final AtomicInteger sent = new AtomicInteger();
     private final List<CompletableFuture<Void>> consumers = new ArrayList<>();
-    private volatile long pauseNanos;
+    private volatile Runnable pause = () -> {};
     private volatile boolean isDone;
 
     SdkLoad(JofkaClient client, String topic, Ledger ledger) {
@@ -33,13 +34,22 @@ final class SdkLoad implements AutoCloseable {
         this.ledger = ledger;
     }
 
-    /** From now on each thread sends so many records a second; 0: as many as it can. */
-    void pace(int perSecond) {
-        pauseNanos = perSecond == 0 ? 0 : Duration.ofSeconds(1).toNanos() * PACED / perSecond;
+    /** From now on, each thread runs this after about ten records. */
+    void pace(Runnable between) {
+        pause = between;
     }
 
-    int sent() {
-        return sent.get();
+    /** Sends the remaining records at full speed, and waits until all are acknowledged and read. */
+    void finish(CompletableFuture<Void> producing, String group) {
+        pace(() -> {});
+        Await.until(DEADLINE, () -> "all are acknowledged; " + sent + " were sent", producing::isDone);
+        producing.join();
+        Await.until(
+                DEADLINE,
+                () -> "all are read; " + ledger.seen() + " of " + ledger.records() + " were; "
+                        + client.admin().groups().members(group)
+                        + client.admin().groups().lag(group),
+                () -> ledger.seen() == ledger.records() || ledger.isSpoilt());
     }
 
     /** Sends all records; thread {@code i} those of every {@code threads}-th key. Done when all are acknowledged. */
@@ -66,8 +76,8 @@ final class SdkLoad implements AutoCloseable {
                         }
                         return null;
                     });
-            if (sent.incrementAndGet() % PACED == 0 && pauseNanos > 0 && !told.isCompletedExceptionally()) {
-                LockSupport.parkNanos(pauseNanos);
+            if (sent.incrementAndGet() % STEP == 0 && !told.isCompletedExceptionally()) {
+                pause.run();
             }
         }
     }

@@ -7,11 +7,10 @@ import static org.hamcrest.Matchers.in;
 import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.not;
 
+import io.jofka.tests.FailoverClient;
 import io.jofka.tests.harness.Await;
-import io.jofka.tests.harness.Background;
 import io.jofka.tests.harness.Rest;
 import io.jofka.tests.harness.Rest.Answer;
-import io.jofka.tests.harness.SharedCluster;
 import io.jofka.tests.harness.TestCluster;
 import java.io.UncheckedIOException;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -23,42 +22,38 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * Transactions as with curl: each request goes to one node, and after a failure the same request to the next one. The nodes
- * are killed in turn, always the one that the client talks to.
+ * Transactions as with curl: each request goes to one node, and after a failure the same request goes to the next one. Before
+ * each fault, the client turns to the node that will fail.
  */
-@Tag("cluster")
-class RestTransactionsIT {
-    private static final Duration DEADLINE = Duration.ofSeconds(90);
+public final class RestTransactionsClient extends FailoverClient {
     private static final Duration PATIENCE = Duration.ofSeconds(20);
     private static final List<String> TOPICS = List.of("debits", "credits");
     private static final List<String> MORE_TOPICS = List.of("orders", "invoices");
 
     private static final Duration BETWEEN_TRIES = Duration.ofMillis(20);
 
-    @RegisterExtension
-    static final SharedCluster SHARED = SharedCluster.common();
-
-    private final TestCluster cluster = SHARED.get();
     private final AtomicInteger current = new AtomicInteger();
     private final AtomicInteger repeated = new AtomicInteger();
     private final Set<Integer> committed = new ConcurrentSkipListSet<>();
     private final Set<Integer> aborted = new ConcurrentSkipListSet<>();
     private final Set<Integer> requested = new ConcurrentSkipListSet<>();
-    private final List<Rest> nodes =
-            cluster.rest().stream().map(uri -> new Rest(uri, PATIENCE)).toList();
+    private final List<Rest> nodes;
+
+    public RestTransactionsClient(TestCluster cluster) {
+        super(cluster);
+        nodes = cluster.rest().stream().map(uri -> new Rest(uri, PATIENCE)).toList();
+    }
 
     /** Repeats the request at the next node until one answers with something else than a passing problem. */
     private Answer send(String method, String path, String body, Map<String, String> headers) {
         Map<String, String> all = new HashMap<>(headers);
         all.put("Content-Type", "application/json");
         while (true) {
+            int node = current.get();
             try {
-                Answer answer = nodes.get(current.get()).send(method, path, BodyPublishers.ofString(body), all);
+                Answer answer = nodes.get(node).send(method, path, BodyPublishers.ofString(body), all);
                 if (!answer.unavailable()) {
                     return answer;
                 }
@@ -66,7 +61,7 @@ class RestTransactionsIT {
                 // the request may have been carried out
             }
             repeated.incrementAndGet();
-            current.updateAndGet(node -> (node + 1) % nodes.size());
+            current.compareAndSet(node, (node + 1) % nodes.size());
             LockSupport.parkNanos(BETWEEN_TRIES.toNanos());
         }
     }
@@ -105,8 +100,8 @@ class RestTransactionsIT {
     }
 
     /** Whole transactions in one request, each sent twice. */
-    private void loadWithKeys(Background load) {
-        for (int number = 1; load.running(); number++) {
+    private void loadWithKeys() {
+        for (int number = 1; nextStep(); number++) {
             String record = "\",\"key\":\"" + number % 7 + "\",\"value\":\"" + number + "\"}";
             String body = "{\"records\":[{\"topic\":\"orders" + record + ",{\"topic\":\"invoices" + record + "]}";
             for (int i = 0; i < 2; i++) {
@@ -122,9 +117,9 @@ class RestTransactionsIT {
         }
     }
 
-    private void load(Background load) {
-        String cursor = cursor(send("PUT", "/transactions/transfers", "", Map.of()));
-        for (int number = 1; load.running(); number++) {
+    private void load() {
+        String cursor = cursor(send("PUT", "/transactions/transfers", "{\"timeoutMs\":" + TIMEOUT_MS + "}", Map.of()));
+        for (int number = 1; nextStep(); number++) {
             while (!committed.contains(number) && !aborted.contains(number)) {
                 cursor = transact(cursor, number);
             }
@@ -143,50 +138,55 @@ class RestTransactionsIT {
         return seen;
     }
 
-    @Test
-    void aTransactionContinuesAtAnotherNodeWhenItsNodeIsKilled() throws Exception {
-        try (Background load = new Background()) {
-            for (String topic : TOPICS) {
-                cluster.createTopic(topic, 4, 3, Map.of("min.insync.replicas", "2"));
-            }
-            for (String topic : MORE_TOPICS) {
-                cluster.createTopic(topic, 2, 3, Map.of("min.insync.replicas", "2"));
-            }
-            load.start("with cursors", () -> load(load));
-            load.start("with keys", () -> loadWithKeys(load));
-            for (int round = 0; round < 3; round++) {
-                int before = committed.size();
-                load.await(DEADLINE, () -> "more transactions", () -> committed.size() > before + 10);
-                int node = cluster.ids().get(current.get());
-                cluster.process(node).kill();
-                int during = committed.size();
-                load.await(DEADLINE, () -> "transactions without node " + node, () -> committed.size() > during + 10);
-                load.slowWhile(() -> cluster.start(node));
-                TOPICS.forEach(topic -> cluster.awaitInSync(topic, 3));
-                cluster.awaitInSync("__transaction_state", 3);
-            }
-            load.await(DEADLINE, () -> "transactions in one request", () -> requested.size() > 20);
-            load.finish();
-            System.out.println(requested.size() + " in one request, " + committed.size() + " committed, "
-                    + aborted.size() + " aborted, " + repeated.get() + " requests repeated");
-            assertThat(repeated.get(), greaterThan(2));
+    @Override
+    public void start() {
+        createTopics(4, TOPICS.toArray(String[]::new));
+        createTopics(2, MORE_TOPICS.toArray(String[]::new));
+        work.start("with cursors", this::load);
+        work.start("with keys", this::loadWithKeys);
+        awaitProgress();
+    }
 
-            for (String topic : MORE_TOPICS) {
-                Await.until(
-                        DEADLINE, "all of " + topic, () -> read(topic).keySet().containsAll(requested));
-                assertThat("each record once", read(topic).values(), everyItem(is(1)));
-            }
-            for (String topic : TOPICS) {
-                Await.until(DEADLINE, "all of " + topic, () -> {
-                    // the markers of the last transaction reach the partitions one by one
-                    Map<Integer, Integer> visible = read(topic);
-                    return committed.stream().allMatch(number -> visible.getOrDefault(number, 0) >= 2);
-                });
-                Map<Integer, Integer> seen = read(topic);
-                assertThat("each record once", seen.values(), everyItem(is(2)));
-                assertThat(seen.keySet(), everyItem(not(in(aborted))));
-                assertThat(seen.keySet(), is(committed));
-            }
+    @Override
+    public Map<String, Integer> roles() {
+        return Map.ofEntries(coordinator("/transactions/transfers"));
+    }
+
+    @Override
+    public void beforeFault(int node) {
+        current.set(cluster.ids().indexOf(node));
+        super.beforeFault(node);
+    }
+
+    @Override
+    protected void awaitProgress() {
+        awaitMore("transactions in one request", 2, requested::size);
+        awaitMore("transactions with cursors", 2, committed::size);
+    }
+
+    @Override
+    public void check() {
+        setFast(true);
+        work.await(DEADLINE, () -> "transactions in one request", () -> requested.size() > 20);
+        work.finish();
+        System.out.println(requested.size() + " in one request, " + committed.size() + " committed, " + aborted.size()
+                + " aborted, " + repeated.get() + " requests repeated");
+        assertThat(repeated.get(), greaterThan(2));
+
+        for (String topic : MORE_TOPICS) {
+            Await.until(DEADLINE, "all of " + topic, () -> read(topic).keySet().containsAll(requested));
+            assertThat("each record once", read(topic).values(), everyItem(is(1)));
+        }
+        for (String topic : TOPICS) {
+            Await.until(DEADLINE, "all of " + topic, () -> {
+                // the markers of the last transaction reach the partitions one by one
+                Map<Integer, Integer> visible = read(topic);
+                return committed.stream().allMatch(number -> visible.getOrDefault(number, 0) >= 2);
+            });
+            Map<Integer, Integer> seen = read(topic);
+            assertThat("each record once", seen.values(), everyItem(is(2)));
+            assertThat(seen.keySet(), everyItem(not(in(aborted))));
+            assertThat(seen.keySet(), is(committed));
         }
     }
 }

@@ -3,10 +3,10 @@ package io.jofka.tests.transactions;
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.is;
 
+import io.jofka.tests.FailoverClient;
 import io.jofka.tests.harness.Await;
 import io.jofka.tests.harness.Background;
 import io.jofka.tests.harness.NumberedRecords;
-import io.jofka.tests.harness.SharedCluster;
 import io.jofka.tests.harness.TestCluster;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -19,7 +19,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.CommitFailedException;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -31,25 +30,14 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
-import org.apache.kafka.common.serialization.StringSerializer;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
-/**
- * A program copies a topic in transactions, with the offsets that it has read, while each node is killed once and the
- * program fails three times. It goes on for {@code -Dsoak.seconds=}.
- */
-@Tag("cluster")
-class CopyFailoverIT {
-    private static final Duration DEADLINE = Duration.ofSeconds(90);
+/** A program copies a topic in transactions, with the offsets that it has read. It also fails itself after each fault. */
+public final class CopyClient extends FailoverClient {
     private static final int PARTITIONS = 3;
-    private static final int COPIES = 5;
+    private static final int COPIES = 2;
 
-    @RegisterExtension
-    static final SharedCluster SHARED = SharedCluster.common();
-
-    private final TestCluster cluster = SHARED.get();
+    /** Outlasts the writer, which is the load. */
+    private final Background copier = new Background();
 
     /** Makes the program fail within its next transaction. */
     private final AtomicBoolean fails = new AtomicBoolean();
@@ -58,11 +46,8 @@ class CopyFailoverIT {
     private final AtomicInteger restarts = new AtomicInteger();
     private final Set<Integer> written = ConcurrentHashMap.newKeySet();
 
-    private static KafkaProducer<String, String> producer(String bootstrap, Map<String, Object> more) {
-        Map<String, Object> all = new HashMap<>(more);
-        all.put("bootstrap.servers", bootstrap);
-        all.put("max.block.ms", 60_000);
-        return new KafkaProducer<>(all, new StringSerializer(), new StringSerializer());
+    public CopyClient(TestCluster cluster) {
+        super(cluster);
     }
 
     private static KafkaConsumer<String, String> consumer(String bootstrap, Map<String, Object> more) {
@@ -77,22 +62,21 @@ class CopyFailoverIT {
         private static final long serialVersionUID = 1;
     }
 
-    private void write(Background writer) throws Exception {
+    private void write() throws Exception {
         List<Future<RecordMetadata>> sent = new ArrayList<>();
-        try (KafkaProducer<String, String> producer = producer(cluster.bootstrap(), Map.of())) {
-            for (int i = 0; writer.running(); i++) {
+        try (KafkaProducer<String, String> producer = NumberedRecords.producer(cluster.bootstrap(), "all")) {
+            for (int i = 0; nextStep(); i++) {
                 sent.add(producer.send(new ProducerRecord<>("in", i % PARTITIONS, null, Integer.toString(i))));
                 written.add(i);
-                LockSupport.parkNanos(5_000_000);
             }
         }
         NumberedRecords.await(sent);
     }
 
-    private void copy(Background copier) {
+    private void copy() {
         String bootstrap = cluster.bootstrap();
         while (copier.running()) {
-            try (KafkaProducer<String, String> producer = producer(bootstrap, Map.of("transactional.id", "copier"));
+            try (KafkaProducer<String, String> producer = KafkaTransactionsClient.producer(bootstrap, "copier");
                     KafkaConsumer<String, String> consumer = consumer(
                             bootstrap,
                             Map.of(
@@ -154,44 +138,48 @@ class CopyFailoverIT {
         return values;
     }
 
-    @Test
-    void everyRecordIsCopiedOnceWhileNodesAreKilled() throws Exception {
-        try (Background writer = new Background();
-                Background copier = new Background()) {
-            cluster.createTopic("in", PARTITIONS, 3, Map.of("min.insync.replicas", "2"));
-            cluster.createTopic("out", PARTITIONS, 3, Map.of("min.insync.replicas", "2"));
-            writer.start("writer", () -> write(writer));
-            copier.start("copier", () -> copy(copier));
-            long end = System.nanoTime()
-                    + Duration.ofSeconds(Long.getLong("soak.seconds", 0)).toNanos();
-            do {
-                killEach(copier);
-            } while (System.nanoTime() < end);
-            writer.finish();
-            copier.await(
-                    DEADLINE,
-                    () -> "all records to be copied",
-                    () -> new HashSet<>(copies(cluster.bootstrap())).containsAll(written));
-            copier.finish();
-            List<Integer> copied = copies(cluster.bootstrap());
-            System.out.println(
-                    copied.size() + " records in " + transactions + " transactions, " + restarts + " restarts");
-            assertThat("each once", copied.size(), is(new HashSet<>(copied).size()));
-        }
+    @Override
+    public void start() {
+        createTopics(PARTITIONS, "in", "out");
+        work.start("writer", this::write);
+        copier.start("copier", this::copy);
+        awaitProgress();
     }
 
-    private void killEach(Background copier) {
-        for (int node : cluster.ids()) {
-            int before = transactions.get();
-            copier.await(DEADLINE, () -> "more copies", () -> transactions.get() > before + COPIES);
-            cluster.process(node).kill();
-            fails.set(true);
-            int during = transactions.get();
-            copier.await(DEADLINE, () -> "copies without node " + node, () -> transactions.get() > during + COPIES);
-            copier.slowWhile(() -> cluster.start(node));
-            for (String topic : List.of("in", "out", "__transaction_state", "__consumer_offsets")) {
-                cluster.awaitInSync(topic, 3);
-            }
+    @Override
+    public Map<String, Integer> roles() {
+        return Map.ofEntries(leader("out"), coordinator("/groups/copier"), coordinator("/transactions/copier"));
+    }
+
+    @Override
+    public void afterFault(int survivor) {
+        fails.set(true);
+        awaitProgress();
+    }
+
+    @Override
+    protected void awaitProgress() {
+        int before = transactions.get();
+        copier.await(DEADLINE, () -> "more copies", () -> transactions.get() >= before + COPIES);
+    }
+
+    @Override
+    public void check() {
+        work.finish();
+        copier.await(
+                DEADLINE,
+                () -> "all records to be copied",
+                () -> new HashSet<>(copies(cluster.bootstrap())).containsAll(written));
+        copier.finish();
+        List<Integer> copied = copies(cluster.bootstrap());
+        System.out.println(copied.size() + " records in " + transactions + " transactions, " + restarts + " restarts");
+        assertThat("each once", copied.size(), is(new HashSet<>(copied).size()));
+    }
+
+    @Override
+    public void close() {
+        try (copier) {
+            super.close();
         }
     }
 }

@@ -4,11 +4,11 @@ import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.is;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.jofka.tests.FailoverClient;
 import io.jofka.tests.harness.Await;
 import io.jofka.tests.harness.Rest;
 import io.jofka.tests.harness.TestCluster;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -19,18 +19,25 @@ import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 
-/** Searches of a compacted topic with aborted and open transactions equal a plain read, though a leader is killed in the middle. */
-@Tag("cluster")
-class SearchFailoverIT {
-    private static final Duration DEADLINE = Duration.ofSeconds(90);
+/**
+ * Searches of a compacted topic with aborted and open transactions equal a plain read. They begin at the node that will fail, and
+ * continue at another one.
+ */
+public final class SearchClient extends FailoverClient {
     private static final String RECORDS = "/topics/accounts/records";
     private static final int KEYS = 300;
     private static final long SEED = Long.getLong("seed", 1);
 
     private final Random random = new Random(SEED);
+    private List<JsonNode> all = List.of();
+    private List<Pages> searches = List.of();
+    private int asked = 1;
+    private boolean losesLeader;
+
+    public SearchClient(TestCluster cluster) {
+        super(cluster);
+    }
 
     /** A read that is continued page by page. */
     private static final class Pages {
@@ -64,46 +71,68 @@ class SearchFailoverIT {
         }
     }
 
-    @Test
-    void searchesContinueAtAnotherNodeWhenALeaderIsKilled() {
-        System.out.println("-Dseed=" + SEED);
-        try (TestCluster cluster = TestCluster.start(
-                "search",
+    @Override
+    public void start() {
+        System.out.println("searches: -Dseed=" + SEED);
+        cluster.createTopic(
+                "accounts",
                 3,
-                options -> options.withLongSessions().withProperty("jofka.log.compaction-interval", "100ms"))) {
-            cluster.createTopic(
-                    "accounts",
-                    3,
-                    3,
-                    Map.of("cleanup.policy", "compact", "min.cleanable.dirty.ratio", "0", "segment.ms", "1"));
-            int leader = cluster.leader("accounts", 0);
-            Rest first = cluster.node(leader).api();
-            Rest other = cluster.node(cluster.others(leader).getFirst()).api();
-            write(first);
-            List<JsonNode> all = new Pages("maxRecords=10000").rest(first);
-            List<Pages> searches = Stream.of("order=newest", "order=oldest", "to=latest")
-                    .map(order -> new Pages(order + "&where=value.n%3C50&maxRecords=20&timeoutMs=1"))
-                    .toList();
-            searches.forEach(search -> assertThat(search.next(first), is(false)));
-            cluster.awaitInSync("accounts", 3);
-            cluster.process(leader).kill();
-            List<JsonNode> expected = all.stream()
-                    .filter(record -> record.at("/value/n").asInt(50) < 50)
-                    .toList();
-            searches.forEach(search -> assertThat(search.rest(other), is(expected)));
-            Map<String, JsonNode> newest = new HashMap<>();
-            all.forEach(record -> newest.put(record.path("key").asText(), record));
-            for (int key = 0; key < KEYS; key += 7) {
-                JsonNode record = Objects.requireNonNull(newest.get("k" + key));
-                JsonNode found = other.get(RECORDS + "/latest?key=k" + key).json();
-                if (record.path("value").isNull()) {
-                    assertThat(found.path("code").asText(), is("KEY_DELETED"));
-                } else {
-                    assertThat(found, is(record));
-                }
-            }
-            assertThat(other.get(RECORDS + "/latest?key=k" + KEYS).problem(), is("unknown-key"));
+                3,
+                Map.of("cleanup.policy", "compact", "min.cleanable.dirty.ratio", "0", "segment.ms", "1"));
+        write(cluster.node(asked).api());
+        all = new Pages("maxRecords=10000").rest(cluster.node(asked).api());
+    }
+
+    @Override
+    public Map<String, Integer> roles() {
+        return Map.ofEntries(leader("accounts"));
+    }
+
+    @Override
+    public void beforeFault(int node) {
+        losesLeader = cluster.leader("accounts", 0) == node;
+        searches = Stream.of("order=newest", "order=oldest", "to=latest")
+                .map(order -> new Pages(order + "&where=value.n%3C50&maxRecords=20&timeoutMs=1"))
+                .toList();
+        searches.forEach(search -> assertThat(search.next(cluster.node(node).api()), is(false)));
+    }
+
+    @Override
+    public void afterFault(int survivor) {
+        asked = survivor;
+        awaitProgress();
+        if (losesLeader) {
+            check();
         }
+    }
+
+    @Override
+    protected void awaitProgress() {
+        List<JsonNode> expected = all.stream()
+                .filter(record -> record.at("/value/n").asInt(50) < 50)
+                .toList();
+        searches.forEach(search -> assertThat(search.rest(cluster.node(asked).api()), is(expected)));
+    }
+
+    /** Looks up keys. */
+    @Override
+    public void check() {
+        Map<String, JsonNode> newest = new HashMap<>();
+        all.forEach(record -> newest.put(record.path("key").asText(), record));
+        for (int key = 0; key < KEYS; key += 7) {
+            JsonNode record = Objects.requireNonNull(newest.get("k" + key));
+            JsonNode found = latest(key).json();
+            if (record.path("value").isNull()) {
+                assertThat(found.path("code").asText(), is("KEY_DELETED"));
+            } else {
+                assertThat(found, is(record));
+            }
+        }
+        assertThat(latest(KEYS).problem(), is("unknown-key"));
+    }
+
+    private Rest.Answer latest(int key) {
+        return cluster.node(asked).api().get(RECORDS + "/latest?key=k" + key);
     }
 
     /** Replicas compact at different times, so only records that no search matches are ever replaced. */
