@@ -28,6 +28,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The program and the settings of docs/use/frameworks.md, in Helidon's container with SmallRye Reactive Messaging. */
 @Tag("slow")
+@Tag("extended")
 class FrameworksPageTest {
     @RegisterExtension
     static final JofkaExtension JOFKA = JofkaExtension.create();

@@ -19,8 +19,10 @@ import io.jofka.tests.harness.Folders;
 import io.jofka.tests.harness.TestNode;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("extended")
 class StreamsCommandsIT {
     private static final Duration DEADLINE = Duration.ofSeconds(60);
 

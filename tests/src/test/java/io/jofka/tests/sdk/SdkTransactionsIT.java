@@ -233,7 +233,6 @@ class SdkTransactionsIT {
 
     @Test
     @Tag("cluster")
-    @Tag("extended")
     void thePrintedLoopCopiesEachRecordOnceWhateverFails(@TempDir Path folder) throws Exception {
         TestCluster cluster = SHARED.get();
         List<Class<?>> loops = new ArrayList<>();
