@@ -46,7 +46,13 @@ public final class Groups implements NodeFeature {
                             "7d",
                             1000,
                             3650 * Setting.DAY_MS,
-                            "How long committed offsets are kept after a group becomes empty.")),
+                            "How long committed offsets are kept after a group becomes empty."),
+                    Setting.duration(
+                            "jofka.groups.expiry-interval",
+                            "10m",
+                            100,
+                            Setting.DAY_MS,
+                            "How often expired committed offsets, groups and transactional ids are removed.")),
             List.of(GroupsResource.class, GroupOffsetsResource.class),
             Groups::new);
 
@@ -113,6 +119,7 @@ public final class Groups implements NodeFeature {
                         groups.quietHeartbeatMs(),
                         settings.integer("jofka.groups.max-members"),
                         settings.number("jofka.groups.offset-retention"),
+                        settings.number("jofka.groups.expiry-interval"),
                         configs.startNumber(StartKeys.OFFSET_METADATA)),
                 configs);
     }

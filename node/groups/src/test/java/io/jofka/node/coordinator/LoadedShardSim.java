@@ -43,7 +43,7 @@ final class LoadedShardSim {
     private static final int CLOCK_ERROR_MS = 3_600_000;
     private static final int GROUPS = 8;
     private static final GroupSettings SETTINGS =
-            new GroupSettings(1_000, 60_000, 5_000, 100, 100, 500, 100, RETENTION_MS, 100);
+            new GroupSettings(1_000, 60_000, 5_000, 100, 100, 500, 100, RETENTION_MS, 600_000, 100);
 
     /** While the machine sleeps, its monotonic clock stops and its wall clock advances. The wall clock may be wrong. */
     private static final class Machine implements Clock {

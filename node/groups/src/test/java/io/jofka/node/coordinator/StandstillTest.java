@@ -56,7 +56,7 @@ final class StandstillTest {
             new GroupKind(new CoordinatorConfig(
                     1,
                     100,
-                    new GroupSettings(1_000, 60_000, SESSION_MS, 100, 100, 500, 100, 24 * 3_600_000L, 100),
+                    new GroupSettings(1_000, 60_000, SESSION_MS, 100, 100, 500, 100, 24 * 3_600_000L, 600_000, 100),
                     CoordinatorConfig.defaults().configs())),
             this::lead,
             this::topics,

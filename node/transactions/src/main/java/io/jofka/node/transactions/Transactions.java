@@ -112,6 +112,7 @@ public final class Transactions implements NodeFeature {
         return new TransactionSettings(
                 settings.integer("jofka.transactions.max-timeout"),
                 configs.startNumber(StartKeys.TRANSACTIONAL_ID_EXPIRY),
+                settings.number("jofka.groups.expiry-interval"),
                 base.maxIds(),
                 base.maxPartitions());
     }

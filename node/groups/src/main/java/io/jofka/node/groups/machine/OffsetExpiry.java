@@ -15,7 +15,6 @@ import java.util.stream.Stream;
 
 /** Periodically deletes expired offsets, and groups that have neither members nor offsets. */
 final class OffsetExpiry {
-    static final long INTERVAL_MS = 600_000;
     /** Maximum number of records per run; the next run follows soon after. */
     private static final int MAX_RECORDS = 1_000;
 
@@ -31,7 +30,7 @@ final class OffsetExpiry {
     }
 
     void start(long nowMs) {
-        nextMs = nowMs + INTERVAL_MS;
+        nextMs = nowMs + settings.expiryIntervalMs();
     }
 
     long nextMs() {
@@ -49,7 +48,7 @@ final class OffsetExpiry {
             }
             deleteExpired(step, group);
         }
-        nextMs = step.nowMs + INTERVAL_MS;
+        nextMs = step.nowMs + settings.expiryIntervalMs();
     }
 
     private void deleteExpired(Step step, Group group) {
@@ -78,7 +77,7 @@ final class OffsetExpiry {
         boolean isOver = group.members().isEmpty()
                 && group.offsets().isEmpty()
                 && group.pending().isEmpty()
-                && emptySinceMs < nowMs - INTERVAL_MS;
+                && emptySinceMs < nowMs - settings.expiryIntervalMs();
         if (isOver && group.metadata().isPresent()) {
             group.topology().ifPresent(_ -> step.remove(new GroupKey.OfTopology(group.id())));
             step.remove(new GroupKey.OfGroup(group.id()));

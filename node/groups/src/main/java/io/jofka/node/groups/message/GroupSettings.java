@@ -13,6 +13,7 @@ package io.jofka.node.groups.message;
  *     this long to reach them
  * @param maxMembers members per group
  * @param offsetRetentionMs how long offsets are kept after the group has become empty
+ * @param expiryIntervalMs how often expired offsets and groups are removed
  * @param maxOffsetMetadata characters of metadata per offset
  */
 public record GroupSettings(
@@ -24,8 +25,9 @@ public record GroupSettings(
         int quietHeartbeatMs,
         int maxMembers,
         long offsetRetentionMs,
+        long expiryIntervalMs,
         int maxOffsetMetadata) {
     /** Kafka's defaults, except for the initial delay (3 s in Kafka) and the heartbeat intervals (5 s). */
     public static final GroupSettings DEFAULTS =
-            new GroupSettings(6_000, 1_800_000, 45_000, 100, 100, 500, 10_000, 7 * 24 * 3_600_000L, 4_096);
+            new GroupSettings(6_000, 1_800_000, 45_000, 100, 100, 500, 10_000, 7 * 24 * 3_600_000L, 600_000, 4_096);
 }

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 /** Drives a {@link GroupMachine} as its owner does, with a clock that the test turns and a log that is always committed. */
 public final class Coordinator {
     static final GroupSettings SETTINGS =
-            new GroupSettings(1_000, 60_000, 10_000, 100, 50, 500, 5, 24 * 3_600_000L, 100);
+            new GroupSettings(1_000, 60_000, 10_000, 100, 50, 500, 5, 24 * 3_600_000L, 600_000, 100);
 
     private record Stored(byte[] key, byte @Nullable [] value) {}
 

@@ -52,7 +52,7 @@ final class GroupWorld {
     }
 
     static final GroupSettings SETTINGS =
-            new GroupSettings(1_000, 60_000, 5_000, 100, 100, 500, 100, 24 * 3_600_000L, 100);
+            new GroupSettings(1_000, 60_000, 5_000, 100, 100, 500, 100, 24 * 3_600_000L, 600_000, 100);
 
     static final long ANY_TIME = -1;
     static final boolean TRACE = Boolean.getBoolean("trace");

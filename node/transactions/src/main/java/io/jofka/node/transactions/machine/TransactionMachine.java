@@ -42,7 +42,6 @@ public final class TransactionMachine<T> implements ShardMachine<T, TransactionR
     /** A new coordinator gives producers time to find it. */
     private static final int MIN_TIMEOUT_AFTER_LOAD_MS = 10_000;
 
-    private static final int EXPIRY_PERIOD_MS = 600_000;
     private static final int EXPIRY_BATCH_SIZE = 1_000;
     private static final long MIN_IDLE_MS = 3_600_000;
     private static final long REQUEST_EXPIRY_MS = 25 * 3_600_000;
@@ -109,7 +108,7 @@ public final class TransactionMachine<T> implements ShardMachine<T, TransactionR
 
     @Override
     public Effects<T, TransactionRecord> start(ClockReading now, Topics topics) {
-        expiryAtMs = now.ms() + EXPIRY_PERIOD_MS;
+        expiryAtMs = now.ms() + settings.expiryIntervalMs();
         return step(now, (step, replies) -> {
             for (TransactionalId one : ids.values()) {
                 one.head().ifPresent(head -> {
@@ -427,7 +426,7 @@ public final class TransactionMachine<T> implements ShardMachine<T, TransactionR
                 .limit(EXPIRY_BATCH_SIZE)
                 .toList();
         expired.forEach(one -> deleteId(step, one));
-        expiryAtMs = step.nowMs + (expired.size() == EXPIRY_BATCH_SIZE ? WAIT_MS : EXPIRY_PERIOD_MS);
+        expiryAtMs = step.nowMs + (expired.size() == EXPIRY_BATCH_SIZE ? WAIT_MS : settings.expiryIntervalMs());
     }
 
     @Override

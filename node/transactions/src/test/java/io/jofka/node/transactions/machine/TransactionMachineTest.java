@@ -196,7 +196,7 @@ class TransactionMachineTest {
 
     @Test
     void longTransactionalIdCountsForSeveral() {
-        Transactions small = new Transactions(new TransactionSettings(60_000, Long.MAX_VALUE, 3, 4));
+        Transactions small = new Transactions(new TransactionSettings(60_000, Long.MAX_VALUE, 600_000, 3, 4));
         String id = "x".repeat(2_000);
         ProducerEpoch owner = small.owner(new TransactionRequest.Init(id, 1_000, Optional.empty()));
         assertThat(
@@ -317,7 +317,7 @@ class TransactionMachineTest {
 
     @Test
     void fullCoordinatorForgetsOnlyIdsThatWereIdleForAnHour() {
-        Transactions small = new Transactions(new TransactionSettings(60_000, 1L << 40, 2, 10));
+        Transactions small = new Transactions(new TransactionSettings(60_000, 1L << 40, 600_000, 2, 10));
         small.owner(new Init("a", 1_000, Optional.empty()));
         small.pass(1_000);
         small.owner(new Init("b", 1_000, Optional.empty()));
