@@ -132,6 +132,7 @@ final class Relay implements AutoCloseable {
     /** A relay that is not enabled has no connections and refuses new ones. */
     synchronized void enable(boolean now) {
         isEnabled = now;
+        notifyAll();
         if (!now) {
             try (ServerSocket _ = listening) {
                 listening = null;
@@ -157,7 +158,7 @@ final class Relay implements AutoCloseable {
     private void run() {
         int refusedBinds = 0;
         while (!closed) {
-            if (!isEnabled || !Ports.accepts(behind)) {
+            if (!awaitEnabled() || !Ports.accepts(behind)) {
                 LockSupport.parkNanos(LOOK_AGAIN.toNanos());
                 continue;
             }
@@ -177,6 +178,18 @@ final class Relay implements AutoCloseable {
                 listening = null;
             }
         }
+    }
+
+    /** Returns false if the relay is closed instead. */
+    private synchronized boolean awaitEnabled() {
+        try {
+            while (!isEnabled && !closed) {
+                wait();
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        return isEnabled;
     }
 
     private void serve(ServerSocket server) throws IOException {

@@ -160,6 +160,11 @@ public final class Rest {
         }
     }
 
+    /** Ends the connections and threads of this client at once. */
+    public void close() {
+        client.shutdownNow();
+    }
+
     /** Whether the node reports that it is ready. */
     public boolean ready() {
         try {
