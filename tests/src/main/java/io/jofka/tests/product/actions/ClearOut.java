@@ -1,0 +1,85 @@
+package io.jofka.tests.product.actions;
+
+import io.jofka.tests.product.clients.Batch;
+import io.jofka.tests.product.clients.GroupMember;
+import io.jofka.tests.product.clients.TransactionOwner;
+import io.jofka.tests.product.model.Rule;
+import io.jofka.tests.product.plan.Step;
+import io.jofka.tests.product.site.Site;
+import io.jofka.tests.product.site.World;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Deletes every topic and queue, and lets a year pass. Groups and transactional ids expire, and the disks become nearly empty. */
+final class ClearOut extends Action {
+    /** The metadata, and the last segments of internal topics. */
+    private static final long MAX_BYTES_OF_A_NODE = 1 << 20;
+
+    private static final long MAX_BYTES_OF_THE_STORE = 16 << 10;
+
+    ClearOut() {
+        super(Kind.OPTIONAL, 1);
+    }
+
+    @Override
+    public void run(World world, Step step) {
+        Site site = world.site();
+        site.settle();
+        world.clients(GroupMember.class).forEach(GroupMember::leave);
+        world.clients(TransactionOwner.class).forEach(owner -> owner.end(false));
+        List.copyOf(world.model().queues().keySet())
+                .forEach(queue -> Actions.run(world, "delete-queue queue=" + queue));
+        world.model().topics().forEach(topic -> Actions.run(world, "delete-topic topic=" + topic.name()));
+        Actions.run(world, "pass time=365d");
+        // a coordinator ignores a jump of the calendar until it is loaded again
+        Actions.run(world, "restart node=each");
+        site.settle();
+        for (String path : List.of("/groups", "/transactions")) {
+            site.eventually(
+                    Rule.CLEANUP,
+                    () -> path + " still has " + world.api().get(path),
+                    () -> world.api().get(path).path("items").isEmpty());
+        }
+        awaitNearlyEmpty(site, site.store(), MAX_BYTES_OF_THE_STORE);
+        site.members()
+                .forEach(node ->
+                        awaitNearlyEmpty(site, site.cluster().options(node).data(), MAX_BYTES_OF_A_NODE));
+    }
+
+    private static void awaitNearlyEmpty(Site site, Path folder, long maxBytes) {
+        Map<Path, Long> sizes = new TreeMap<>();
+        List<Path> withValues = new ArrayList<>();
+        site.eventually(
+                Rule.CLEANUP,
+                () -> "values are left in " + withValues + ", and the files have these sizes: " + sizes,
+                () -> {
+                    sizes.clear();
+                    withValues.clear();
+                    try (Stream<Path> files = Files.walk(folder)) {
+                        for (Path file : files.filter(Files::isRegularFile).toList()) {
+                            String content = Files.readString(file, StandardCharsets.ISO_8859_1);
+                            // journals and indexes are created at their full size
+                            sizes.put(
+                                    folder.relativize(file),
+                                    content.chars().filter(c -> c != 0).count());
+                            if (content.contains(Batch.VALUE_PREFIX)) {
+                                withValues.add(folder.relativize(file));
+                            }
+                        }
+                    } catch (IOException | UncheckedIOException e) {
+                        // a file was deleted meanwhile
+                        return false;
+                    }
+                    return withValues.isEmpty()
+                            && sizes.values().stream().mapToLong(size -> size).sum() <= maxBytes;
+                });
+    }
+}

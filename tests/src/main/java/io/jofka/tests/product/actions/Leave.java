@@ -1,0 +1,18 @@
+package io.jofka.tests.product.actions;
+
+import io.jofka.tests.product.clients.GroupMember;
+import io.jofka.tests.product.plan.Parameter;
+import io.jofka.tests.product.plan.Step;
+import io.jofka.tests.product.site.World;
+
+/** The REST member of a group leaves without a commit. */
+final class Leave extends Action {
+    Leave() {
+        super(Kind.BASIC, 3, Parameter.GROUP);
+    }
+
+    @Override
+    public void run(World world, Step step) {
+        GroupMember.of(world, step.text("group")).leave();
+    }
+}

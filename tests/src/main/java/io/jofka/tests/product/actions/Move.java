@@ -1,0 +1,42 @@
+package io.jofka.tests.product.actions;
+
+import io.jofka.tests.product.plan.Parameter;
+import io.jofka.tests.product.plan.Step;
+import io.jofka.tests.product.site.Request;
+import io.jofka.tests.product.site.World;
+import java.util.List;
+import java.util.Map;
+
+/** Begins to move a partition to other replicas. Later steps run beside the move. */
+final class Move extends Action {
+    Move() {
+        super(
+                Kind.MAINTENANCE,
+                3,
+                Parameter.TOPIC,
+                Parameter.PARTITION,
+                Parameter.required("to", "1,2,3", "2,3,1", "3,1,2", "1,2", "2,3", "3,1"));
+    }
+
+    @Override
+    public void run(World world, Step step) {
+        if (world.site().members().size() == 1) {
+            return;
+        }
+        world.model().topic(step.text("topic")).ifPresent(topic -> {
+            List<Integer> replicas =
+                    step.list("to").stream().map(Integer::valueOf).toList();
+            Map<String, Object> move = Map.of(
+                    "topic",
+                    topic.name(),
+                    "partition",
+                    step.number("partition") % topic.partitions(),
+                    "replicas",
+                    replicas);
+            world.api()
+                    .change(Request.post("/reassignments", Map.of("moves", List.of(move))))
+                    .orFail();
+            world.model().noteMove();
+        });
+    }
+}

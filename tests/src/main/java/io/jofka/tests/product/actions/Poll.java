@@ -1,0 +1,30 @@
+package io.jofka.tests.product.actions;
+
+import io.jofka.tests.product.clients.GroupMember;
+import io.jofka.tests.product.plan.Parameter;
+import io.jofka.tests.product.plan.Step;
+import io.jofka.tests.product.site.World;
+
+/** The REST member of a group joins if needed, and polls once or up to the end. It stays in its group. */
+final class Poll extends Action {
+    Poll() {
+        super(
+                Kind.OPTIONAL,
+                14,
+                Parameter.GROUP,
+                Parameter.required("topics", "a", "a", "a", "a", "a,b"),
+                Parameter.optional("records", "all", "1", "3"),
+                Parameter.optional("ack", "auto", "auto", "none"));
+    }
+
+    @Override
+    public void run(World world, Step step) {
+        GroupMember member = GroupMember.of(world, step.text("group"));
+        member.subscribe(step.list("topics"));
+        if (step.is("records", "all")) {
+            member.catchUp();
+        } else {
+            member.poll(step.number("records"), step.is("ack", "auto"));
+        }
+    }
+}

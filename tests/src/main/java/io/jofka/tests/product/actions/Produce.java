@@ -1,0 +1,33 @@
+package io.jofka.tests.product.actions;
+
+import io.jofka.tests.product.clients.Batch;
+import io.jofka.tests.product.clients.Producers;
+import io.jofka.tests.product.model.TransactionFacts;
+import io.jofka.tests.product.plan.Parameter;
+import io.jofka.tests.product.plan.Step;
+import io.jofka.tests.product.site.Response;
+import io.jofka.tests.product.site.World;
+
+/** Sends records. A plain post is sent once, so its outcome can stay open; the libraries retry by themselves. */
+final class Produce extends Action {
+    Produce() {
+        super(Kind.BASIC, 22, Batch.PARAMETERS, Parameter.optional("via", "rest", "rest", "kafka", "sdk"));
+    }
+
+    @Override
+    public void run(World world, Step step) {
+        Batch batch = Batch.of(world, step, TransactionFacts.none());
+        if (step.is("via", "kafka") && batch.isAcceptable()) {
+            Producers.of(world).sendWithKafka(batch);
+        } else if (step.is("via", "sdk") && batch.isAcceptable()) {
+            Producers.of(world).sendWithSdk(batch);
+        } else {
+            Response response = world.api().sendOnce(batch.request());
+            if (response.isTransient()) {
+                batch.note(response, 0);
+            } else {
+                batch.expect(response);
+            }
+        }
+    }
+}

@@ -1,0 +1,56 @@
+package io.jofka.tests.product.clients;
+
+import io.jofka.tests.harness.Background;
+import io.jofka.tests.product.model.RecordFacts;
+import io.jofka.tests.product.model.TopicFacts;
+import io.jofka.tests.product.model.TransactionFacts;
+import io.jofka.tests.product.site.Request;
+import io.jofka.tests.product.site.World;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
+
+/** Posts to a topic of its own at every node, whatever its faults, so that a request is always under way. */
+public final class BackgroundLoad implements AutoCloseable {
+    public static final String TOPIC = "load";
+    private static final Duration PAUSE = Duration.ofMillis(40);
+
+    private final World world;
+    private final TopicFacts topic;
+    private final Background thread = new Background();
+
+    public BackgroundLoad(World world) {
+        this.world = world;
+        topic = new TopicFacts(TOPIC, 2, new TopicFacts.Cleanup(true, -1, false, false), world.calendar());
+        Map<String, Object> body = Map.of("name", TOPIC, "partitions", 2, "configs", Map.of("retention.ms", -1));
+        world.api().send(Request.post("/topics", body)).expectOnce(true, "topic-already-exists");
+        thread.start("load", this::run);
+    }
+
+    private void run() {
+        for (int i = 0; thread.running(); i++) {
+            var record = new RecordFacts(
+                    "load" + i, null, "load " + i, world.calendar().millis(), TransactionFacts.none());
+            topic.send(record);
+            Batch batch = new Batch(TOPIC, Optional.of(topic), 0, List.of(record));
+            List<Integer> nodes = world.site().members();
+            Request post =
+                    Request.post("/topics/" + TOPIC + "/records?timeoutMs=1000", Map.of("records", batch.json()));
+            batch.note(world.api().sendTo(nodes.get(i % nodes.size()), post), 0);
+            LockSupport.parkNanos(PAUSE.toNanos());
+        }
+    }
+
+    /** Ends the load, and checks its topic. */
+    public void finish() {
+        thread.finish();
+        topic.checkComplete(RestReads.all(world, topic, ""), _ -> true);
+    }
+
+    @Override
+    public void close() {
+        thread.close();
+    }
+}

@@ -1,0 +1,84 @@
+package io.jofka.tests.product.model;
+
+import java.time.InstantSource;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** All facts about a cluster. */
+public final class Model {
+    /** An ACL that allows the ordinary user an operation on a topic. */
+    public record Right(String operation, String topic) {}
+
+    private final InstantSource calendar;
+    private final Map<String, TopicFacts> topics = new TreeMap<>();
+    private final Map<String, ReaderFacts> groups = new TreeMap<>();
+    private final Map<String, QueueFacts> queues = new TreeMap<>();
+    private final Set<Right> rights = new HashSet<>();
+    private int changes;
+    private boolean hasMoves;
+
+    public Model(InstantSource calendar) {
+        this.calendar = calendar;
+    }
+
+    public Optional<TopicFacts> topic(String name) {
+        return Optional.ofNullable(topics.get(name));
+    }
+
+    /** The topic from which a client has got records. */
+    public TopicFacts topicThatWasRead(String name) {
+        return topic(name).orElseThrow(() -> Rule.INVISIBLE.violation("the deleted topic " + name + " has records"));
+    }
+
+    public List<TopicFacts> topics() {
+        return List.copyOf(topics.values());
+    }
+
+    public void createTopic(String name, int partitions, TopicFacts.Cleanup cleanup) {
+        topics.put(name, new TopicFacts(name, partitions, cleanup, calendar));
+        noteChange();
+    }
+
+    public void deleteTopic(String name) {
+        topics.remove(name);
+        noteChange();
+    }
+
+    public ReaderFacts group(String name) {
+        return groups.computeIfAbsent(name, _ -> new ReaderFacts("the group " + name, calendar));
+    }
+
+    public Map<String, QueueFacts> queues() {
+        return queues;
+    }
+
+    public boolean isInQueue(TopicFacts topic) {
+        return queues.values().stream().anyMatch(queue -> queue.topicName().equals(topic.name()));
+    }
+
+    public Set<Right> rights() {
+        return rights;
+    }
+
+    /** A topic has changed or time has passed, which may end the transactions and producers that exist now. */
+    public void noteChange() {
+        changes++;
+    }
+
+    /** A move changes its topic when it ends, at a time that the model does not know. */
+    public void noteMove() {
+        hasMoves = true;
+    }
+
+    public boolean hasMoves() {
+        return hasMoves;
+    }
+
+    public int changes() {
+        return changes;
+    }
+}

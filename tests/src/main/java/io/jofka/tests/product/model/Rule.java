@@ -1,0 +1,34 @@
+package io.jofka.tests.product.model;
+
+import java.util.function.Supplier;
+
+/** What a user may expect. A shrunk plan must break the same rule as the original. */
+public enum Rule {
+    LOST("an acknowledged record stays until a deletion that a user has configured"),
+    ONCE("a record is stored once, in order and with its value, and no offset names two records"),
+    INVISIBLE("rejected, aborted, uncommitted and deleted records do not appear"),
+    SKIPPED("no reader skips a record without saying so"),
+    REPEATED("a reader repeats only what was not confirmed, or what a reset has selected"),
+    ANSWER("a request gets the answer that the facts imply"),
+    RIGHTS("a user has exactly the rights that the ACLs give"),
+    UNCHANGED("maintenance and healed faults change nothing that users see"),
+    PROGRESS("without faults, every client makes progress and all replicas are in sync"),
+    CLEANUP("what is due for deletion goes"),
+    HEALTH("no node ends by itself, fails internally or logs an unexpected error");
+
+    private final String text;
+
+    Rule(String text) {
+        this.text = text;
+    }
+
+    public Violation violation(String detail) {
+        return new Violation(this, "The rule \"" + text + "\" is broken: " + detail);
+    }
+
+    public void check(boolean holds, Supplier<String> detail) {
+        if (!holds) {
+            throw violation(detail.get());
+        }
+    }
+}

@@ -1,0 +1,226 @@
+package io.jofka.tests.product.model;
+
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** The records and settings of a topic. A topic that is created again has new facts. */
+public final class TopicFacts {
+    public static final Duration COMPACTION_LAG = Duration.ofHours(1);
+    private static final Duration TOMBSTONE_RETENTION = Duration.ofDays(1);
+
+    /** @param retentionMs -1 for no limit */
+    public record Cleanup(boolean deletes, long retentionMs, boolean compacts, boolean isTiered) {
+        boolean hasExpired(long ageMs) {
+            return deletes && retentionMs >= 0 && ageMs > retentionMs;
+        }
+    }
+
+    private final String name;
+    private final InstantSource calendar;
+    private final List<RecordFacts> records = new ArrayList<>();
+    private final Map<String, RecordFacts> byId = new HashMap<>();
+    private final Map<Integer, TreeMap<Long, RecordFacts>> byOffset = new HashMap<>();
+    private final Map<Integer, Long> truncatedBefore = new HashMap<>();
+    private int partitions;
+    private Cleanup cleanup;
+
+    public TopicFacts(String name, int partitions, Cleanup cleanup, InstantSource calendar) {
+        this.name = name;
+        this.partitions = partitions;
+        this.cleanup = cleanup;
+        this.calendar = calendar;
+    }
+
+    public String name() {
+        return name;
+    }
+
+    public int partitions() {
+        return partitions;
+    }
+
+    public Cleanup cleanup() {
+        return cleanup;
+    }
+
+    public void addPartition() {
+        partitions++;
+    }
+
+    public void configure(Cleanup changed) {
+        applyCleanup();
+        cleanup = changed;
+    }
+
+    /** All records, with their current deletions. */
+    List<RecordFacts> records() {
+        applyCleanup();
+        return records;
+    }
+
+    public void send(RecordFacts record) {
+        records.add(record);
+        byId.put(record.id(), record);
+    }
+
+    public void reject(RecordFacts record) {
+        record.stored = Certainty.IMPOSSIBLE;
+    }
+
+    /** The response to a request that was sent after all earlier ones had theirs, or to a repeat of it. */
+    public void acknowledge(RecordFacts record, int partition, long offset) {
+        boolean isNew = record.offset < 0;
+        place(record, partition, offset);
+        Long later = offsets(partition).higherKey(offset);
+        Rule.ONCE.check(!isNew || later == null, () -> name + " has stored " + record + ", before offset " + later);
+    }
+
+    private TreeMap<Long, RecordFacts> offsets(int partition) {
+        return byOffset.computeIfAbsent(partition, _ -> new TreeMap<>());
+    }
+
+    private void place(RecordFacts record, int partition, long offset) {
+        String place = "offset " + offset + " of partition " + partition;
+        Rule.ONCE.check(
+                record.offset < 0 || (record.partition == partition && record.offset == offset),
+                () -> name + " has " + record + " and again at " + place);
+        RecordFacts other = offsets(partition).putIfAbsent(offset, record);
+        Rule.ONCE.check(
+                other == null || other == record, () -> name + " has " + other + " and then " + record.id() + " there");
+        record.stored = Certainty.CERTAIN;
+        record.partition = partition;
+        record.offset = offset;
+        record.isTruncated = offset < truncatedBefore.getOrDefault(partition, 0L);
+    }
+
+    /** Checks a record that a reader of committed records has got. */
+    public RecordFacts observe(SeenRecord seen) {
+        RecordFacts record = byId.get(seen.id());
+        if (record == null || !record.mayBeCommitted()) {
+            throw Rule.INVISIBLE.violation(name + " has returned " + seen.id() + ", which "
+                    + (record == null ? "was not sent to it" : "was rejected or not committed"));
+        }
+        place(record, seen.partition(), seen.offset());
+        record.transaction.observeCommitted();
+        Rule.ONCE.check(
+                Objects.equals(seen.key(), record.key())
+                        && Objects.equals(seen.value(), record.value())
+                        && seen.timestampMs() == record.timestampMs(),
+                () -> name + " has changed " + record + " to " + seen);
+        return record;
+    }
+
+    /** The same for a reader that holds no records from before a truncation. */
+    public RecordFacts observeCurrent(SeenRecord seen) {
+        RecordFacts record = observe(seen);
+        Rule.INVISIBLE.check(!record.isTruncated, () -> name + " has returned " + record + " after its truncation");
+        return record;
+    }
+
+    public void truncate(int partition, long beforeOffset) {
+        truncatedBefore.merge(partition, beforeOffset, Math::max);
+        offsets(partition).headMap(beforeOffset).values().forEach(record -> record.isTruncated = true);
+    }
+
+    /** Marks what retention and compaction may have removed by now. */
+    private void applyCleanup() {
+        long nowMs = calendar.millis();
+        for (RecordFacts record : records) {
+            long ageMs = nowMs - record.timestampMs();
+            record.mayBeExpired |= cleanup.hasExpired(ageMs);
+            record.mayBeCompacted |= cleanup.compacts()
+                    && (record.key() == null
+                            || (record.value() == null && ageMs > TOMBSTONE_RETENTION.toMillis())
+                            || sameKey(record).anyMatch(other -> other.mayBeCommitted() && record.mayBeBefore(other)));
+        }
+    }
+
+    private Stream<RecordFacts> sameKey(RecordFacts record) {
+        return records.stream().filter(other -> record.key() != null && Objects.equals(record.key(), other.key()));
+    }
+
+    /** Whether a running transaction may keep readers of committed records from this one. */
+    boolean isHeldBack(RecordFacts record) {
+        return running().anyMatch(other -> other.mayBeBefore(record));
+    }
+
+    private Stream<RecordFacts> running() {
+        return records.stream().filter(record -> record.transaction.isRunning());
+    }
+
+    public boolean hasRunningTransaction() {
+        return running().findAny().isPresent();
+    }
+
+    public boolean hasRunningTransaction(int partition) {
+        return running().anyMatch(record -> record.partition < 0 || record.partition == partition);
+    }
+
+    boolean hasTransactions() {
+        return records.stream().anyMatch(record -> record.transaction.endedMs() != 0);
+    }
+
+    /** Whether its content can change without a request. */
+    public boolean isBeingCleaned() {
+        return cleanup.isTiered() || cleanup.compacts() || records().stream().anyMatch(RecordFacts::mayBeDeleted);
+    }
+
+    /** The records that every reader from the start must get now. */
+    public List<RecordFacts> required() {
+        return records().stream()
+                .filter(record -> record.mustExist() && !isHeldBack(record))
+                .toList();
+    }
+
+    /** How many committed records a partition may have from this offset on. */
+    public long countFrom(int partition, long offset) {
+        return offsets(partition).tailMap(offset).values().stream()
+                .filter(RecordFacts::mayBeCommitted)
+                .count();
+    }
+
+    /** Checks a read from the start to the end, of the records that the filter selects. */
+    public void checkComplete(List<RecordFacts> read, Predicate<RecordFacts> filter) {
+        Set<RecordFacts> seen = Set.copyOf(read);
+        Rule.REPEATED.check(seen.size() == read.size(), () -> "one read of " + name + " has a record twice: " + read);
+        for (RecordFacts record : required()) {
+            Rule.LOST.check(seen.contains(record) || !filter.test(record), () -> name + " lacks " + record);
+        }
+        for (RecordFacts record : read) {
+            Rule.ANSWER.check(filter.test(record), () -> "a filtered read of " + name + " has returned " + record);
+            // compaction never removes the newer of two records first
+            sameKey(record)
+                    .filter(newer -> record.isBefore(newer) && newer.isCommitted() && !isHeldBack(newer))
+                    .max(Comparator.comparingLong(RecordFacts::offset))
+                    .filter(newest -> !seen.contains(newest) && filter.test(newest) && newest.value() == null)
+                    .ifPresent(tombstone -> {
+                        throw Rule.INVISIBLE.violation(
+                                name + " has " + record + ", but no longer its tombstone " + tombstone);
+                    });
+        }
+    }
+
+    /** Whether retention or compaction must remove this record soon, unless a queue holds it. */
+    public boolean isDue(RecordFacts record) {
+        long quietMs = calendar.millis()
+                - records.stream()
+                        .filter(other -> other.partition < 0 || other.partition == record.partition)
+                        .mapToLong(other -> Math.max(other.timestampMs(), other.transaction.endedMs()))
+                        .max()
+                        .orElseThrow();
+        return cleanup.hasExpired(quietMs)
+                || (cleanup.compacts()
+                        && quietMs > COMPACTION_LAG.toMillis()
+                        && sameKey(record).anyMatch(newer -> newer.mustExist() && record.isBefore(newer)));
+    }
+}
