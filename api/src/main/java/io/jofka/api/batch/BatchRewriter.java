@@ -58,11 +58,13 @@ public final class BatchRewriter {
         }
         // in a batch without records, the time shows when the producer wrote last
         boolean keepsTime = header.isLogAppendTime() || kept.count == 0 || kept.count == header.recordCount();
-        int flags = (header.attributes() & ~BatchFields.CODEC_MASK) | codec.id();
+        // Kafka's consumer fails on a batch that names a codec and has no compressed bytes
+        Compression used = kept.count == 0 ? Compression.NONE : codec;
+        int flags = (header.attributes() & ~BatchFields.CODEC_MASK) | used.id();
         if (moveBase) {
             flags |= BatchFields.DELETE_HORIZON_FLAG;
         }
-        ByteBuffer batch = BatchBytes.finish(kept.bytes, kept.size, codec, level);
+        ByteBuffer batch = BatchBytes.finish(kept.bytes, kept.size, used, level);
         BatchHeader rewritten = new BatchHeader(
                 header.baseOffset(),
                 batch.limit(),

@@ -13,6 +13,7 @@ import org.apache.kafka.common.record.internal.MemoryRecordsBuilder;
 import org.apache.kafka.common.record.internal.MutableRecordBatch;
 import org.apache.kafka.common.record.internal.Record;
 import org.apache.kafka.common.record.internal.RecordBatch;
+import org.apache.kafka.common.utils.internals.BufferSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** The oracle: Kafka's own classes build and read batches, in terms of our value types. */
@@ -74,7 +75,8 @@ final class KafkaBatches {
         for (MutableRecordBatch batch :
                 MemoryRecords.readableRecords(batches.duplicate()).batches()) {
             batch.ensureValid();
-            Iterator<Record> each = batch.iterator();
+            // the consumer's way, which also opens the codec of a batch without records
+            Iterator<Record> each = batch.streamingIterator(BufferSupplier.NO_CACHING);
             while (each.hasNext()) {
                 Record record = each.next();
                 records.add(new LogRecord(

@@ -4,6 +4,7 @@ import io.jofka.api.batch.BadBatch;
 import io.jofka.api.batch.BatchHeader;
 import io.jofka.api.batch.BatchReader;
 import io.jofka.api.batch.BatchRewriter;
+import io.jofka.api.batch.Compression;
 import io.jofka.api.batch.LogRecord;
 import io.jofka.node.storage.Log.AbortedTransaction;
 import java.nio.ByteBuffer;
@@ -144,7 +145,9 @@ final class BatchCleaner {
             if (!isNewest(header)) {
                 return null;
             }
-            return header.recordCount() == 0 ? batch : rewrite(batch, header, null, false);
+            // earlier versions left the codec in an emptied batch, which a rewrite removes
+            boolean isEmptied = header.recordCount() == 0 && header.compression() == Compression.NONE;
+            return isEmptied ? batch : rewrite(batch, header, null, false);
         }
         if (header.isTransactional()) {
             withRecords.add(header.producerId());
