@@ -1234,6 +1234,7 @@ paths:
       x-right: describe-configs cluster
       tags: [Nodes]
       summary: List the dynamic configurations of a node, or the defaults for all nodes
+      description: Only a node knows the values with which it was started, so the response is 503 if it does not answer.
       responses:
         '200': {description: "The configurations, sorted by name", content: {application/json: {schema: {$ref: '#/components/schemas/ConfigPage'}}}}
         default: {$ref: '#/components/responses/Problem'}

@@ -4,6 +4,7 @@ import io.jofka.node.admin.kafka.AdminApis;
 import io.jofka.node.admin.rest.AclsResource;
 import io.jofka.node.admin.rest.BalanceResource;
 import io.jofka.node.admin.rest.ClusterDenials;
+import io.jofka.node.admin.rest.ClusterStartValues;
 import io.jofka.node.admin.rest.DamageResource;
 import io.jofka.node.admin.rest.DenialsResource;
 import io.jofka.node.admin.rest.ElectionsResource;
@@ -67,6 +68,7 @@ public final class Admin implements NodeFeature {
                 .provide(BalancerService.class, balancing)
                 .provide(ClusterResilience.class, resilience)
                 .provide(PartitionDamage.class, damage)
+                .provide(ClusterStartValues.class, new ClusterStartValues(platform))
                 .provide(ClusterDenials.class, denials);
     }
 

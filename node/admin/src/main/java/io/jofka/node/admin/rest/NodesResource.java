@@ -15,6 +15,7 @@ import io.jofka.node.controller.TopicAdmin.ConfigChange;
 import io.jofka.node.controller.TopicAdmin.Resource;
 import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.EffectiveConfig;
+import io.jofka.node.metadata.EffectiveConfigs;
 import io.jofka.node.metadata.NodeImage;
 import io.jofka.node.metadata.PartitionImage;
 import io.jofka.node.metadata.TopicImage;
@@ -61,10 +62,12 @@ public final class NodesResource {
     private static final String DEFAULT = "default";
 
     private final Platform platform;
+    private final ClusterStartValues startValues;
     private final MetadataChanges changes = new MetadataChanges();
 
     @Inject
-    NodesResource(Platform platform) {
+    NodesResource(Platform platform, ClusterStartValues startValues) {
+        this.startValues = startValues;
         this.platform = platform;
     }
 
@@ -240,7 +243,12 @@ public final class NodesResource {
     @GET
     @Path("/{node}/configs")
     public ConfigPage configs(@PathParam("node") String id) {
-        return page(resource(id));
+        String name = resource(id);
+        EffectiveConfigs configs = configsOf(name)
+                .orElseThrow(() -> new ProblemException(
+                        Fault.NODE_SILENT,
+                        "Node " + name + " does not answer, and only it knows the settings of its start."));
+        return page(name, configs.node(platform.images().current(), name));
     }
 
     @PATCH
@@ -289,10 +297,25 @@ public final class NodesResource {
         return Integer.toString(find(platform.images().current(), id).id());
     }
 
+    private Optional<EffectiveConfigs> configsOf(String name) {
+        return startValues.of(name.isEmpty() ? platform.nodeId() : Integer.parseInt(name));
+    }
+
+    /** The response to a change. For a node that does not answer, it has only the values that the metadata sets. */
     private ConfigPage page(String name) {
+        ClusterImage image = platform.images().current();
+        return page(
+                name,
+                configsOf(name)
+                        .map(configs -> configs.node(image, name))
+                        .orElseGet(() -> platform.metadata().configs().node(image, name).stream()
+                                .filter(config -> config.source() != EffectiveConfig.Source.DEFAULT)
+                                .toList()));
+    }
+
+    private static ConfigPage page(String name, List<EffectiveConfig> configs) {
         EffectiveConfig.Source own = name.isEmpty() ? EffectiveConfig.Source.CLUSTER : EffectiveConfig.Source.NODE;
-        List<ConfigEntry> entries = TopicViews.configs(
-                platform.metadata().configs().node(platform.images().current(), name), own);
+        List<ConfigEntry> entries = TopicViews.configs(configs, own);
         @Nullable String onePage = null;
         return new ConfigPage(entries, onePage, entries.size());
     }

@@ -1,0 +1,61 @@
+package io.jofka.node.admin.rest;
+
+import io.jofka.node.common.Network;
+import io.jofka.node.metadata.EffectiveConfigs;
+import io.jofka.node.server.Platform;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+
+/** The configurations with which each node was started. They are not in the metadata, so only that node knows them. */
+public final class ClusterStartValues {
+    private static final Network.Call CALL = new Network.Call("START_VALUES", Network.Lane.CONTROL);
+    private static final int TIMEOUT_MS = 3_000;
+
+    private final Platform platform;
+
+    public ClusterStartValues(Platform platform) {
+        this.platform = platform;
+        platform.net().serve(CALL, (_, _) -> CompletableFuture.completedFuture(encodeOwn()));
+    }
+
+    /** How the given node resolves configurations; empty if it does not answer. Blocks. */
+    Optional<EffectiveConfigs> of(int node) {
+        if (node == platform.nodeId()) {
+            return Optional.of(platform.metadata().configs());
+        }
+        return platform.net()
+                .call(node, CALL, new byte[0], TIMEOUT_MS)
+                .thenApply(bytes -> Optional.of(decode(node, bytes)))
+                .exceptionally(_ -> Optional.empty())
+                .join();
+    }
+
+    private byte[] encodeOwn() {
+        Properties values = new Properties();
+        values.putAll(platform.metadata().configs().startValues());
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try {
+            values.store(bytes, null);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return bytes.toByteArray();
+    }
+
+    private static EffectiveConfigs decode(int node, byte[] bytes) {
+        Properties values = new Properties();
+        try {
+            values.load(new ByteArrayInputStream(bytes));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return new EffectiveConfigs(
+                node, values.stringPropertyNames().stream().collect(Collectors.toMap(key -> key, values::getProperty)));
+    }
+}
