@@ -35,6 +35,7 @@ final class UserAccess {
     /** Held, since a logger without references loses its level. */
     private static final Logger AUDIT_LOGGER = Logger.getLogger(AuditLog.LOGGER);
 
+    private static final int MAX_ATTEMPTS = 10;
     private static final int CREATE_MS = 60_000;
     private static final int CREATED_AT_ONCE = 1_000;
 
@@ -129,8 +130,12 @@ final class UserAccess {
                         List.of(),
                         true))
                 .toList();
-        List<Outcome<String>> outcomes =
-                accounts.alter(changes, CREATE_MS).get().outcomes();
+        List<Outcome<String>> outcomes;
+        int attempts = 0;
+        do {
+            // the controller of a new cluster may still change, and a repeat creates no user twice
+            outcomes = accounts.alter(changes, CREATE_MS).get().outcomes();
+        } while (++attempts < MAX_ATTEMPTS && outcomes.stream().anyMatch(UserAccess::isTransient));
         for (int i = 0; i < users.size(); i++) {
             String name = users.get(i).name();
             switch (outcomes.get(i)) {
@@ -145,5 +150,10 @@ final class UserAccess {
                             null);
             }
         }
+    }
+
+    private static boolean isTransient(Outcome<String> outcome) {
+        return outcome instanceof Outcome.Rejected<String> rejected
+                && rejected.fault().retriable();
     }
 }
