@@ -87,21 +87,39 @@ final class UserViews {
         }
         world.site().settle();
         world.model().topics().forEach(topic -> RestReads.awaitEndedTransactions(world, topic));
-        Map<String, String> before = read(world, causes);
+        Map<String, String> before = readAtRest(world, causes);
         action.run();
         world.site().settle();
         // views that are collected from all nodes take a moment to fill
         List<String> differences = new ArrayList<>();
         world.site().eventually(Rule.UNCHANGED, () -> String.join("\n", differences), () -> {
-            Map<String, String> after = read(world, causes);
             differences.clear();
-            Stream.concat(before.keySet().stream(), after.keySet().stream())
-                    .distinct()
-                    .filter(field -> !Objects.equals(before.get(field), after.get(field)))
-                    .forEach(field ->
-                            differences.add(field + " was " + before.get(field) + " and is " + after.get(field)));
+            differences.addAll(differences(before, read(world, causes)));
             return differences.isEmpty();
         });
+    }
+
+    /** Earlier steps may still have effects, such as a rebalance, so it reads until nothing changes. */
+    private static Map<String, String> readAtRest(World world, Set<String> causes) {
+        Map<String, String> last = new TreeMap<>(read(world, causes));
+        List<String> differences = new ArrayList<>();
+        world.site().eventually(Rule.UNCHANGED, () -> "without any action, " + String.join("\n", differences), () -> {
+            Map<String, String> next = read(world, causes);
+            differences.clear();
+            differences.addAll(differences(last, next));
+            last.clear();
+            last.putAll(next);
+            return differences.isEmpty();
+        });
+        return last;
+    }
+
+    private static List<String> differences(Map<String, String> before, Map<String, String> after) {
+        return Stream.concat(before.keySet().stream(), after.keySet().stream())
+                .distinct()
+                .filter(field -> !Objects.equals(before.get(field), after.get(field)))
+                .map(field -> field + " was " + before.get(field) + " and is " + after.get(field))
+                .toList();
     }
 
     private static synchronized Map<String, String> paths(World world) {

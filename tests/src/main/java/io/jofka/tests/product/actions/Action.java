@@ -42,7 +42,7 @@ public abstract class Action {
         parameters.addAll(shared);
         parameters.addAll(List.of(own));
         if (kind == Kind.MAINTENANCE || kind == Kind.FAULT) {
-            parameters.add(Parameter.optional(COMPARE, "no", "no", "no", "no", "yes"));
+            parameters.add(Parameter.optional(COMPARE, "no", "no", "no", "no", "no", "no", "no", "yes"));
         }
     }
 
