@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 /** Plans that cross all features, on real nodes; see tests/whole-product.md. */
 @Tag("cluster")
 class WholeProductIT {
-    private static final List<Long> FIXED_SEEDS = List.of(1L, 2L, 3L);
+    private static final List<Long> FIXED_SEEDS = List.of(1L, 2L, 3L, 4L, 5L, 6L);
     private static final int NEW_SEEDS_OF_ALL = 40;
 
     @BeforeAll

@@ -35,6 +35,10 @@ final class ClearOut extends Action {
         site.settle();
         world.clients(GroupMember.class).forEach(GroupMember::leave);
         world.clients(TransactionOwner.class).forEach(owner -> owner.end(false));
+        site.repeatUntil(
+                () -> "transactions do not end: " + world.api().get("/transactions"),
+                () -> world.api().get("/transactions").findValuesAsText("state").stream()
+                        .allMatch(state -> state.matches("empty|complete.*")));
         List.copyOf(world.model().queues().keySet())
                 .forEach(queue -> Actions.run(world, "delete-queue queue=" + queue));
         world.model().topics().forEach(topic -> Actions.run(world, "delete-topic topic=" + topic.name()));

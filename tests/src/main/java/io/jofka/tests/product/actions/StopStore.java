@@ -18,11 +18,14 @@ final class StopStore extends Action {
         Path away = store.resolveSibling("unmounted");
         if (!Files.exists(away)) {
             Folders.move(store, away);
-            world.site().addFault(() -> {
-                // an upload that was under way may have created folders at the mount point
-                Folders.delete(store);
-                Folders.move(away, store);
-            });
+            world.site().addFault(() -> mount(away, store));
+        }
+    }
+
+    /** An upload that is under way may create folders at the mount point, which the mount hides. */
+    private static void mount(Path away, Path store) {
+        while (!away.toFile().renameTo(store.toFile())) {
+            Folders.move(store, away.resolveSibling("hidden-" + System.nanoTime()));
         }
     }
 }

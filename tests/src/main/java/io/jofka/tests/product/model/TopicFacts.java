@@ -221,6 +221,7 @@ public final class TopicFacts {
         return cleanup.hasExpired(quietMs)
                 || (cleanup.compacts()
                         && quietMs > COMPACTION_LAG.toMillis()
-                        && sameKey(record).anyMatch(newer -> newer.mustExist() && record.isBefore(newer)));
+                        && (record.key() == null
+                                || sameKey(record).anyMatch(newer -> newer.mustExist() && record.isBefore(newer))));
     }
 }
