@@ -26,7 +26,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>records of aborted transactions are removed;
  *   <li>a tombstone, or the marker of a transaction with no records left, is first given a delete horizon (KIP-534) and
  *     removed after it, once all other replicas have compacted their logs beyond it;
- *   <li>the latest batch of a producer is kept, if necessary without records, to preserve its sequence number (KIP-98).
+ *   <li>the latest batch of a producer is kept, if necessary without records, to preserve its sequence number (KIP-98);
+ *   <li>so is the last batch of the pass, since readers reach the end of a log only through a batch that ends there.
  * </ul>
  *
  * Batches must be passed in log order. Not thread-safe.
@@ -108,7 +109,7 @@ final class BatchCleaner {
         boolean needed = withRecords.remove(header.producerId());
         boolean hidesRecords = withAborted.remove(header.producerId());
         if (needed || header.recordCount() == 0) {
-            return needed || isNewest(header) ? batch : null;
+            return needed || mustRemain(header) ? batch : null;
         }
         if (!header.hasDeleteHorizon()) {
             return rewrite(batch, header, Set.of(), true);
@@ -117,7 +118,7 @@ final class BatchCleaner {
             return batch;
         }
         removedMarkers.add(header.baseOffset());
-        return isNewest(header) ? rewrite(batch, header, null, false) : null;
+        return mustRemain(header) ? rewrite(batch, header, null, false) : null;
     }
 
     private @Nullable ByteBuffer cleanRecords(ByteBuffer batch, BatchHeader header, boolean isAborted) {
@@ -142,7 +143,7 @@ final class BatchCleaner {
         }
         boolean nothing = isAborted || dropped.size() == header.recordCount();
         if (nothing) {
-            if (!isNewest(header)) {
+            if (!mustRemain(header)) {
                 return null;
             }
             // earlier versions left the codec in an emptied batch, which a rewrite removes
@@ -156,9 +157,11 @@ final class BatchCleaner {
         return dropped.isEmpty() && !setHorizon ? batch : rewrite(batch, header, dropped, setHorizon);
     }
 
-    private boolean isNewest(BatchHeader header) {
+    /** Whether the batch stays even without records. */
+    private boolean mustRemain(BatchHeader header) {
         Long newest = newestOfProducer.get(header.producerId());
-        return header.hasProducerId() && newest != null && newest == header.baseOffset();
+        return header.nextOffset() == mapEnd
+                || (header.hasProducerId() && newest != null && newest == header.baseOffset());
     }
 
     /** Rewrites the batch without the dropped records; null drops all. */

@@ -133,7 +133,8 @@ class DamageSim {
     @EnumSource
     void plantedBugIsFound(Bug bug) {
         long pinned = switch (bug) {
-            case COPY_HAS_A_WRONG_BASE_OFFSET, REPAIR_DOES_NOTHING -> 2;
+            case REPAIR_DOES_NOTHING -> 2;
+            case COPY_HAS_A_WRONG_BASE_OFFSET -> 4;
             case TOMBSTONES_DO_NOT_WAIT_FOR_OTHER_REPLICAS -> 8;
             case ABORTED_INDEX_IS_NOT_RESTORED -> 9;
             case COPY_OVERSTATES_THE_DAMAGE -> 12;
