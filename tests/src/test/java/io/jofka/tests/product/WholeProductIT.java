@@ -1,5 +1,8 @@
 package io.jofka.tests.product;
 
+import static org.hamcrest.MatcherAssert.assertThat;
+import static org.hamcrest.Matchers.empty;
+import static org.hamcrest.Matchers.not;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.jofka.tests.harness.Folders;
@@ -10,66 +13,51 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.SequencedMap;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Plans that cross all features, on real nodes; see tests/whole-product.md. */
 @Tag("cluster")
 class WholeProductIT {
-    private static final List<Long> FIXED_SEEDS = List.of(1L, 2L, 3L, 4L, 5L, 6L);
+    private static final String SAVED = "tests/src/test/resources/plans";
+    private static final int FIXED_SEEDS = 6;
     private static final int NEW_SEEDS_OF_ALL = 40;
 
-    @BeforeAll
-    static void needsCrashes() {
-        assumeTrue(NativeLibraries.arePreloaded(), "needs Linux and a C compiler");
-    }
+    private final SequencedMap<String, Plan> plans = new LinkedHashMap<>();
 
-    private static boolean has(String property) {
-        return System.getProperty(property) != null;
-    }
-
-    /** All saved plans, or the files of {@code -Dplan}. */
     @Test
-    void savedPlansPass() throws IOException {
-        if (has("seed") || has("seeds")) {
-            return;
+    void plansKeepAllRules() throws IOException {
+        assumeTrue(NativeLibraries.arePreloaded(), "needs Linux and a C compiler");
+        long base = Long.getLong("seeds.base", 1);
+        if (System.getProperty("seed") != null) {
+            addRandom(Long.parseLong(System.getProperty("seed")), 1);
+        } else if (System.getProperty("plan") != null) {
+            addSaved(System.getProperty("plan"));
+        } else if (System.getProperty("seeds") != null) {
+            addRandom(base, Integer.parseInt(System.getProperty("seeds")));
+        } else {
+            addSaved(SAVED);
+            addRandom(1, FIXED_SEEDS);
+            addRandom(base, Integer.getInteger("seeds.percent", 0) == 100 ? NEW_SEEDS_OF_ALL : 0);
         }
-        Path given = Folders.root().resolve(System.getProperty("plan", "tests/src/test/resources/plans"));
-        SequencedMap<String, Plan> plans = new LinkedHashMap<>();
-        try (Stream<Path> files = Files.walk(given)) {
-            for (Path file : files.filter(path -> path.toString().endsWith(".plan"))
+        assertThat("the selected plans", plans.keySet(), not(empty()));
+        PlanSearch.run(plans);
+    }
+
+    private void addSaved(String path) throws IOException {
+        try (Stream<Path> files = Files.walk(Folders.root().resolve(path))) {
+            for (Path file : files.filter(each -> each.toString().endsWith(".plan"))
                     .sorted()
                     .toList()) {
                 plans.put(file.getFileName().toString(), Actions.parse(Files.readString(file)));
             }
         }
-        PlanSearch.run(plans);
     }
 
-    @Test
-    void randomPlansPass() {
-        if (has("plan")) {
-            return;
-        }
-        SequencedMap<String, Plan> plans = new LinkedHashMap<>();
-        seeds().forEach(seed -> plans.put("-Dseed=" + seed, RandomPlans.of(seed)));
-        PlanSearch.run(plans);
-    }
-
-    private static List<Long> seeds() {
-        if (has("seed")) {
-            return List.of(Long.getLong("seed"));
-        }
-        long first = Long.getLong("seeds.base", 1);
-        int count = Integer.getInteger("seeds", Integer.getInteger("seeds.percent", 0) == 100 ? NEW_SEEDS_OF_ALL : 0);
-        return Stream.concat(
-                        has("seeds") ? Stream.of() : FIXED_SEEDS.stream(),
-                        LongStream.range(first, first + count).boxed())
-                .toList();
+    private void addRandom(long first, int count) {
+        LongStream.range(first, first + count).forEach(seed -> plans.put("-Dseed=" + seed, RandomPlans.of(seed)));
     }
 }

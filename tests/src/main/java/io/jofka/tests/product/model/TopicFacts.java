@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
@@ -29,7 +30,7 @@ public final class TopicFacts {
     private final InstantSource calendar;
     private final List<RecordFacts> records = new ArrayList<>();
     private final Map<String, RecordFacts> byId = new HashMap<>();
-    private final Map<Integer, TreeMap<Long, RecordFacts>> byOffset = new HashMap<>();
+    private final Map<Integer, NavigableMap<Long, RecordFacts>> byOffset = new HashMap<>();
     private final Map<Integer, Long> truncatedBefore = new HashMap<>();
     private int partitions;
     private Cleanup cleanup;
@@ -85,7 +86,7 @@ public final class TopicFacts {
         Rule.ONCE.check(!isNew || later == null, () -> name + " has stored " + record + ", before offset " + later);
     }
 
-    private TreeMap<Long, RecordFacts> offsets(int partition) {
+    private NavigableMap<Long, RecordFacts> offsets(int partition) {
         return byOffset.computeIfAbsent(partition, _ -> new TreeMap<>());
     }
 
