@@ -389,6 +389,7 @@ final class NodeCore implements AutoCloseable {
             registered = true;
             metadata.register(endpoints).get(REGISTER_MS, TimeUnit.MILLISECONDS);
             controllers.found();
+            DeletedLogs.remove(metadata, directory);
             RecoveredLogs.report(metadata, platform.nodeId(), directory.list());
             access.createFirstUsers();
             broker.start().get();

@@ -1,7 +1,7 @@
 package io.jofka.tests.faults;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.jofka.tests.faults.Plan.Kind;
+import io.jofka.tests.faults.FaultPlan.Kind;
 import io.jofka.tests.harness.Folders;
 import io.jofka.tests.harness.NativeLibraries;
 import io.jofka.tests.harness.Rest;
@@ -49,7 +49,7 @@ public final class FaultBench {
 
     /** The first seed from {@code base} on in which a disk fails, among other faults. */
     public long seedWithFailingDisk(long base) {
-        return Plan.seedWithFailingDisk(base, lengthMs, kinds);
+        return FaultPlan.seedWithFailingDisk(base, lengthMs, kinds);
     }
 
     /**
@@ -100,7 +100,7 @@ public final class FaultBench {
     }
 
     private Result one(TestCluster cluster, long seed) {
-        Plan plan = Plan.of(seed, lengthMs, kinds);
+        FaultPlan plan = FaultPlan.of(seed, lengthMs, kinds);
         String topic = topic(seed);
         Nemesis nemesis = new Nemesis(cluster, topic);
         try {

@@ -1,7 +1,7 @@
 package io.jofka.tests.faults;
 
-import io.jofka.tests.faults.Plan.Episode;
-import io.jofka.tests.faults.Plan.Step;
+import io.jofka.tests.faults.FaultPlan.Episode;
+import io.jofka.tests.faults.FaultPlan.Step;
 import io.jofka.tests.harness.Await;
 import io.jofka.tests.harness.NativeLibraries;
 import io.jofka.tests.harness.NodeDisk.Fault;
@@ -20,7 +20,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
-/** Executes a {@link Plan} on a cluster with relays, whose topic has three replicas. For one thread. */
+/** Executes a {@link FaultPlan} on a cluster with relays, whose topic has three replicas. For one thread. */
 final class Nemesis {
     private static final int REPLICAS = 3;
     private static final Duration DELAY = Duration.ofMillis(150);
@@ -62,7 +62,7 @@ final class Nemesis {
         return List.copyOf(problems);
     }
 
-    void carryOut(Plan plan, FaultRun.Clients clients) {
+    void carryOut(FaultPlan plan, FaultRun.Clients clients) {
         SplittableRandom random = new SplittableRandom(plan.seed());
         files.prepare();
         for (Episode episode : plan.episodes()) {
@@ -90,7 +90,7 @@ final class Nemesis {
 
     private void carryOut(Episode episode, FaultRun.Clients clients, SplittableRandom random) {
         clients.startBurst();
-        last(Plan.MIN_REST_MS);
+        last(FaultPlan.MIN_REST_MS);
         if (episode.steps().stream().anyMatch(step -> step.kind().takesDataAway())) {
             cluster.awaitInSync(topic, REPLICAS);
         }
@@ -118,7 +118,7 @@ final class Nemesis {
         done.add(String.join(" + ", words) + " for " + episode.lastMs() + " ms (" + (isOutage ? "outage, " : "")
                 + sinceStart(began) + " to " + sinceStart(System.nanoTime()) + ")");
         // the pause ends with the burst of the next episode
-        last(episode.restMs() - Plan.MIN_REST_MS);
+        last(episode.restMs() - FaultPlan.MIN_REST_MS);
     }
 
     private boolean isResilient() {
@@ -167,7 +167,7 @@ final class Nemesis {
             case DAMAGE, DAMAGE_STOPPED -> {
                 return step.kind() + " "
                         + damage(
-                                step.kind() == Plan.Kind.DAMAGE_STOPPED,
+                                step.kind() == FaultPlan.Kind.DAMAGE_STOPPED,
                                 random.nextBoolean() ? List.of(node) : List.of(node, other),
                                 random);
             }

@@ -3,7 +3,7 @@ package io.jofka.tests.product;
 import io.jofka.tests.product.actions.Action;
 import io.jofka.tests.product.actions.Actions;
 import io.jofka.tests.product.clients.BackgroundLoad;
-import io.jofka.tests.product.clients.GroupMember;
+import io.jofka.tests.product.clients.RestMember;
 import io.jofka.tests.product.model.Violation;
 import io.jofka.tests.product.plan.Plan;
 import io.jofka.tests.product.plan.Step;
@@ -81,7 +81,7 @@ public final class PlanRun {
     private void finish(World world) {
         LAST_STEPS.steps().forEach(step -> take(world, step, "in the final checks"));
         position = "in the final checks";
-        for (GroupMember member : world.clients(GroupMember.class)) {
+        for (RestMember member : world.clients(RestMember.class)) {
             if (!member.topics().isEmpty()) {
                 // a new member shows what was committed
                 member.leave();

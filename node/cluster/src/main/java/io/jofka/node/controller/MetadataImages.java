@@ -1,8 +1,6 @@
 package io.jofka.node.controller;
 
 import io.jofka.node.metadata.ClusterImage;
-import java.util.Set;
-import java.util.UUID;
 
 /** This node's view of the committed metadata. Thread-safe. */
 public interface MetadataImages {
@@ -30,14 +28,6 @@ public interface MetadataImages {
      * thread that applies it.
      */
     void onChange(Listener listener);
-
-    /**
-     * The topics whose deletion this node has applied since its start, while it caught up. Only the first call returns
-     * any: from then on, its caller follows the changes as a listener.
-     */
-    default Set<UUID> takeDeletedTopics() {
-        return Set.of();
-    }
 
     /** Receives each change from one image to the next. */
     @FunctionalInterface

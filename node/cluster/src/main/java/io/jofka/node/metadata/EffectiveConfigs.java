@@ -100,11 +100,6 @@ public final class EffectiveConfigs {
         return set.isEmpty() && value.equals(key.defaultValue()) ? Optional.empty() : Optional.of(value);
     }
 
-    /** The keys that were set at the start of this node. */
-    public Map<String, String> startValues() {
-        return startValues;
-    }
-
     /** The value of a key at the start of this node. */
     public String startValue(ConfigKey key) {
         return startValues.getOrDefault(key.name(), key.defaultValue());

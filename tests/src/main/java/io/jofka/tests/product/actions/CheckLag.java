@@ -1,6 +1,6 @@
 package io.jofka.tests.product.actions;
 
-import io.jofka.tests.product.clients.GroupMember;
+import io.jofka.tests.product.clients.RestMember;
 import io.jofka.tests.product.clients.RestReads;
 import io.jofka.tests.product.plan.Parameter;
 import io.jofka.tests.product.plan.Step;
@@ -17,7 +17,7 @@ final class CheckLag extends Action {
     @Override
     public void run(World world, Step step) {
         String group = step.text("group");
-        GroupMember member = GroupMember.of(world, group);
+        RestMember member = RestMember.of(world, group);
         // the lag never waits for a new leader, and then shows an earlier end
         if (!member.hasJoined() || world.site().hasFaults()) {
             return;

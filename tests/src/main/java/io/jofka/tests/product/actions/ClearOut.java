@@ -1,7 +1,7 @@
 package io.jofka.tests.product.actions;
 
 import io.jofka.tests.product.clients.Batch;
-import io.jofka.tests.product.clients.GroupMember;
+import io.jofka.tests.product.clients.RestMember;
 import io.jofka.tests.product.clients.TransactionOwner;
 import io.jofka.tests.product.model.Rule;
 import io.jofka.tests.product.plan.Step;
@@ -33,7 +33,7 @@ final class ClearOut extends Action {
     public void run(World world, Step step) {
         Site site = world.site();
         site.settle();
-        world.clients(GroupMember.class).forEach(GroupMember::leave);
+        world.clients(RestMember.class).forEach(RestMember::leave);
         world.clients(TransactionOwner.class).forEach(owner -> owner.end(false));
         site.repeatUntil(
                 () -> "transactions do not end: " + world.api().get("/transactions"),

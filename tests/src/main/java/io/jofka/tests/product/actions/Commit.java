@@ -1,6 +1,6 @@
 package io.jofka.tests.product.actions;
 
-import io.jofka.tests.product.clients.GroupMember;
+import io.jofka.tests.product.clients.RestMember;
 import io.jofka.tests.product.clients.TransactionOwner;
 import io.jofka.tests.product.plan.Parameter;
 import io.jofka.tests.product.plan.Step;
@@ -14,7 +14,7 @@ final class Commit extends Action {
 
     @Override
     public void run(World world, Step step) {
-        GroupMember member = GroupMember.of(world, step.text("group"));
+        RestMember member = RestMember.of(world, step.text("group"));
         if (member.hasJoined() && step.is("transaction", "none")) {
             member.commit();
         } else if (member.hasJoined()) {

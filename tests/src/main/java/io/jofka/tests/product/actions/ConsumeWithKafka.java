@@ -1,7 +1,7 @@
 package io.jofka.tests.product.actions;
 
-import io.jofka.tests.product.clients.GroupMember;
 import io.jofka.tests.product.clients.KafkaClients;
+import io.jofka.tests.product.clients.RestMember;
 import io.jofka.tests.product.clients.RestReads;
 import io.jofka.tests.product.model.Certainty;
 import io.jofka.tests.product.model.ReaderFacts;
@@ -24,7 +24,7 @@ final class ConsumeWithKafka extends Action {
     @Override
     public void run(World world, Step step) {
         world.model().topic(step.text("topic")).ifPresent(topic -> {
-            GroupMember.of(world, GROUP).leave();
+            RestMember.of(world, GROUP).leave();
             RestReads.awaitEndedTransactions(world, topic);
             // a fault could make it join again, and then it would rightly repeat records
             world.site().settle();

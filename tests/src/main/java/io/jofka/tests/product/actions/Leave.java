@@ -1,6 +1,6 @@
 package io.jofka.tests.product.actions;
 
-import io.jofka.tests.product.clients.GroupMember;
+import io.jofka.tests.product.clients.RestMember;
 import io.jofka.tests.product.plan.Parameter;
 import io.jofka.tests.product.plan.Step;
 import io.jofka.tests.product.site.World;
@@ -13,6 +13,6 @@ final class Leave extends Action {
 
     @Override
     public void run(World world, Step step) {
-        GroupMember.of(world, step.text("group")).leave();
+        RestMember.of(world, step.text("group")).leave();
     }
 }

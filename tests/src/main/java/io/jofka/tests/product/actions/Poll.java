@@ -1,6 +1,6 @@
 package io.jofka.tests.product.actions;
 
-import io.jofka.tests.product.clients.GroupMember;
+import io.jofka.tests.product.clients.RestMember;
 import io.jofka.tests.product.plan.Parameter;
 import io.jofka.tests.product.plan.Step;
 import io.jofka.tests.product.site.World;
@@ -19,7 +19,7 @@ final class Poll extends Action {
 
     @Override
     public void run(World world, Step step) {
-        GroupMember member = GroupMember.of(world, step.text("group"));
+        RestMember member = RestMember.of(world, step.text("group"));
         member.subscribe(step.list("topics"));
         if (step.is("records", "all")) {
             member.catchUp();

@@ -1,7 +1,7 @@
 package io.jofka.tests.product.actions;
 
-import io.jofka.tests.product.clients.GroupMember;
 import io.jofka.tests.product.clients.KafkaClients;
+import io.jofka.tests.product.clients.RestMember;
 import io.jofka.tests.product.clients.RestReads;
 import io.jofka.tests.product.model.TopicFacts;
 import io.jofka.tests.product.plan.Parameter;
@@ -21,7 +21,7 @@ final class ResetGroup extends Action {
     @Override
     public void run(World world, Step step) {
         String group = step.text("group");
-        GroupMember.of(world, group).leave();
+        RestMember.of(world, group).leave();
         Optional<TopicFacts> topic = world.model().topic(step.text("topic"));
         topic.ifPresent(facts -> RestReads.awaitEndedTransactions(world, facts));
         KafkaClients.awaitMetadata(world);

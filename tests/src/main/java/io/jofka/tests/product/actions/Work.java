@@ -1,6 +1,6 @@
 package io.jofka.tests.product.actions;
 
-import io.jofka.tests.product.clients.QueueWorker;
+import io.jofka.tests.product.clients.RestJobWorker;
 import io.jofka.tests.product.clients.RestReads;
 import io.jofka.tests.product.model.QueueFacts;
 import io.jofka.tests.product.model.TopicFacts;
@@ -28,14 +28,14 @@ final class Work extends Action {
         }
         Optional<TopicFacts> topic = world.model().topic(queue.topicName());
         if (!step.is("jobs", "all") || topic.isEmpty()) {
-            QueueWorker.work(world, queue, step.is("jobs", "all") ? 1 : step.number("jobs"), step.text("action"));
+            RestJobWorker.work(world, queue, step.is("jobs", "all") ? 1 : step.number("jobs"), step.text("action"));
             return;
         }
         TopicFacts facts = topic.orElseThrow();
         RestReads.awaitEndedTransactions(world, facts);
         world.site().repeatUntil(() -> queue.name() + " does not deliver " + queue.owed(facts), () -> {
-            QueueWorker.checkCount(world, queue, facts);
-            QueueWorker.work(world, queue, 100, "accept");
+            RestJobWorker.checkCount(world, queue, facts);
+            RestJobWorker.work(world, queue, 100, "accept");
             return queue.owed(facts).isEmpty();
         });
     }

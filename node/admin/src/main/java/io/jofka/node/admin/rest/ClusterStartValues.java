@@ -1,7 +1,10 @@
 package io.jofka.node.admin.rest;
 
 import io.jofka.node.common.Network;
+import io.jofka.node.metadata.EffectiveConfig;
 import io.jofka.node.metadata.EffectiveConfigs;
+import io.jofka.node.metadata.config.ConfigKey;
+import io.jofka.node.metadata.config.StartKeys;
 import io.jofka.node.server.Platform;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -38,7 +41,14 @@ public final class ClusterStartValues {
 
     private byte[] encodeOwn() {
         Properties values = new Properties();
-        values.putAll(platform.metadata().configs().startValues());
+        platform.metadata().configs().node(platform.images().current(), "").stream()
+                .flatMap(config -> config.overridden().stream())
+                .filter(setting -> setting.source() == EffectiveConfig.Source.STATIC)
+                .forEach(setting -> values.setProperty(setting.name(), setting.value()));
+        // the limits within which the values apply
+        for (ConfigKey key : StartKeys.table().keys()) {
+            values.setProperty(key.name(), platform.metadata().configs().startValue(key));
+        }
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try {
             values.store(bytes, null);

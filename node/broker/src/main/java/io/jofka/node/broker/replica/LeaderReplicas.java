@@ -202,11 +202,6 @@ final class LeaderReplicas {
         }
     }
 
-    /** Deletes the files of a log that is not open in any role. */
-    void removeUnopened(TopicPartition id) {
-        openers.execute(() -> removeFiles(id));
-    }
-
     /** Completes when every partition serves or is known to be unavailable. */
     CompletableFuture<Void> allOpened() {
         return CompletableFuture.allOf(

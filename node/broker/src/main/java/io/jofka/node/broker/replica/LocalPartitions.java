@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Gives the partitions of this node the role that the newest image assigns: {@link LeaderReplicas} or {@link
  * FollowerReplicas} open, reconfigure, close and delete their logs. Files are deleted only after a committed record has deleted the topic or moved the replica away.
- * Directories of other topics that the first image does not contain are kept and reported, since a damaged or lost image must
+ * Directories of topics that the first image does not contain are kept and reported, since a damaged or lost image must
  * not destroy data.
  *
  * <p>{@link #find} is thread-safe. {@link #changed} is called by one thread, in the order of the images, and leaves all
@@ -139,7 +139,7 @@ final class LocalPartitions implements PartitionLookup, MetadataImages.Listener 
                     .forEach(this::removed);
         }
         if (first) {
-            resolveStrays(after);
+            reportStrays(after);
             forgetDeleted(after);
         }
     }
@@ -321,12 +321,9 @@ final class LocalPartitions implements PartitionLookup, MetadataImages.Listener 
         }
     }
 
-    private void resolveStrays(ClusterImage after) {
-        Set<UUID> deleted = images.takeDeletedTopics();
+    private void reportStrays(ClusterImage after) {
         for (TopicPartition stored : store.stored()) {
-            if (after.topic(stored.topicId()).isEmpty() && deleted.contains(stored.topicId())) {
-                leaders.removeUnopened(stored);
-            } else if (after.partition(stored).isEmpty()) {
+            if (after.partition(stored).isEmpty()) {
                 LOG.log(
                         Level.WARNING,
                         "The directory of {0} belongs to no existing topic and is kept. Delete it if its topic was"

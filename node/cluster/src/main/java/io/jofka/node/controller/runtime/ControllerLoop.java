@@ -278,9 +278,6 @@ final class ControllerLoop implements MetadataLog.Listener {
                 MetadataRecord record = RecordCodec.record(committed.bytes());
                 replay.replay(record, committed.index(), commit.term());
                 records.add(record);
-                if (record instanceof MetadataRecord.RemoveTopic(UUID id)) {
-                    images.noteDeleted(id);
-                }
                 bytes += committed.bytes().length;
             }
         }

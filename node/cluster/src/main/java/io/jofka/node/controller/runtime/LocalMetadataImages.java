@@ -6,10 +6,7 @@ import io.jofka.node.controller.MetadataImages.ControllerContact;
 import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.MetadataImage;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -17,7 +14,6 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The metadata images applied on this node. Only the controller's loop publishes them.
@@ -32,9 +28,6 @@ final class LocalMetadataImages implements MetadataImages {
 
     @GuardedBy("listening")
     private final List<Listener> listeners = new ArrayList<>();
-
-    @GuardedBy("listening")
-    private @Nullable Set<UUID> deletedTopics = new HashSet<>();
 
     private final ReentrantLock waiting = new ReentrantLock();
     private final Condition indexAdvanced = waiting.newCondition();
@@ -59,30 +52,6 @@ final class LocalMetadataImages implements MetadataImages {
 
     MetadataImage image() {
         return current;
-    }
-
-    /** Call it before publishing the image that lacks the topic. */
-    void noteDeleted(UUID topic) {
-        listening.lock();
-        try {
-            if (deletedTopics != null) {
-                deletedTopics.add(topic);
-            }
-        } finally {
-            listening.unlock();
-        }
-    }
-
-    @Override
-    public Set<UUID> takeDeletedTopics() {
-        listening.lock();
-        try {
-            Set<UUID> taken = deletedTopics;
-            deletedTopics = null;
-            return taken == null ? Set.of() : taken;
-        } finally {
-            listening.unlock();
-        }
     }
 
     /** Publishes an image. Its index counts as reached once all listeners have been called. */

@@ -10,8 +10,8 @@ import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.lessThanOrEqualTo;
 import static org.hamcrest.Matchers.oneOf;
 
-import io.jofka.tests.faults.Plan.Kind;
-import io.jofka.tests.faults.Plan.Step;
+import io.jofka.tests.faults.FaultPlan.Kind;
+import io.jofka.tests.faults.FaultPlan.Step;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -19,23 +19,23 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-class PlanTest {
+class FaultPlanTest {
     private static final Set<Kind> ALL = EnumSet.allOf(Kind.class);
 
-    private static List<Step> steps(Plan plan) {
+    private static List<Step> steps(FaultPlan plan) {
         return plan.episodes().stream().flatMap(e -> e.steps().stream()).toList();
     }
 
     @Test
     void theSameSeedMakesTheSamePlan() {
-        assertThat(Plan.of(7, 40_000, ALL), equalTo(Plan.of(7, 40_000, ALL)));
-        assertThat(Plan.of(7, 40_000, ALL).equals(Plan.of(8, 40_000, ALL)), is(false));
+        assertThat(FaultPlan.of(7, 40_000, ALL), equalTo(FaultPlan.of(7, 40_000, ALL)));
+        assertThat(FaultPlan.of(7, 40_000, ALL).equals(FaultPlan.of(8, 40_000, ALL)), is(false));
     }
 
     @Test
     void twentySeedsHaveEveryKindAndPairs() {
-        List<Plan> plans = LongStream.range(1, 21)
-                .mapToObj(seed -> Plan.of(seed, 40_000, ALL))
+        List<FaultPlan> plans = LongStream.range(1, 21)
+                .mapToObj(seed -> FaultPlan.of(seed, 40_000, ALL))
                 .toList();
         Set<Kind> seen = plans.stream()
                 .flatMap(plan -> steps(plan).stream())
@@ -53,19 +53,19 @@ class PlanTest {
     void theSeedsForAnyBaseHaveAFailingDiskAndTogetherEveryKind() {
         Set<Kind> seen = EnumSet.noneOf(Kind.class);
         for (long base = 999_999_999_999L; base > 0; base -= 33_333_333_333L) {
-            Set<Kind> kinds = Plan.of(Plan.seedWithFailingDisk(base, 40_000, ALL), 40_000, ALL)
+            Set<Kind> kinds = FaultPlan.of(FaultPlan.seedWithFailingDisk(base, 40_000, ALL), 40_000, ALL)
                     .kinds();
             assertThat(kinds, hasItem(oneOf(Kind.WRITES_FAIL, Kind.FORCES_FAIL)));
             seen.addAll(kinds);
         }
         assertThat(seen, equalTo(ALL));
-        assertThat(Plan.seedWithFailingDisk(5, 40_000, EnumSet.of(Kind.KILL)), is(5L));
+        assertThat(FaultPlan.seedWithFailingDisk(5, 40_000, EnumSet.of(Kind.KILL)), is(5L));
     }
 
     @Test
     void oneDiskIsLostAtATimeAndNothingElseMeanwhile() {
         for (long seed = 1; seed < 500; seed++) {
-            for (Plan.Episode episode : Plan.of(seed, 40_000, ALL).episodes()) {
+            for (FaultPlan.Episode episode : FaultPlan.of(seed, 40_000, ALL).episodes()) {
                 boolean wipes =
                         episode.steps().stream().anyMatch(step -> step.kind().takesDataAway());
                 assertThat(episode.steps().size(), lessThanOrEqualTo(wipes ? 1 : 2));
@@ -76,6 +76,7 @@ class PlanTest {
     @Test
     void onlyTheKindsThatWereAskedForHappen() {
         Set<Kind> asked = EnumSet.of(Kind.KILL, Kind.PAUSE);
-        assertThat(steps(Plan.of(3, 60_000, asked)).stream().map(Step::kind).toList(), everyItem(is(in(asked))));
+        assertThat(
+                steps(FaultPlan.of(3, 60_000, asked)).stream().map(Step::kind).toList(), everyItem(is(in(asked))));
     }
 }

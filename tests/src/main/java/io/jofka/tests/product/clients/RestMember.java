@@ -13,7 +13,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The one REST member of a group. The group {@code late} starts at the latest offset, any other at the earliest. */
-public final class GroupMember {
+public final class RestMember {
     private static final int SESSION_MS = 1_800_000;
 
     private final World world;
@@ -23,14 +23,14 @@ public final class GroupMember {
     private String name = "";
     private @Nullable String cursor;
 
-    private GroupMember(World world, String group) {
+    private RestMember(World world, String group) {
         this.world = world;
         this.group = group;
         this.facts = world.model().group(group);
     }
 
-    public static GroupMember of(World world, String group) {
-        return world.client(GroupMember.class, group, () -> new GroupMember(world, group));
+    public static RestMember of(World world, String group) {
+        return world.client(RestMember.class, group, () -> new RestMember(world, group));
     }
 
     public boolean startsAtEnd() {

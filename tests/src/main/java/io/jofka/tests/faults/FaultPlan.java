@@ -10,13 +10,13 @@ import java.util.SplittableRandom;
  * The faults of one run, derived from a seed: consecutive episodes of one or two simultaneous faults, each followed by
  * a pause. Deterministic: the same seed and kinds give the same plan.
  */
-record Plan(long seed, List<Episode> episodes) {
+record FaultPlan(long seed, List<Episode> episodes) {
     private static final int MIN_LAST_MS = 500;
     private static final int MAX_LAST_MS = 7_000;
     static final int MIN_REST_MS = 300;
     private static final int MAX_REST_MS = 4_000;
 
-    Plan {
+    FaultPlan {
         episodes = List.copyOf(episodes);
     }
 
@@ -132,7 +132,7 @@ record Plan(long seed, List<Episode> episodes) {
     }
 
     /** @param lengthMs approximate time until the last episode begins */
-    static Plan of(long seed, int lengthMs, Set<Kind> kinds) {
+    static FaultPlan of(long seed, int lengthMs, Set<Kind> kinds) {
         SplittableRandom random = new SplittableRandom(seed);
         List<Kind> possible = new ArrayList<>(EnumSet.copyOf(kinds));
         List<Episode> episodes = new ArrayList<>();
@@ -153,7 +153,7 @@ record Plan(long seed, List<Episode> episodes) {
             episodes.add(episode);
             at += episode.lastMs() + episode.restMs();
         }
-        return new Plan(seed, episodes);
+        return new FaultPlan(seed, episodes);
     }
 
     /**

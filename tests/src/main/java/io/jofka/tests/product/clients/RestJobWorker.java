@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** A REST worker, which ends each job in the step in which it has received it. */
-public final class QueueWorker {
-    private QueueWorker() {}
+public final class RestJobWorker {
+    private RestJobWorker() {}
 
     /** @param action an action of an acknowledgement, or {@code abandon} to let the locks expire */
     public static void work(World world, QueueFacts queue, int maxRecords, String action) {
