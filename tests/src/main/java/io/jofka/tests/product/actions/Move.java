@@ -36,7 +36,6 @@ final class Move extends Action {
             world.api()
                     .change(Request.post("/reassignments", Map.of("moves", List.of(move))))
                     .orFail();
-            world.model().noteMove();
         });
     }
 }

@@ -147,7 +147,8 @@ public final class TransactionOwner implements AutoCloseable {
             answered.add(response.request());
             return true;
         }
-        if (world.model().hasMoves() && response.problem().equals("transaction-abortable")) {
+        // a move changes its topic too, and the balancer moves replicas at any time
+        if (world.site().members().size() > 1 && response.problem().equals("transaction-abortable")) {
             world.model().noteChange();
         }
         giveUp(response, Certainty.IMPOSSIBLE);

@@ -19,7 +19,6 @@ public final class Model {
     private final Map<String, QueueFacts> queues = new TreeMap<>();
     private final Set<Right> rights = new HashSet<>();
     private int changes;
-    private boolean hasMoves;
 
     public Model(InstantSource calendar) {
         this.calendar = calendar;
@@ -67,15 +66,6 @@ public final class Model {
     /** A topic has changed or time has passed, which may end the transactions and producers that exist now. */
     public void noteChange() {
         changes++;
-    }
-
-    /** A move changes its topic when it ends, at a time that the model does not know. */
-    public void noteMove() {
-        hasMoves = true;
-    }
-
-    public boolean hasMoves() {
-        return hasMoves;
     }
 
     public int changes() {
