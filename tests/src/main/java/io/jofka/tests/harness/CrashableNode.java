@@ -4,13 +4,16 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * An embedded node that can crash as a process does. All its traffic passes relays, and all its writes are in a journal.
  * A kill first closes the relays and then ends the journal, so nobody hears of anything that the journal lacks. The node
  * then stops unobserved, and its folder is built again from the journal.
  */
-final class CrashableNode implements TestNode {
+public final class CrashableNode implements TestNode {
+    private static final AtomicInteger UNOBSERVED = new AtomicInteger();
+
     private final int id;
     private final Links links;
     private final NodeDisk disk;
@@ -73,6 +76,7 @@ final class CrashableNode implements TestNode {
             return;
         }
         isKilled = true;
+        UNOBSERVED.incrementAndGet();
         links.unplug(id);
         disk.endJournal();
         ended = CompletableFuture.runAsync(
@@ -80,10 +84,16 @@ final class CrashableNode implements TestNode {
                     try {
                         node.stopWithoutHandover();
                     } finally {
+                        UNOBSERVED.decrementAndGet();
                         disk.rewindToKill();
                     }
                 },
                 task -> Thread.ofPlatform().daemon().name("killed-" + id).start(task));
+    }
+
+    /** Whether a node of this JVM still runs after its kill or the end of its test. A real one would log nothing more. */
+    public static boolean isAnyRunningUnobserved() {
+        return UNOBSERVED.get() > 0;
     }
 
     /** Returns when the folder of a killed node is as the kill has left it. */
@@ -106,6 +116,11 @@ final class CrashableNode implements TestNode {
     public void close() {
         awaitEnd();
         disk.endJournal();
-        node.close();
+        UNOBSERVED.incrementAndGet();
+        try {
+            node.close();
+        } finally {
+            UNOBSERVED.decrementAndGet();
+        }
     }
 }

@@ -138,7 +138,10 @@ public final class ClusterMonitor implements AutoCloseable {
                 schedule(Math.max(TICK_MS, sampleMs - sinceMs));
             }
         } catch (RuntimeException e) {
-            LOGGER.log(System.Logger.Level.ERROR, "failed to monitor the cluster; retrying", e);
+            // the executor of a node that stops rejects the next tick
+            if (!owner.isShutdown()) {
+                LOGGER.log(System.Logger.Level.ERROR, "failed to monitor the cluster; retrying", e);
+            }
         }
     }
 
