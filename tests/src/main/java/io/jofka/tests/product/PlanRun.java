@@ -22,10 +22,12 @@ public final class PlanRun {
         heal
         end-transaction id=t1 by=commit
         end-transaction id=t2 by=abort
+        await-cleanup
         read topic=a
         read topic=b
         read topic=c
         read topic=a via=kafka
+        read-last topic=a
         read-replicas topic=a
         work queue=q1
         work queue=q2

@@ -12,7 +12,7 @@ import java.util.random.RandomGenerator;
 
 /** Makes a plan from a seed. Each seed leaves out a random half of the actions, so that the others meet more often. */
 public final class RandomPlans {
-    private static final int STEPS = 70;
+    private static final int STEPS = 150;
 
     private RandomPlans() {}
 

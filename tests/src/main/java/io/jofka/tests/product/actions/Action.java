@@ -17,7 +17,7 @@ public abstract class Action {
 
     /** Which random plans have an action. */
     public enum Kind {
-        /** All of them. */
+        /** All of them: it changes nothing, or other actions need it. */
         BASIC,
         /** Half of them. */
         OPTIONAL,

@@ -12,7 +12,7 @@ import java.util.Optional;
 /** Gives a topic one more partition. */
 final class AddPartition extends Action {
     AddPartition() {
-        super(Kind.OPTIONAL, 2, Parameter.TOPIC);
+        super(Kind.OPTIONAL, 4, Parameter.TOPIC);
     }
 
     @Override

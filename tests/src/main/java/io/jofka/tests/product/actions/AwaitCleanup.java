@@ -13,7 +13,7 @@ import java.util.List;
 /** Waits until retention and compaction have removed all that is due, and until tiered topics are uploaded. */
 final class AwaitCleanup extends Action {
     AwaitCleanup() {
-        super(Kind.BASIC, 4);
+        super(Kind.BASIC, 8);
     }
 
     @Override

@@ -11,7 +11,7 @@ import io.jofka.tests.product.site.World;
 /** Compares the lag of a group with the model, for the topics of its member. */
 final class CheckLag extends Action {
     CheckLag() {
-        super(Kind.BASIC, 3, Parameter.GROUP);
+        super(Kind.BASIC, 6, Parameter.GROUP);
     }
 
     @Override

@@ -69,11 +69,8 @@ final class ClearOut extends Action {
                     withValues.clear();
                     try (Stream<Path> files = Files.walk(folder)) {
                         for (Path file : files.filter(Files::isRegularFile).toList()) {
-                            String content = Files.readString(file, StandardCharsets.ISO_8859_1);
-                            // journals and indexes are created at their full size
-                            sizes.put(
-                                    folder.relativize(file),
-                                    content.chars().filter(c -> c != 0).count());
+                            String content = withoutZeros(Files.readAllBytes(file));
+                            sizes.put(folder.relativize(file), (long) content.length());
                             if (content.contains(Batch.VALUE_PREFIX)) {
                                 withValues.add(folder.relativize(file));
                             }
@@ -85,5 +82,16 @@ final class ClearOut extends Action {
                     return withValues.isEmpty()
                             && sizes.values().stream().mapToLong(size -> size).sum() <= maxBytes;
                 });
+    }
+
+    /** Journals and indexes are created at their full size. */
+    private static String withoutZeros(byte[] bytes) {
+        int length = 0;
+        for (byte value : bytes) {
+            if (value != 0) {
+                bytes[length++] = value;
+            }
+        }
+        return new String(bytes, 0, length, StandardCharsets.ISO_8859_1);
     }
 }

@@ -9,7 +9,7 @@ import io.jofka.tests.product.site.World;
 /** The REST member of a group commits its position, by itself or in a transaction. */
 final class Commit extends Action {
     Commit() {
-        super(Kind.BASIC, 4, Parameter.GROUP, Parameter.optional("transaction", "none", "none", "commit", "abort"));
+        super(Kind.BASIC, 8, Parameter.GROUP, Parameter.optional("transaction", "none", "none", "commit", "abort"));
     }
 
     @Override

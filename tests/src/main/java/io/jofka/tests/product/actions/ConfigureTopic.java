@@ -11,7 +11,7 @@ import java.util.Optional;
 /** Changes retention, compaction and tiering. A topic that is tiered stays so, and cannot become compacted. */
 final class ConfigureTopic extends Action {
     ConfigureTopic() {
-        super(Kind.OPTIONAL, 4, CleanupSettings.PARAMETERS);
+        super(Kind.OPTIONAL, 8, CleanupSettings.PARAMETERS);
     }
 
     @Override

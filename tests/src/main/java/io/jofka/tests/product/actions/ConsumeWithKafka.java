@@ -18,7 +18,7 @@ final class ConsumeWithKafka extends Action {
     private static final String GROUP = "early";
 
     ConsumeWithKafka() {
-        super(Kind.OPTIONAL, 3, Parameter.TOPIC, Parameter.optional("protocol", "classic", "consumer"));
+        super(Kind.OPTIONAL, 6, Parameter.TOPIC, Parameter.optional("protocol", "classic", "consumer"));
     }
 
     @Override

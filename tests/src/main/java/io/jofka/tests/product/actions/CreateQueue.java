@@ -15,7 +15,7 @@ import java.util.Optional;
 /** Creates a queue on a topic, unless one with that name exists. Its jobs never die, and return without a back-off. */
 final class CreateQueue extends Action {
     CreateQueue() {
-        super(Kind.OPTIONAL, 5, Parameter.QUEUE, Parameter.TOPIC);
+        super(Kind.OPTIONAL, 10, Parameter.QUEUE, Parameter.TOPIC);
     }
 
     @Override

@@ -8,7 +8,7 @@ import io.jofka.tests.product.site.World;
 /** Deletes a queue. A later one with its name starts over. */
 final class DeleteQueue extends Action {
     DeleteQueue() {
-        super(Kind.OPTIONAL, 1, Parameter.QUEUE);
+        super(Kind.OPTIONAL, 2, Parameter.QUEUE);
     }
 
     @Override

@@ -8,7 +8,7 @@ import io.jofka.tests.product.site.World;
 /** Deletes a topic, and may create one with the same name at once. */
 final class DeleteTopic extends Action {
     DeleteTopic() {
-        super(Kind.OPTIONAL, 3, Parameter.TOPIC, Parameter.optional("recreate", "no", "yes", "yes"));
+        super(Kind.OPTIONAL, 6, Parameter.TOPIC, Parameter.optional("recreate", "no", "yes", "yes"));
     }
 
     @Override

@@ -10,7 +10,7 @@ final class EndTransaction extends Action {
     EndTransaction() {
         super(
                 Kind.BASIC,
-                7,
+                14,
                 Parameter.TRANSACTION,
                 Parameter.required("by", "commit", "commit", "commit", "abort", "takeover"));
     }

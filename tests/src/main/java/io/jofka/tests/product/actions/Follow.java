@@ -25,7 +25,7 @@ final class Follow extends Action {
     }
 
     Follow() {
-        super(Kind.OPTIONAL, 6, Parameter.TOPIC);
+        super(Kind.BASIC, 6, Parameter.TOPIC);
     }
 
     @Override

@@ -8,7 +8,7 @@ import io.jofka.tests.product.site.World;
 /** The REST member of a group leaves without a commit. */
 final class Leave extends Action {
     Leave() {
-        super(Kind.BASIC, 3, Parameter.GROUP);
+        super(Kind.BASIC, 6, Parameter.GROUP);
     }
 
     @Override

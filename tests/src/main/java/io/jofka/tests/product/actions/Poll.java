@@ -10,7 +10,7 @@ final class Poll extends Action {
     Poll() {
         super(
                 Kind.OPTIONAL,
-                14,
+                28,
                 Parameter.GROUP,
                 Parameter.required("topics", "a", "a", "a", "a", "a,b"),
                 Parameter.optional("records", "all", "1", "3"),

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 /** Asks what a deletion would do. */
 final class Preview extends Action {
     Preview() {
-        super(Kind.MAINTENANCE, 2, Parameter.TOPIC, Parameter.GROUP);
+        super(Kind.MAINTENANCE, 4, Parameter.TOPIC, Parameter.GROUP);
     }
 
     @Override

@@ -11,7 +11,7 @@ import io.jofka.tests.product.site.World;
 /** Sends records. A plain post is sent once, so its outcome can stay open; the libraries retry by themselves. */
 final class Produce extends Action {
     Produce() {
-        super(Kind.BASIC, 22, Batch.PARAMETERS, Parameter.optional("via", "rest", "rest", "kafka", "sdk"));
+        super(Kind.BASIC, 44, Batch.PARAMETERS, Parameter.optional("via", "rest", "rest", "kafka", "sdk"));
     }
 
     @Override

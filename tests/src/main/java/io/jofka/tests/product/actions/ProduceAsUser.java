@@ -12,7 +12,7 @@ import io.jofka.tests.product.site.World;
 /** The ordinary user posts records, which are stored only if an ACL allows it. */
 final class ProduceAsUser extends Action {
     ProduceAsUser() {
-        super(Kind.OPTIONAL, 3, Batch.PARAMETERS);
+        super(Kind.OPTIONAL, 6, Batch.PARAMETERS);
     }
 
     @Override

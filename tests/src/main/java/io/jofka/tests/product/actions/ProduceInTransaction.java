@@ -9,7 +9,7 @@ import io.jofka.tests.product.site.World;
 /** Adds records to the running transaction of an id, or begins one. It stays open across later steps. */
 final class ProduceInTransaction extends Action {
     ProduceInTransaction() {
-        super(Kind.OPTIONAL, 10, Batch.PARAMETERS, Parameter.TRANSACTION, Parameter.optional("via", "rest", "kafka"));
+        super(Kind.OPTIONAL, 20, Batch.PARAMETERS, Parameter.TRANSACTION, Parameter.optional("via", "rest", "kafka"));
     }
 
     @Override

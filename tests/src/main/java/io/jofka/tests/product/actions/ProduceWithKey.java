@@ -27,7 +27,7 @@ final class ProduceWithKey extends Action {
     }
 
     ProduceWithKey() {
-        super(Kind.OPTIONAL, 8, Batch.PARAMETERS, Parameter.optional("atomic", "no", "yes"));
+        super(Kind.OPTIONAL, 16, Batch.PARAMETERS, Parameter.optional("atomic", "no", "yes"));
     }
 
     @Override

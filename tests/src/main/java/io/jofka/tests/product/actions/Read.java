@@ -17,7 +17,7 @@ import java.util.Optional;
 /** Reads a whole topic, or searches it for a key. */
 final class Read extends Action {
     Read() {
-        super(Kind.BASIC, 5, Parameter.TOPIC, Parameter.optional("via", "rest", "kafka", "search", "newest"));
+        super(Kind.BASIC, 10, Parameter.TOPIC, Parameter.optional("via", "rest", "kafka", "search", "newest"));
     }
 
     @Override

@@ -18,7 +18,7 @@ import org.apache.kafka.common.errors.TopicAuthorizationException;
 /** The ordinary user reads a topic, and gets its records exactly if an ACL allows it. */
 final class ReadAsUser extends Action {
     ReadAsUser() {
-        super(Kind.OPTIONAL, 3, Parameter.TOPIC, Parameter.optional("via", "rest", "kafka", "search"));
+        super(Kind.BASIC, 6, Parameter.TOPIC, Parameter.optional("via", "rest", "kafka", "search"));
     }
 
     @Override

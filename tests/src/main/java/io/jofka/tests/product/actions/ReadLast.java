@@ -11,7 +11,7 @@ import java.util.List;
 /** Reads the last two records of a partition, wherever markers and compaction have left gaps. */
 final class ReadLast extends Action {
     ReadLast() {
-        super(Kind.OPTIONAL, 3, Parameter.TOPIC, Parameter.PARTITION);
+        super(Kind.BASIC, 6, Parameter.TOPIC, Parameter.PARTITION);
     }
 
     @Override

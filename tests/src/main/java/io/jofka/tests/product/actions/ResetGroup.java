@@ -15,7 +15,7 @@ import java.util.Optional;
 /** The member of a group leaves, and an administrator moves the offsets of a topic. */
 final class ResetGroup extends Action {
     ResetGroup() {
-        super(Kind.OPTIONAL, 3, Parameter.GROUP, Parameter.TOPIC, Parameter.required("to", "earliest", "latest"));
+        super(Kind.OPTIONAL, 6, Parameter.GROUP, Parameter.TOPIC, Parameter.required("to", "earliest", "latest"));
     }
 
     @Override

@@ -14,7 +14,7 @@ final class SetRight extends Action {
     SetRight() {
         super(
                 Kind.OPTIONAL,
-                5,
+                10,
                 Parameter.TOPIC,
                 Parameter.required("operation", "read", "write"),
                 Parameter.required("allowed", "yes", "yes", "no"));

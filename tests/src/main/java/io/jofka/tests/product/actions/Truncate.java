@@ -12,7 +12,7 @@ import java.util.Map;
 /** Deletes the older half of the records of a partition, or all of them. */
 final class Truncate extends Action {
     Truncate() {
-        super(Kind.OPTIONAL, 2, Parameter.TOPIC, Parameter.PARTITION, Parameter.optional("keep", "none", "half"));
+        super(Kind.OPTIONAL, 4, Parameter.TOPIC, Parameter.PARTITION, Parameter.optional("keep", "none", "half"));
     }
 
     @Override

@@ -14,7 +14,7 @@ final class Work extends Action {
     Work() {
         super(
                 Kind.BASIC,
-                8,
+                16,
                 Parameter.QUEUE,
                 Parameter.optional("jobs", "all", "1", "1", "3", "3"),
                 Parameter.optional("action", "accept", "accept", "accept", "release", "abandon"));
