@@ -15,7 +15,7 @@
  *   C created   file, payload path          O opened an existing file, payload path
  *   W write     file, a offset, payload data      T size set  file, a size
  *   F force     file, b entries covered           D force of a folder, b entries covered, payload path
- *   M mapped bytes forced, file, a offset, payload data
+ *   M mapped bytes forced, file, a offset, b length, payload data without its last zeros
  *   R rename    payload from NUL to         U unlink payload path
  *   K mkdir     payload path                L link payload from NUL to
  * The file number is the inode; a new file that got the inode of a deleted one shows as created again.
@@ -430,6 +430,13 @@ int munmap(void *address, size_t length) {
     return (int)syscall(SYS_munmap, address, length);
 }
 
+/* An index is mapped at its full size and nearly empty. Its zeros would be most of the journal. */
+static size_t without_last_zeros(const char *bytes, size_t length) {
+    static const char zeros[4096];
+    while (length >= sizeof zeros && memcmp(bytes + length - sizeof zeros, zeros, sizeof zeros) == 0) length -= sizeof zeros;
+    return length;
+}
+
 int msync(void *address, size_t length, int flags) {
     int n = (int)syscall(SYS_msync, address, length, flags);
     if (n != 0 || !mappings) return n;
@@ -437,9 +444,9 @@ int msync(void *address, size_t length, int flags) {
     for (struct mapping *m = mappings; m; m = m->next) {
         char *from = address;
         if (from >= m->start && from + length <= m->start + ((m->length + 4095) & ~(size_t)4095)) {
-            struct iovec one = {from, length};
-            if (from + length > m->start + m->length) one.iov_len = (size_t)(m->start + m->length - from);
-            entry_locked(m->watch, 'M', m->ino, m->offset + (uint64_t)(from - m->start), 0, &one, 1);
+            if (from + length > m->start + m->length) length = (size_t)(m->start + m->length - from);
+            struct iovec one = {from, without_last_zeros(from, length)};
+            entry_locked(m->watch, 'M', m->ino, m->offset + (uint64_t)(from - m->start), length, &one, 1);
             break;
         }
     }

@@ -4,7 +4,6 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * An embedded node that can crash as a process does. All its traffic passes relays, and all its writes are in a journal.
@@ -12,8 +11,6 @@ import java.util.concurrent.atomic.AtomicInteger;
  * then stops unobserved, and its folder is built again from the journal.
  */
 public final class CrashableNode implements TestNode {
-    private static final AtomicInteger UNOBSERVED = new AtomicInteger();
-
     private final int id;
     private final Links links;
     private final NodeDisk disk;
@@ -76,7 +73,6 @@ public final class CrashableNode implements TestNode {
             return;
         }
         isKilled = true;
-        UNOBSERVED.incrementAndGet();
         links.unplug(id);
         disk.endJournal();
         ended = CompletableFuture.runAsync(
@@ -84,16 +80,10 @@ public final class CrashableNode implements TestNode {
                     try {
                         node.stopWithoutHandover();
                     } finally {
-                        UNOBSERVED.decrementAndGet();
                         disk.rewindToKill();
                     }
                 },
                 task -> Thread.ofPlatform().daemon().name("killed-" + id).start(task));
-    }
-
-    /** Whether a node of this JVM still runs after its kill or the end of its test. A real one would log nothing more. */
-    public static boolean isAnyRunningUnobserved() {
-        return UNOBSERVED.get() > 0;
     }
 
     /** Returns when the folder of a killed node is as the kill has left it. */
@@ -116,11 +106,6 @@ public final class CrashableNode implements TestNode {
     public void close() {
         awaitEnd();
         disk.endJournal();
-        UNOBSERVED.incrementAndGet();
-        try {
-            node.close();
-        } finally {
-            UNOBSERVED.decrementAndGet();
-        }
+        node.close();
     }
 }

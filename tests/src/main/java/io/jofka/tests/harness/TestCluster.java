@@ -188,7 +188,8 @@ public final class TestCluster implements AutoCloseable {
         }
     }
 
-    private void awaitEnd(int id) {
+    /** Returns when a killed embedded node has stopped. */
+    public void awaitEnd(int id) {
         if (nodes.get(id) instanceof CrashableNode node) {
             node.awaitEnd();
         }

@@ -10,6 +10,7 @@ import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.function.Consumer;
 
 /** Reads the journal that {@code tests/native/powercut.c} writes. That file describes the format. */
@@ -26,9 +27,14 @@ final class Journal {
      * @param type letter of the entry type
      * @param file inode number
      * @param at offset or size
-     * @param covered for a flush: it covers all entries below this number
+     * @param covered for a flush: it covers all entries below this number. For mapped bytes: their length
      */
     record Entry(long number, char type, long file, long at, long covered, byte[] payload) {
+        /** The journal leaves out the zeros at their end. */
+        byte[] mappedBytes() {
+            return Arrays.copyOf(payload, Math.toIntExact(covered));
+        }
+
         String text() {
             return new String(payload, StandardCharsets.UTF_8);
         }

@@ -123,7 +123,7 @@ public final class PowerCut {
             case 'W' -> file(entry).pending.put(entry.number(), new Tree.Write(entry.at(), entry.payload()));
             case 'T' -> file(entry).pending.put(entry.number(), new Tree.Write(entry.at(), null));
             case 'F' -> file(entry).forced(entry.covered());
-            case 'M' -> file(entry).durable.apply(new Tree.Write(entry.at(), entry.payload()));
+            case 'M' -> file(entry).durable.apply(new Tree.Write(entry.at(), entry.mappedBytes()));
             case 'D' -> folder(Path.of(entry.text())).forced(entry.covered());
             case 'K' -> named(entry, Path.of(entry.text()), new Tree.Folder());
             case 'U' -> removed(entry);

@@ -1,6 +1,5 @@
 package io.jofka.tests.product;
 
-import io.jofka.tests.harness.CrashableNode;
 import io.jofka.tests.product.model.Rule;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.logging.Handler;
@@ -11,8 +10,7 @@ import java.util.logging.SimpleFormatter;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** The errors that the embedded nodes of this JVM log while it is open, except those that the faults of plans explain. All nodes share their
- * loggers, so nothing counts while a killed node is still stopping. */
+/** The errors that the embedded nodes of this JVM log while it is open, except those that the faults of plans explain. */
 final class ErrorLog extends Handler implements AutoCloseable {
     private static final Logger NODES = Logger.getLogger("io.jofka");
     private static final Pattern EXPECTED = Pattern.compile("No space left on device");
@@ -25,7 +23,7 @@ final class ErrorLog extends Handler implements AutoCloseable {
 
     @Override
     public void publish(LogRecord record) {
-        if (record.getLevel().equals(Level.SEVERE) && !CrashableNode.isAnyRunningUnobserved()) {
+        if (record.getLevel().equals(Level.SEVERE)) {
             String text = new SimpleFormatter().format(record);
             if (!EXPECTED.matcher(text).find()) {
                 first.compareAndSet(null, text);

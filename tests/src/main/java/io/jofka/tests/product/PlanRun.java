@@ -4,6 +4,7 @@ import io.jofka.tests.product.actions.Action;
 import io.jofka.tests.product.actions.Actions;
 import io.jofka.tests.product.clients.BackgroundLoad;
 import io.jofka.tests.product.clients.RestMember;
+import io.jofka.tests.product.model.TopicFacts;
 import io.jofka.tests.product.model.Violation;
 import io.jofka.tests.product.plan.Plan;
 import io.jofka.tests.product.plan.Step;
@@ -11,28 +12,14 @@ import io.jofka.tests.product.site.Site;
 import io.jofka.tests.product.site.Transcript;
 import io.jofka.tests.product.site.World;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Carries out a plan on a new site. Afterwards it heals all faults, and lets every client finish its work. */
 public final class PlanRun {
-    private static final Plan LAST_STEPS = Actions.parse("""
-        cluster nodes=1
-        heal
-        end-transaction id=t1 by=commit
-        end-transaction id=t2 by=abort
-        await-cleanup
-        read topic=a
-        read topic=b
-        read topic=c
-        read topic=a via=kafka
-        read-last topic=a
-        read-replicas topic=a
-        work queue=q1
-        work queue=q2
-        """);
-
     private final Plan plan;
     private final Transcript transcript;
     private int begun;
@@ -81,7 +68,14 @@ public final class PlanRun {
     }
 
     private void finish(World world) {
-        LAST_STEPS.steps().forEach(step -> take(world, step, "in the final checks"));
+        List<String> lines = new ArrayList<>(
+                List.of("heal", "end-transaction id=t1 by=commit", "end-transaction id=t2 by=abort", "await-cleanup"));
+        for (TopicFacts topic : world.model().topics()) {
+            Stream.of("read", "read via=kafka", "read-last", "read-replicas")
+                    .forEach(check -> lines.add(check + " topic=" + topic.name()));
+        }
+        world.model().queues().keySet().forEach(queue -> lines.add("work queue=" + queue));
+        lines.forEach(line -> take(world, Actions.step(line), "in the final checks"));
         position = "in the final checks";
         for (RestMember member : world.clients(RestMember.class)) {
             if (!member.topics().isEmpty()) {

@@ -38,11 +38,38 @@ class PlansTest {
         assertThat(verbs, is(Actions.all().stream().map(Action::verb).collect(Collectors.toSet())));
     }
 
+    /** In a random plan, an action may find nothing to do. */
+    @Test
+    void savedPlansUseEveryAction() {
+        Set<String> verbs = PlanFiles.read(PlanFiles.SAVED).values().stream()
+                .flatMap(plan -> plan.steps().stream())
+                .map(Step::verb)
+                .collect(Collectors.toSet());
+        assertThat(
+                "the actions without a saved plan in which they have an effect",
+                Actions.all().stream()
+                        .map(Action::verb)
+                        .filter(verb -> !verbs.contains(verb))
+                        .toList(),
+                is(List.of()));
+    }
+
+    @Test
+    void aPlanMayHaveCommentsAndTheMarksOfAWindowsEditor() {
+        assertThat(
+                Actions.parse("\uFEFFcluster nodes=1\r\n\r\n# a comment\r\n\tproduce topic=a # another\r\n"),
+                is(Actions.parse("cluster nodes=1\nproduce topic=a")));
+    }
+
     @ParameterizedTest
     @CsvSource({
         "cluster nodes=1;produse topic=a, no action 'produse'",
         "cluster nodes=1;produce topik=a, produce takes only",
         "cluster nodes=1;produce a, name=value",
+        "cluster nodes=1;;end-transaction by=comit, line 3: by must be one of",
+        "cluster nodes=2, line 1: nodes must be one of",
+        "cluster nodes=1;pass time=30s, or a number with the unit",
+        "cluster nodes=1;produce topic=orders, or a small letter",
         "produce topic=a, begins with"
     })
     void aMistakeInAPlanIsNamed(String lines, String message) {

@@ -2,58 +2,58 @@ package io.jofka.tests.product;
 
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.empty;
+import static org.hamcrest.Matchers.lessThan;
 import static org.hamcrest.Matchers.not;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
-import io.jofka.tests.harness.Folders;
 import io.jofka.tests.harness.NativeLibraries;
-import io.jofka.tests.product.actions.Actions;
 import io.jofka.tests.product.plan.Plan;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.SequencedMap;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Assertions;
+import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
 
-/** Plans that cross all features, on real nodes; see tests/whole-product.md. */
+/** Plans that cross all features, on real nodes; see tests/whole-product.md. Each plan counts as a test. */
 @Tag("cluster")
 class WholeProductIT {
-    private static final String SAVED = "tests/src/test/resources/plans";
     private static final int FIXED_SEEDS = 6;
     private static final int NEW_SEEDS_OF_ALL = 40;
 
     private final SequencedMap<String, Plan> plans = new LinkedHashMap<>();
 
-    @Test
-    void plansKeepAllRules() throws IOException {
+    @TestFactory
+    Stream<DynamicTest> plansKeepAllRules() {
         assumeTrue(NativeLibraries.arePreloaded(), "needs Linux and a C compiler");
-        long base = Long.getLong("seeds.base", 1);
-        if (System.getProperty("seed") != null) {
-            addRandom(Long.parseLong(System.getProperty("seed")), 1);
-        } else if (System.getProperty("plan") != null) {
-            addSaved(System.getProperty("plan"));
-        } else if (System.getProperty("seeds") != null) {
-            addRandom(base, Integer.parseInt(System.getProperty("seeds")));
-        } else {
-            addSaved(SAVED);
-            addRandom(1, FIXED_SEEDS);
-            addRandom(base, Integer.getInteger("seeds.percent", 0) == 100 ? NEW_SEEDS_OF_ALL : 0);
-        }
+        selectPlans();
         assertThat("the selected plans", plans.keySet(), not(empty()));
-        PlanSearch.run(plans);
+        return PlanSearch.run(plans).entrySet().stream()
+                .map(result ->
+                        dynamicTest(result.getKey(), () -> result.getValue().ifPresent(Assertions::fail)));
     }
 
-    private void addSaved(String path) throws IOException {
-        try (Stream<Path> files = Files.walk(Folders.root().resolve(path))) {
-            for (Path file : files.filter(each -> each.toString().endsWith(".plan"))
-                    .sorted()
-                    .toList()) {
-                plans.put(file.getFileName().toString(), Actions.parse(Files.readString(file)));
-            }
+    private void selectPlans() {
+        assertThat("the option is called -Dplan", System.getProperty("plans") == null);
+        List<String> given = Stream.of("seed", "seeds", "plan")
+                .filter(option -> System.getProperty(option) != null)
+                .toList();
+        assertThat("these options exclude each other: " + given, given.size(), lessThan(2));
+        long base = Long.getLong("seeds.base", 1);
+        if (given.contains("seed")) {
+            addRandom(Long.parseLong(System.getProperty("seed")), 1);
+        } else if (given.contains("seeds")) {
+            addRandom(base, PlanSearch.number("seeds", 0, 1));
+        } else if (given.contains("plan")) {
+            plans.putAll(PlanFiles.read(System.getProperty("plan")));
+        } else {
+            plans.putAll(PlanFiles.read(PlanFiles.SAVED));
+            addRandom(1, FIXED_SEEDS);
+            addRandom(base, Integer.getInteger("seeds.percent", 0) == 100 ? NEW_SEEDS_OF_ALL : 0);
         }
     }
 

@@ -53,8 +53,12 @@ public final class Actions {
 
     /** Takes the step that this line of a plan describes. */
     public static void run(World world, String line) {
-        Step step = Step.parse(line, verb -> named(verb).parameters());
+        Step step = step(line);
         named(step.verb()).run(world, step);
+    }
+
+    public static Step step(String line) {
+        return Step.parse(line, verb -> named(verb).parameters());
     }
 
     public static Plan parse(String text) {

@@ -11,7 +11,7 @@ final class CleanupSettings {
     static final List<Parameter> PARAMETERS = List.of(
             Parameter.TOPIC,
             Parameter.optional("policy", "delete", "delete", "delete", "compact", "compact", "compact,delete"),
-            Parameter.optional("retention", "forever", "forever", "7d", "1d"),
+            Parameter.optional("retention", "forever", "forever", "7d", "1d").or(Parameter.DURATION),
             Parameter.optional("tiered", "no", "no", "yes"));
 
     private CleanupSettings() {}

@@ -10,7 +10,11 @@ import java.util.Map;
 /** Creates a topic with the cluster's default replicas. */
 final class CreateTopic extends Action {
     CreateTopic() {
-        super(Kind.BASIC, 8, CleanupSettings.PARAMETERS, Parameter.optional("partitions", "1", "2", "3"));
+        super(
+                Kind.BASIC,
+                8,
+                CleanupSettings.PARAMETERS,
+                Parameter.optional("partitions", "1", "2", "3").or(Parameter.NUMBER));
     }
 
     @Override

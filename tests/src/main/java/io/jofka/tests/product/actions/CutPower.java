@@ -12,7 +12,12 @@ import java.util.SplittableRandom;
  */
 final class CutPower extends Action {
     CutPower() {
-        super(Kind.FAULT, 4, Kill.VICTIM, Parameter.optional("seed", "1", "2", "3", "4", "5", "6", "7", "8"));
+        super(
+                Kind.FAULT,
+                4,
+                Kill.VICTIM,
+                Parameter.optional("seed", "1", "2", "3", "4", "5", "6", "7", "8")
+                        .or(Parameter.NUMBER));
     }
 
     @Override

@@ -10,7 +10,11 @@ import java.util.List;
 /** An answered request of a REST transaction arrives again, as a proxy's retry does. It must have no effect. */
 final class DeliverLate extends Action {
     DeliverLate() {
-        super(Kind.BASIC, 8, Parameter.TRANSACTION, Parameter.optional("back", "1", "2", "2", "3", "4"));
+        super(
+                Kind.BASIC,
+                8,
+                Parameter.TRANSACTION,
+                Parameter.optional("back", "1", "2", "2", "3", "4").or(Parameter.NUMBER));
     }
 
     @Override

@@ -8,7 +8,10 @@ import io.jofka.tests.product.site.World;
 /** Lets time pass: the calendar of all nodes jumps ahead, also of those that are down. */
 final class Pass extends Action {
     Pass() {
-        super(Kind.OPTIONAL, 12, Parameter.required("time", "2h", "2h", "2d", "2d", "21d"));
+        super(
+                Kind.OPTIONAL,
+                12,
+                Parameter.required("time", "2h", "2h", "2d", "2d", "21d").or(Parameter.DURATION));
     }
 
     @Override

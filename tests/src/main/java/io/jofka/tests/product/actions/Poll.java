@@ -12,8 +12,9 @@ final class Poll extends Action {
                 Kind.OPTIONAL,
                 28,
                 Parameter.GROUP,
-                Parameter.required("topics", "a", "a", "a", "a", "a,b"),
-                Parameter.optional("records", "all", "1", "3"),
+                Parameter.required("topics", "a", "a", "a", "a", "a,b")
+                        .or(new Parameter.Form("[a-z](,[a-z])*", "a list of topics")),
+                Parameter.optional("records", "all", "1", "3").or(Parameter.NUMBER),
                 Parameter.optional("ack", "auto", "auto", "none"));
     }
 

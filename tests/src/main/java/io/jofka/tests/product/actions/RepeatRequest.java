@@ -13,7 +13,7 @@ final class RepeatRequest extends Action {
     private static final Duration REMEMBERED = Duration.ofHours(23);
 
     RepeatRequest() {
-        super(Kind.BASIC, 8, Parameter.optional("back", "1", "1", "2", "3"));
+        super(Kind.BASIC, 8, Parameter.optional("back", "1", "1", "2", "3").or(Parameter.NUMBER));
     }
 
     @Override

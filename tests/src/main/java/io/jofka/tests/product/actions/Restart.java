@@ -9,7 +9,7 @@ import java.util.List;
 /** Stops a node gracefully and starts it again, or does so with each node in turn. */
 final class Restart extends Action {
     Restart() {
-        super(Kind.MAINTENANCE, 3, Parameter.optional("node", "1", "2", "leader", "controller", "each"));
+        super(Kind.MAINTENANCE, 3, Parameter.optional("node", "1", "2", "3", "leader", "controller", "each"));
     }
 
     @Override

@@ -16,7 +16,7 @@ final class Work extends Action {
                 Kind.BASIC,
                 16,
                 Parameter.QUEUE,
-                Parameter.optional("jobs", "all", "1", "1", "3", "3"),
+                Parameter.optional("jobs", "all", "1", "1", "3", "3").or(Parameter.NUMBER),
                 Parameter.optional("action", "accept", "accept", "accept", "release", "abandon"));
     }
 

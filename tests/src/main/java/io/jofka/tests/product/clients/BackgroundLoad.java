@@ -20,6 +20,7 @@ public final class BackgroundLoad implements AutoCloseable {
     private final World world;
     private final TopicFacts topic;
     private final Background thread = new Background();
+    private int posts;
 
     public BackgroundLoad(World world) {
         this.world = world;
@@ -30,22 +31,29 @@ public final class BackgroundLoad implements AutoCloseable {
     }
 
     private void run() {
-        for (int i = 0; thread.running(); i++) {
-            var record = new RecordFacts(
-                    "load" + i, null, "load " + i, world.calendar().millis(), TransactionFacts.none());
-            topic.send(record);
-            Batch batch = new Batch(TOPIC, Optional.of(topic), 0, List.of(record));
-            List<Integer> nodes = world.site().members();
-            Request post =
-                    Request.post("/topics/" + TOPIC + "/records?timeoutMs=1000", Map.of("records", batch.json()));
-            batch.note(world.api().sendTo(nodes.get(i % nodes.size()), post), 0);
+        while (thread.running()) {
+            var _ = post();
             LockSupport.parkNanos(PAUSE.toNanos());
         }
+    }
+
+    /** Returns whether the record was acknowledged. */
+    private boolean post() {
+        int number = posts++;
+        var record = new RecordFacts(
+                "load" + number, null, "load " + number, world.calendar().millis(), TransactionFacts.none());
+        topic.send(record);
+        Batch batch = new Batch(TOPIC, Optional.of(topic), 0, List.of(record));
+        List<Integer> nodes = world.site().members();
+        Request post = Request.post("/topics/" + TOPIC + "/records?timeoutMs=1000", Map.of("records", batch.json()));
+        batch.note(world.api().sendTo(nodes.get(number % nodes.size()), post), 0);
+        return record.offset() >= 0;
     }
 
     /** Ends the load, and checks its topic. */
     public void finish() {
         thread.finish();
+        world.site().repeatUntil(() -> "no post of the background load is acknowledged", this::post);
         topic.checkComplete(RestReads.all(world, topic, ""), _ -> true);
     }
 

@@ -29,9 +29,11 @@ public record Batch(String topicName, Optional<TopicFacts> topic, int partition,
 
     public static final List<Parameter> PARAMETERS = List.of(
             Parameter.TOPIC,
-            Parameter.optional("keys", "k1", "k1", "k2", "k1,k2,k3", "k1,k4,k5,k1", "none", "none,none,none"),
+            Parameter.optional("keys", "k1", "k1", "k2", "k1,k2,k3", "k1,k4,k5,k1", "none", "none,none,none")
+                    .or(new Parameter.Form("none(,none)*|k\\d(,k\\d)*", "a list of either k0 to k9 or none")),
             Parameter.optional("value", "small", "small", "small", "small", "small", "small", "tombstone", "large"),
-            Parameter.optional("age", "0d", "0d", "0d", "0d", "0d", "0d", "0d", "0d", "0d", "30d"),
+            Parameter.optional("age", "0d", "0d", "0d", "0d", "0d", "0d", "0d", "0d", "0d", "30d")
+                    .or(Parameter.DURATION),
             Parameter.PARTITION);
 
     /** Four of them fill a segment. */
@@ -51,8 +53,13 @@ public record Batch(String topicName, Optional<TopicFacts> topic, int partition,
             records.add(new RecordFacts(id, key.equals("none") ? null : key, value, timestampMs, transaction));
         }
         topic.ifPresent(facts -> records.forEach(facts::send));
-        int partition =
-                step.number("partition") % topic.map(TopicFacts::partitions).orElse(1);
+        // Kafka's producer keeps the leader epochs of a deleted topic for partitions that its successor gets only
+        // later,
+        // and then waits for them for good
+        int partitions = topic.map(facts ->
+                        world.model().wasDeleted(facts.name()) ? facts.partitionsAtCreation() : facts.partitions())
+                .orElse(1);
+        int partition = step.number("partition") % partitions;
         return new Batch(step.text("topic"), topic, partition, records);
     }
 

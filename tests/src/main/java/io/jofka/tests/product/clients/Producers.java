@@ -25,7 +25,7 @@ public final class Producers implements AutoCloseable {
     private @Nullable KafkaProducer<String, String> kafka;
     private @Nullable JofkaClient client;
     private @Nullable Producer<String, String> sdk;
-    private final int changesAtStart;
+    private int changesAtStart;
 
     private Producers(World world) {
         this.world = world;
@@ -36,19 +36,23 @@ public final class Producers implements AutoCloseable {
         return world.client(Producers.class, "", () -> new Producers(world));
     }
 
-    public void sendWithKafka(Batch batch) {
+    /** Returns false if the producer has ended. Its successor must not fail before the next change. */
+    public boolean sendWithKafka(Batch batch) {
         KafkaClients.awaitMetadata(world);
         if (kafka == null) {
             kafka = KafkaClients.producer(world, Map.of("compression.type", "lz4"));
         }
         try {
             KafkaClients.send(world, kafka, batch);
+            return true;
         } catch (KafkaException e) {
             fail(e);
+            return false;
         }
     }
 
-    public void sendWithSdk(Batch batch) {
+    /** The same with the SDK. */
+    public boolean sendWithSdk(Batch batch) {
         KafkaClients.awaitMetadata(world);
         if (sdk == null) {
             String[] addresses = world.site().members().stream()
@@ -69,14 +73,17 @@ public final class Producers implements AutoCloseable {
                         .await("the SDK's producer", () -> producer.send(record).get());
                 batch.acknowledge(i, stored.partition(), stored.offset());
             }
+            return true;
         } catch (JofkaException e) {
             fail(e);
+            return false;
         }
     }
 
     /** The outcome of the records stays open. */
     private void fail(RuntimeException failure) {
         Rule.ANSWER.check(world.model().changes() != changesAtStart, () -> "a producer has failed: " + failure);
+        changesAtStart = world.model().changes();
         close();
     }
 

@@ -26,6 +26,7 @@ public final class TransactionOwner implements AutoCloseable {
     private @Nullable String cursor;
     private @Nullable KafkaProducer<String, String> kafka;
     private @Nullable TransactionFacts running;
+    private boolean hasRecords;
     /** Only a later change may end a transaction against the owner's will. */
     private int changesBefore;
 
@@ -81,7 +82,11 @@ public final class TransactionOwner implements AutoCloseable {
             running.end(isCommitted, world.calendar().millis());
             running = null;
         }
-        changesBefore = world.model().changes();
+        // Kafka's producer ends an empty transaction by itself, so it does not learn that its id has expired
+        if (kafka == null || hasRecords) {
+            changesBefore = world.model().changes();
+        }
+        hasRecords = false;
     }
 
     public void send(Batch batch) {
@@ -91,6 +96,7 @@ public final class TransactionOwner implements AutoCloseable {
             KafkaClients.awaitMetadata(world);
             try {
                 KafkaClients.send(world, kafka, batch);
+                hasRecords = true;
             } catch (KafkaException e) {
                 giveUp(e, Certainty.IMPOSSIBLE);
             }

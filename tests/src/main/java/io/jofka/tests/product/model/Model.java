@@ -18,6 +18,7 @@ public final class Model {
     private final Map<String, ReaderFacts> groups = new TreeMap<>();
     private final Map<String, QueueFacts> queues = new TreeMap<>();
     private final Set<Right> rights = new HashSet<>();
+    private final Set<String> deletedNames = new HashSet<>();
     private int changes;
 
     public Model(InstantSource calendar) {
@@ -44,7 +45,12 @@ public final class Model {
 
     public void deleteTopic(String name) {
         topics.remove(name);
+        deletedNames.add(name);
         noteChange();
+    }
+
+    public boolean wasDeleted(String name) {
+        return deletedNames.contains(name);
     }
 
     public ReaderFacts group(String name) {

@@ -32,12 +32,14 @@ public final class TopicFacts {
     private final Map<String, RecordFacts> byId = new HashMap<>();
     private final Map<Integer, NavigableMap<Long, RecordFacts>> byOffset = new HashMap<>();
     private final Map<Integer, Long> truncatedBefore = new HashMap<>();
+    private final int partitionsAtCreation;
     private int partitions;
     private Cleanup cleanup;
 
     public TopicFacts(String name, int partitions, Cleanup cleanup, InstantSource calendar) {
         this.name = name;
         this.partitions = partitions;
+        this.partitionsAtCreation = partitions;
         this.cleanup = cleanup;
         this.calendar = calendar;
     }
@@ -48,6 +50,10 @@ public final class TopicFacts {
 
     public int partitions() {
         return partitions;
+    }
+
+    public int partitionsAtCreation() {
+        return partitionsAtCreation;
     }
 
     public Cleanup cleanup() {

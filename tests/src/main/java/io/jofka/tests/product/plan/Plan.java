@@ -1,5 +1,6 @@
 package io.jofka.tests.product.plan;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -18,14 +19,21 @@ public record Plan(Step cluster, List<Step> steps) {
         steps = List.copyOf(steps);
     }
 
-    /** Reads one step from each line. Empty lines, and those that begin with {@code #}, are comments. */
+    /** Reads one step from each line that is not empty. A comment begins with {@code #}. */
     public static Plan parse(String text, Function<String, List<Parameter>> parametersOf) {
-        List<Step> steps = text.lines()
-                .map(String::strip)
-                .filter(line -> !line.isEmpty() && !line.startsWith("#"))
-                .map(line ->
-                        Step.parse(line, verb -> verb.equals(CLUSTER) ? CLUSTER_PARAMETERS : parametersOf.apply(verb)))
-                .toList();
+        List<String> lines = text.replace("\uFEFF", "").lines().toList();
+        List<Step> steps = new ArrayList<>();
+        for (int i = 0; i < lines.size(); i++) {
+            String line = lines.get(i).replaceFirst("#.*", "").strip();
+            try {
+                if (!line.isEmpty()) {
+                    steps.add(Step.parse(
+                            line, verb -> verb.equals(CLUSTER) ? CLUSTER_PARAMETERS : parametersOf.apply(verb)));
+                }
+            } catch (IllegalArgumentException e) {
+                throw new IllegalArgumentException("line " + (i + 1) + ": " + e.getMessage(), e);
+            }
+        }
         if (steps.isEmpty()
                 || steps.stream().filter(step -> step.verb().equals(CLUSTER)).count() != 1
                 || !steps.getFirst().verb().equals(CLUSTER)) {

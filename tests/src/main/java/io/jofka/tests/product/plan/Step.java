@@ -22,6 +22,7 @@ public record Step(String verb, List<Parameter> parameters, Map<String, String> 
             throw new IllegalArgumentException(verb + " takes only "
                     + parameters.stream().map(Parameter::name).toList() + ", not " + arguments.keySet());
         }
+        parameters.forEach(parameter -> parameter.check(Objects.requireNonNull(all.get(parameter.name()))));
         arguments = Map.copyOf(all);
     }
 

@@ -25,6 +25,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -46,6 +47,7 @@ public final class Site implements AutoCloseable {
     private static final String PEERS = "server.cluster.peers";
 
     private final Path scratch = Folders.temporary("site");
+    private final StoreFolder store = new StoreFolder(scratch);
     private final Transcript transcript;
     private final TestCluster cluster;
     private final Api api;
@@ -73,9 +75,12 @@ public final class Site implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        Folders.make(store());
-        cluster = TestCluster.crashableUnstarted(
-                "plan", 3, options -> SiteSettings.apply(options, users, store(), durability));
+        cluster = TestCluster.crashableUnstarted("plan", 3, options -> SiteSettings.apply(options, users, durability));
+        for (int node : cluster.ids()) {
+            store.mount(node);
+            cluster.reconfigure(
+                    node, options -> options.withProperty("jofka.tier.url", "file:" + store.mountPoint(node)));
+        }
         api = new Api(this, transcript);
         peersOfFirst = Objects.requireNonNull(cluster.options(1).properties().get(PEERS));
         members = nodes == 1 ? List.of(1) : cluster.ids();
@@ -98,7 +103,7 @@ public final class Site implements AutoCloseable {
     }
 
     public Path store() {
-        return scratch.resolve("store");
+        return store.content();
     }
 
     /** Thread-safe. */
@@ -171,7 +176,14 @@ public final class Site implements AutoCloseable {
     public void kill(int node) {
         checkNodesRun();
         down.add(node);
+        // a killed node runs on for a moment, and nothing of that may reach the store
+        unmountStore(node);
         cluster.kill(node);
+    }
+
+    public void unmountStore(int node) {
+        store.unmount(node);
+        addFault(() -> store.mount(node));
     }
 
     /** Notes a fault that has just begun, with what ends it. */
@@ -205,18 +217,23 @@ public final class Site implements AutoCloseable {
             return;
         }
         transcript.add("  all faults end");
+        forEach("the end", List.copyOf(down), cluster::awaitEnd);
         repairs.forEach(Runnable::run);
         repairs.clear();
         cutOff.clear();
         List<Integer> starting = List.copyOf(down);
         down.clear();
-        within("the start of the nodes " + starting, MAX_START, inBackground(() -> {
-            Background.forEach(starting, cluster::start);
-            return true;
-        }));
+        forEach("the start", starting, cluster::start);
         while (!resumptions.isEmpty()) {
             resumptions.remove().run();
         }
+    }
+
+    private static void forEach(String what, List<Integer> nodes, IntConsumer action) {
+        within(what + " of the nodes " + nodes, MAX_START, inBackground(() -> {
+            Background.forEach(nodes, action::accept);
+            return true;
+        }));
     }
 
     private void checkNodesRun() {

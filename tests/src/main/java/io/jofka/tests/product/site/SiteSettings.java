@@ -28,9 +28,8 @@ final class SiteSettings {
 
     private SiteSettings() {}
 
-    static NodeOptions apply(NodeOptions options, Path users, Path store, String durability) {
+    static NodeOptions apply(NodeOptions options, Path users, String durability) {
         NodeOptions all = options.withProperty("jofka.security.bootstrap-file", users.toString())
-                .withProperty("jofka.tier.url", "file:" + store)
                 .withProperty("log.durability", durability);
         for (String line : SETTINGS.lines().toList()) {
             String[] pair = line.split("=", 2);
