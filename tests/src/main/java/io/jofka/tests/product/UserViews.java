@@ -87,6 +87,11 @@ final class UserViews {
         }
         world.site().settle();
         world.model().topics().forEach(topic -> RestReads.awaitEndedTransactions(world, topic));
+        world.site()
+                .repeatUntil(
+                        () -> "transactions do not complete: " + world.api().get("/transactions"),
+                        () -> world.api().get("/transactions").findValuesAsText("state").stream()
+                                .noneMatch(state -> state.startsWith("prepare")));
         Map<String, String> before = readAtRest(world, causes);
         action.run();
         world.site().settle();
