@@ -9,8 +9,8 @@ import java.util.Set;
  * What changed files can affect.
  *
  * @param modules the modules whose tests must run
- * @param tests the simple names of the classes that run with all their tests: black-box tests that have changed or that read a
- *     changed page, and the classes for which {@code tests/costs.tsv} names a changed path
+ * @param tests the simple names of the classes that run with all their tests: those that have changed, black-box tests that
+ *     read a changed page, and the classes for which {@code tests/costs.tsv} names a changed path
  */
 record Changes(List<MavenModule> modules, Set<String> tests) {
     static Changes of(Project project, Git git) {
@@ -30,7 +30,9 @@ record Changes(List<MavenModule> modules, Set<String> tests) {
             for (String affected : withReaders(file, git)) {
                 // tests in node check the pages and scripts, which are in no module
                 changed.add(project.owner(affected).orElseGet(() -> project.named("node")));
-                if (affected.endsWith("IT.java")) {
+                if (affected.endsWith("IT.java")
+                        || (affected.equals(file)
+                                && TestClass.SOURCE.matcher(file).matches())) {
                     tests.add(affected.replaceAll(".*/|\\.java$", ""));
                 }
             }

@@ -96,17 +96,21 @@ final class Costs {
                 .toList();
     }
 
-    /** Adds a failure if a black-box class has no row, or has started more processes than its row allows. */
+    /** Adds a failure if a class that needs a row has none, or has started more processes than its row allows. */
     ClassResult check(ClassResult result) {
         TestClass testClass = result.job().testClass();
         // after a failure, a class replaces the nodes that its tests share
-        if (!testClass.isBlackBox() || !result.hasRun() || result.hasFailed()) {
+        if (!result.hasRun() || result.hasFailed()) {
             return result;
         }
         String advice = " ./jofka test -Dtest=" + testClass.simpleName() + " -Dcosts=update writes the row.";
         Row row = rows.get(key(testClass));
         if (row == null) {
-            return result.withFailure("The class has no row in " + FILE + "." + advice);
+            return testClass.isBlackBox() || result.nodeProcesses() > 0
+                    ? result.withFailure("The class has no row in " + FILE + "." + advice)
+                    : result;
+        } else if (row.cpuSeconds() == 0 && !row.paths().isEmpty()) {
+            return result.withFailure("The class has run in CI, but " + FILE + " counts it as extended." + advice);
         } else if (result.nodeProcesses() > row.nodeProcesses()) {
             return result.withFailure("The class has started " + result.nodeProcesses() + " node processes, but " + FILE
                     + " allows " + row.nodeProcesses() + "." + advice);
@@ -153,7 +157,7 @@ final class Costs {
                 Row row = new Row(
                         testClass.module().name(),
                         testClass.simpleName(),
-                        result.hasRun() ? result.cpuSeconds() : 0,
+                        result.hasRun() ? Math.max(0.1, result.cpuSeconds()) : 0,
                         result.nodeProcesses(),
                         old.map(Row::paths).orElse(List.of()));
                 measured.merge(row.key(), row, Row::plus);

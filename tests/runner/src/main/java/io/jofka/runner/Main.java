@@ -65,6 +65,10 @@ public final class Main {
         properties.put("seeds.base", Long.toString(seedsBase));
         Suite forSeeds = options.suite() == Suite.QUICK && !options.tests().isEmpty() ? Suite.CI : options.suite();
         properties.putIfAbsent("seeds.percent", Integer.toString(forSeeds.seedsPercent()));
+        if (options.suite() == Suite.ALL) {
+            // a release must not pass with a part of its tests
+            properties.putIfAbsent("tools.required", "true");
+        }
         Map<String, String> repeated = new LinkedHashMap<>(properties);
         repeated.keySet().removeAll(List.of("costs", "lanes", "console.required"));
         WorkerCommand command = prepareWorkers(jobs, properties);

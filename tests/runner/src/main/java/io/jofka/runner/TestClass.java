@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
  * @param name its qualified name
  */
 record TestClass(MavenModule module, String name) {
-    private static final Pattern SOURCE = Pattern.compile(".*(Test|Sim|Fuzz|IT)\\.java");
+    static final Pattern SOURCE = Pattern.compile(".*(Test|Sim|Fuzz|IT)\\.java");
 
     static List<TestClass> of(MavenModule module) {
         Path sources = module.directory().resolve("src/test/java");

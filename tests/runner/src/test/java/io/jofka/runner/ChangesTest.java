@@ -53,6 +53,12 @@ class ChangesTest {
     }
 
     @Test
+    void aChangedClassRunsWithAllItsTests() {
+        checkout.write("api/src/test/java/PageTest.java", "changed");
+        assertThat(Changes.of(checkout.project(), new Git(checkout.root())).tests(), contains("PageTest"));
+    }
+
+    @Test
     void withoutChangesNothingIsSelected() {
         assertThat(selected(), empty());
     }

@@ -62,6 +62,17 @@ class CostsTest {
                 failures(costs.check(result("NewIT", Outcome.PASSED, 1, 0))), contains(containsString("has no row")));
         assertThat(failures(costs.check(result("ScaleIT", Outcome.OMITTED, 0, 0))), empty());
         assertThat(failures(costs.check(result("NewTest", Outcome.PASSED, 1, 0))), empty());
+        assertThat(
+                failures(costs.check(result("NewTest", Outcome.PASSED, 1, 1))), contains(containsString("has no row")));
+    }
+
+    @Test
+    void aClassThatReturnsToCiNeedsItsCosts() {
+        Costs costs = costs("api\tLongIT\t0.0\t0\tdeploy/");
+        assertThat(failures(costs.check(result("LongIT", Outcome.OMITTED, 0, 0))), empty());
+        assertThat(
+                failures(costs.check(result("LongIT", Outcome.PASSED, 1, 0))),
+                contains(containsString("counts it as extended")));
     }
 
     @Test

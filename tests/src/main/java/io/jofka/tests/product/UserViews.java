@@ -78,6 +78,9 @@ final class UserViews {
         if (world.model().topics().stream().anyMatch(TopicFacts::isBeingCleaned)) {
             causes.add("cleanup");
         }
+        if (world.site().members().size() > 1) {
+            causes.add("cluster");
+        }
         if (world.calendar().millis() - System.currentTimeMillis()
                 > Duration.ofMinutes(1).toMillis()) {
             causes.add("time");

@@ -33,7 +33,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** Typed topics at nodes that learn of a schema later than their clients. */
 @Tag("cluster")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@Tag("extended")
 class TypedClusterIT {
     @RegisterExtension
     static final SharedCluster SHARED =

@@ -3,6 +3,7 @@ package io.jofka.tests.product.actions;
 import io.jofka.tests.product.plan.Parameter;
 import io.jofka.tests.product.plan.Step;
 import io.jofka.tests.product.site.Request;
+import io.jofka.tests.product.site.Response;
 import io.jofka.tests.product.site.World;
 import java.util.List;
 import java.util.Map;
@@ -33,9 +34,14 @@ final class Move extends Action {
                     step.number("partition") % topic.partitions(),
                     "replicas",
                     replicas);
-            world.api()
-                    .change(Request.post("/reassignments", Map.of("moves", List.of(move))))
-                    .orFail();
+            Request request = Request.post("/reassignments", Map.of("moves", List.of(move)));
+            Response response = world.api().change(request);
+            if (!response.isOk()) {
+                // a node that is down or draining gets no new replica
+                response.expect(false, "invalid-replica-assignment");
+                world.site().settle();
+                world.api().change(request).orFail();
+            }
         });
     }
 }
