@@ -4,6 +4,7 @@ import io.jofka.node.broker.replica.BrokerConfig;
 import io.jofka.node.common.MemoryBudget;
 import io.jofka.node.common.NodeContext;
 import io.jofka.node.common.PeriodicThread;
+import io.jofka.node.controller.MetadataImages.ControllerContact;
 import io.jofka.node.groups.Groups;
 import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.TierTables;
@@ -165,6 +166,7 @@ public final class Tier implements NodeFeature {
                         context.settings().number("jofka.log.producer-expiry")),
                 new Uploader.Cluster(
                         platform.images()::current,
+                        () -> platform.images().contact() == ControllerContact.CURRENT,
                         context.broker()::tieredLeaders,
                         platform.metadata().remoteCommits(),
                         platform.metadata().tables()),

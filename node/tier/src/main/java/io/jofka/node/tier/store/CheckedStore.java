@@ -251,7 +251,16 @@ public final class CheckedStore implements ObjectStore {
 
     @Override
     public CompletableFuture<byte[]> get(String key, long from, int length) {
-        return store.get(key, from, length).exceptionallyCompose(this::failed);
+        return store.get(key, from, length)
+                .exceptionallyCompose(this::confirmFailure)
+                .exceptionallyCompose(this::failed);
+    }
+
+    /** Every object is missing in a folder that was just unmounted. */
+    private CompletableFuture<byte[]> confirmFailure(Throwable failure) {
+        return mounted && row(MARKER_ROW).isPresent()
+                ? readMarker().thenCompose(_ -> CompletableFuture.failedFuture(failure))
+                : CompletableFuture.failedFuture(failure);
     }
 
     @Override

@@ -25,6 +25,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
@@ -53,8 +54,10 @@ public final class Uploader {
     private long imageIndex = -1;
     private volatile Status status = new Status(0, 0, 0, 0, 0, 0, 0, Optional.empty());
 
+    /** @param isCurrent false while another node may have become the leader without this one knowing */
     public record Cluster(
             Supplier<ClusterImage> images,
+            BooleanSupplier isCurrent,
             Supplier<List<TieredLeader>> leaders,
             RemoteCommits commits,
             TableAdmin tables) {}
@@ -110,6 +113,8 @@ public final class Uploader {
 
     private void step() {
         try {
+            // a successor deletes objects that an outdated pointer names, and they would look lost
+            int sweepSlots = cluster.isCurrent().getAsBoolean() ? SWEEPS : 0;
             updatePartitions();
             context.throttle.setBacklog(partitions.values().stream()
                     .map(PartitionUploader::plan)
@@ -129,7 +134,12 @@ public final class Uploader {
                     led -> led.isUploadDue() && context.throttle.allowsUpload(),
                     led -> led.uploadJob,
                     PartitionUploader::startUpload);
-            start(sweeps, SWEEPS, led -> led.sweep.isDue(), led -> led.sweep.job, led -> led.sweep.start(led.epoch));
+            start(
+                    sweeps,
+                    sweepSlots,
+                    led -> led.sweep.isDue(),
+                    led -> led.sweep.job,
+                    led -> led.sweep.start(led.epoch));
             deletions.deleteDueObjects();
             deletions.emptyRetiredDirectories(cluster.images());
             status = measure();

@@ -100,6 +100,7 @@ final class TierWorld implements ReplicaFeature {
                 settings,
                 new Uploader.Cluster(
                         broker::current,
+                        () -> true,
                         () -> leaders.tiered(_ -> Long.MAX_VALUE).stream()
                                 .map(bug::plant)
                                 .toList(),

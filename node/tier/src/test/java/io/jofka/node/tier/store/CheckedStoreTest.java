@@ -159,6 +159,17 @@ final class CheckedStoreTest implements MetadataImages, TableAdmin {
     }
 
     @Test
+    void anObjectIsNotMissingBecauseItsFolderWasJustUnmounted() {
+        CheckedStore node = node(1, shared);
+        node.check();
+        assertThat(failure(node.get("a", 0, 1)), containsString("NoSuchFileException"));
+        shared.objects().clear();
+        for (int read = 0; read < 3; read++) {
+            assertThat(failure(node.get("a", 0, 1)), containsString("marker-1"));
+        }
+    }
+
+    @Test
     void aStoreThatReturnsOtherBytesGetsNothing() {
         shared.fail(_ -> {
             shared.objects().replaceAll((_, bytes) -> new byte[bytes.length]);

@@ -189,6 +189,19 @@ class CleanupTest {
     }
 
     @Test
+    void aLeaderThatMayHaveBeenReplacedReportsNoLoss() {
+        tier.uploadSegments(1);
+        tier.cached.put(tier.pointer(), tier.manifest());
+        tier.isCurrent = false;
+        tier.store.objects().remove(tier.pointer().manifest().key());
+        tier.pass(20 * MINUTE);
+        assertThat(tier.events, is(List.of()));
+        tier.isCurrent = true;
+        tier.pass(20 * MINUTE);
+        assertThat(tier.events, contains("tier.object.damaged"));
+    }
+
+    @Test
     void aTruncatedObjectIsUploadedAgainAfterTheNextListing() {
         tier.uploadSegments(3);
         tier.store.objects().put(tier.key(0), new byte[0]);

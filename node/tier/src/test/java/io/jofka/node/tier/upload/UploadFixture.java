@@ -75,6 +75,7 @@ final class UploadFixture {
     TopicSettings topic = TopicSettings.of(Map.of("retention.ms", "-1"));
     long stable = Long.MAX_VALUE;
     long pausedNanos;
+    boolean isCurrent = true;
     boolean controllerResponses = true;
     Optional<ClusterImage> staleImage = Optional.empty();
     Uploader uploader;
@@ -99,6 +100,7 @@ final class UploadFixture {
                         0, List.of(cluster.run(new MetadataCommand.ChangeTable(table, revision, rows)))));
         var parts = new Uploader.Cluster(
                 () -> staleImage.orElse(cluster.image),
+                () -> isCurrent,
                 () -> epoch() < 0 ? List.of() : List.of(new Leader(this, epoch())),
                 this::submit,
                 tables);
