@@ -202,6 +202,9 @@ final class LocalPartitions implements PartitionLookup, MetadataImages.Listener 
      */
     private synchronized void applyRole(
             TopicPartition id, PartitionImage partition, PartitionSettings settings, PreviousRole previous) {
+        if (stopped) {
+            return;
+        }
         LedPartition here = leaders.get(id);
         FollowerReplica follower = followers.get(id);
         boolean leads = partition.leader() == self;
@@ -291,7 +294,7 @@ final class LocalPartitions implements PartitionLookup, MetadataImages.Listener 
 
     private synchronized void applyNewestRole(TopicPartition id, PreviousRole previous) {
         ClusterImage newest = image;
-        if (newest != null && !stopped) {
+        if (newest != null) {
             newest.topic(id.topicId())
                     .ifPresent(topic -> topic.partition(id.partition())
                             .ifPresent(partition -> applyRole(
@@ -303,7 +306,7 @@ final class LocalPartitions implements PartitionLookup, MetadataImages.Listener 
     }
 
     private synchronized void removed(TopicImage topic) {
-        for (int i = 0; i < topic.partitions().size(); i++) {
+        for (int i = 0; i < topic.partitions().size() && !stopped; i++) {
             TopicPartition id = new TopicPartition(topic.id(), i);
             followers.removed(id);
             leaders.removed(id);
@@ -345,7 +348,10 @@ final class LocalPartitions implements PartitionLookup, MetadataImages.Listener 
 
     /** Stops serving, then flushes and closes all logs. */
     CompletableFuture<Void> close() {
-        stopped = true;
+        // an image that is being applied must not open a log after this
+        synchronized (this) {
+            stopped = true;
+        }
         return CompletableFuture.allOf(followers.close(), leaders.close());
     }
 }
