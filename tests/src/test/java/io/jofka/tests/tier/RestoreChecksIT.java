@@ -12,6 +12,7 @@ import io.jofka.tests.harness.Await;
 import io.jofka.tests.harness.Commands;
 import io.jofka.tests.harness.Folders;
 import io.jofka.tests.harness.NodeOptions;
+import io.jofka.tests.harness.NodeProcess;
 import io.jofka.tests.harness.Rest;
 import io.jofka.tests.harness.S3Server;
 import io.jofka.tests.harness.TestCluster;
@@ -213,7 +214,7 @@ class RestoreChecksIT {
     void metadataThatNeedsSeveralStepsComesBackFromMinio() {
         try (S3Server minio = S3Server.minio()) {
             String schemas;
-            try (TestNode node = TestNode.start(minio.configure(options("minio-lost")))) {
+            try (NodeProcess node = NodeProcess.start(minio.configure(options("minio-lost")))) {
                 Rest api = node.api();
                 for (int i = 0; i < 4; i++) {
                     String schema = "{\"type\":\"record\",\"name\":\"R" + i + "\",\"fields\":[],\"doc\":\""
@@ -225,8 +226,9 @@ class RestoreChecksIT {
                 }
                 schemas = api.get("//schemas").orFail().text();
                 fill(api);
+                node.kill();
             }
-            try (TestNode node = TestNode.start(minio.configure(options("minio-new")))) {
+            try (NodeProcess node = NodeProcess.start(minio.configure(options("minio-new")))) {
                 assertThat(
                         new Shell(node, store)
                                 .run("jofka restore " + minio.url()
