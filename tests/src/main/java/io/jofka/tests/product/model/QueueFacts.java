@@ -29,9 +29,8 @@ public final class QueueFacts {
         return topicName;
     }
 
-    /** A node keeps the jobs that it has read for a moment, so one may come just after its truncation. */
     public RecordFacts receive(TopicFacts topic, SeenRecord seen) {
-        RecordFacts record = topic.observe(seen);
+        RecordFacts record = topic.observeCurrent(seen);
         Rule.REPEATED.check(!ended.contains(record), () -> name + " has delivered " + record + " after it had ended");
         return record;
     }

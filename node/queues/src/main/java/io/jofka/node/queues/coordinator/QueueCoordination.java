@@ -73,6 +73,7 @@ public final class QueueCoordination implements AutoCloseable {
         this.catalog = new QueueCatalog(platform.images(), platform.metadata().configs());
         this.reader = new QueueReader(
                 platform.partitions().fetch(),
+                platform.partitions().offsets(),
                 platform.images(),
                 platform.clock(),
                 partition -> platform.partitions()

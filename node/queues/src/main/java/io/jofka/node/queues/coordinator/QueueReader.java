@@ -12,7 +12,10 @@ import io.jofka.api.batch.LogRecord;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.broker.FetchService;
 import io.jofka.node.broker.FetchService.FetchOutcome;
+import io.jofka.node.broker.OffsetService;
+import io.jofka.node.broker.PartitionOffsets;
 import io.jofka.node.common.Clock;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.metadata.PartitionImage;
@@ -28,6 +31,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads single records from any node. It keeps the last batches for a moment, since workers take the records of a batch
@@ -100,6 +104,7 @@ public final class QueueReader {
     }
 
     private final FetchService log;
+    private final OffsetService offsets;
     private final MetadataImages images;
     private final Clock clock;
     /** From where a partition can be read without the object store. */
@@ -111,9 +116,15 @@ public final class QueueReader {
     @GuardedBy("this")
     private long cachedBytes;
 
-    QueueReader(FetchService log, MetadataImages images, Clock clock, ToLongFunction<TopicPartition> localStarts) {
+    QueueReader(
+            FetchService log,
+            OffsetService offsets,
+            MetadataImages images,
+            Clock clock,
+            ToLongFunction<TopicPartition> localStarts) {
         this.localStarts = localStarts;
         this.log = log;
+        this.offsets = offsets;
         this.images = images;
         this.clock = clock;
     }
@@ -154,14 +165,9 @@ public final class QueueReader {
                 .map(PartitionImage::leaderEpoch)
                 .orElse(-1);
         long nowNanos = clock.nanos();
-        synchronized (this) {
-            for (Chunk chunk : newestFirst) {
-                if (chunk.has(partition, offset)
-                        && chunk.leaderEpoch() == epoch
-                        && nowNanos - chunk.readNanos() < CACHED_NANOS) {
-                    return chunk;
-                }
-            }
+        Chunk cached = cached(partition, offset, epoch, nowNanos);
+        if (cached != null && isInLog(partition, offset)) {
+            return cached;
         }
         Chunk chunk = fetch(
                 new Chunk(partition, epoch, nowNanos, offset, offset, List.of(), -1, new Found.Removed(), 0), maxBytes);
@@ -169,6 +175,23 @@ public final class QueueReader {
             keep(chunk);
         }
         return chunk;
+    }
+
+    private synchronized @Nullable Chunk cached(TopicPartition partition, long offset, int epoch, long nowNanos) {
+        for (Chunk chunk : newestFirst) {
+            if (chunk.has(partition, offset)
+                    && chunk.leaderEpoch() == epoch
+                    && nowNanos - chunk.readNanos() < CACHED_NANOS) {
+                return chunk;
+            }
+        }
+        return null;
+    }
+
+    /** Asks the leader, since no other node is told when records are deleted. */
+    private boolean isInLog(TopicPartition partition, long offset) {
+        return offsets.offsets(partition, -1) instanceof Outcome.Ok<PartitionOffsets>(PartitionOffsets known)
+                && offset >= known.logStartOffset();
     }
 
     private synchronized void keep(Chunk chunk) {

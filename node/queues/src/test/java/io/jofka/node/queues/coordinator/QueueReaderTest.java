@@ -27,7 +27,7 @@ class QueueReaderTest {
         BatchBuilder batch = new BatchBuilder(Compression.NONE, -1);
         batch.append(0, null, ByteBuffer.allocate(1), List.of());
         long offset = log.appendRaw(partition, batch.build(0, 1));
-        QueueReader reader = new QueueReader(log, images, new SystemClock(), _ -> 0);
+        QueueReader reader = new QueueReader(log, log, images, new SystemClock(), _ -> 0);
         Range.Builder range = Range.newBuilder()
                 .setPartition(Ids.toProto(partition))
                 .setFirst(offset)
