@@ -175,12 +175,15 @@ record LeaderOpener(int self, LeaderReplica.Context context, Repair repair, Prep
 
     /** Rebuilds the producer state of a log from its newest usable snapshot and the batches after it. */
     State state(Log log) {
+        return state(log, log.latestSnapshot());
+    }
+
+    private State state(Log log, Optional<StateSnapshot> snapshot) {
         long end = log.logEndOffset();
         // replays all batches still in the files, even below the log start; a snapshot older than the first segment is
         // not used: batches are missing after it, and a correct next sequence would look like a gap
         long first = log.segments().getFirst().baseOffset();
-        Optional<StateSnapshot> stored =
-                log.latestSnapshot().filter(s -> s.offset() <= end && s.offset() >= Math.min(first, end));
+        Optional<StateSnapshot> stored = snapshot.filter(s -> s.offset() <= end && s.offset() >= Math.min(first, end));
         Optional<ProducerState> decoded = stored.flatMap(this::decode);
         long snapshotOffset = decoded.isPresent() ? stored.orElseThrow().offset() : -1;
         long start = log.logStartOffset();
@@ -201,15 +204,35 @@ record LeaderOpener(int self, LeaderReplica.Context context, Repair repair, Prep
             producers.markIncomplete();
         }
         Deque<EndedTransaction> ended = new ArrayDeque<>();
+        Log.BatchVisitor replaying = replayVisitor(log, producers, from, one -> {
+            if (ended.size() == MAX_ENDED) {
+                ended.remove();
+            }
+            ended.add(one);
+        });
+        long[] next = {from};
+        boolean[] isOutdated = {false};
         if (from < end) {
-            replay(log, producers, from, one -> {
-                if (ended.size() == MAX_ENDED) {
-                    ended.remove();
-                }
-                ended.add(one);
+            log.scan(from, header -> {
+                isOutdated[0] = base.isEmpty()
+                        && decoded.isPresent()
+                        && producers.firstOpenTransaction() < from
+                        && mayHideMarker(header, next[0]);
+                next[0] = header.nextOffset();
+                return !isOutdated[0] && replaying.visit(header);
             });
         }
-        return new State(producers, snapshotOffset, List.copyOf(ended), partial);
+        return isOutdated[0]
+                ? state(log, Optional.empty())
+                : new State(producers, snapshotOffset, List.copyOf(ended), partial);
+    }
+
+    /**
+     * Whether compaction may have removed a marker before or from this batch. A transaction that a snapshot has as open would then
+     * never end. Its records are gone too, so a replay of the whole log is right.
+     */
+    private static boolean mayHideMarker(BatchHeader header, long expectedOffset) {
+        return header.baseOffset() > expectedOffset || (header.isControl() && header.recordCount() == 0);
     }
 
     private Optional<ProducerState> decode(StateSnapshot snapshot) {
@@ -217,12 +240,7 @@ record LeaderOpener(int self, LeaderReplica.Context context, Repair repair, Prep
                 snapshot.bytes(), snapshot.offset(), context.config().maxProducers());
     }
 
-    /** Replays the batches of a log from an offset on, and reports the transactions that end there. */
-    private void replay(Log log, ProducerState producers, long from, Consumer<EndedTransaction> reports) {
-        log.scan(from, replayVisitor(log, producers, from, reports));
-    }
-
-    /** The same for batches that were just appended at this offset, whose headers need not be read again. */
+    /** Replays the batches that were just appended at this offset, and reports the transactions that end there. */
     void replay(
             Log log,
             ProducerState producers,
