@@ -327,9 +327,11 @@ class BrokerTest {
         before.directory.checkpoint();
         disk.kill();
         disk.cutFile(firstSegment(t), 0);
-        images.put("t", t.topicId(), 1, leader, 2, unforced);
+        // the threads of the killed broker still run, and would open the log again for a new role
+        TestImages afterwards = new TestImages();
+        afterwards.put("t", t.topicId(), 1, leader, 2, unforced);
         disk.limitFreeBytes(0);
-        try (BrokerKit kit = new BrokerKit(disk, images)) {
+        try (BrokerKit kit = new BrokerKit(disk, afterwards)) {
             await(() -> offlineReason(kit, t).contains("No space"));
             disk.heal();
             await(() -> offlineReason(kit, t).isEmpty());
