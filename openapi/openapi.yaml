@@ -1078,6 +1078,7 @@ paths:
     parameters: [{$ref: '#/components/parameters/Queue'}]
     post:
       operationId: restoreOpenRecords
+      deprecated: true
       x-right: read group, inside
       tags: [Queues]
       summary: Restore the delayed, retried and dead records of a backup
@@ -1090,6 +1091,7 @@ paths:
     parameters: [{$ref: '#/components/parameters/Queue'}]
     post:
       operationId: restoreSchedules
+      deprecated: true
       x-right: alter-configs group, inside
       tags: [Queues]
       summary: Restore the schedules of a backup
@@ -1443,7 +1445,7 @@ paths:
       x-right: describe cluster
       tags: [Tiering]
       summary: List the backups in a store
-      parameters: [{name: url, in: query, description: "jofka.tier.url, which is the default, or jofka.restore.url", schema: {type: string}}]
+      parameters: [{name: url, in: query, description: "jofka.backup.url, which is the default, jofka.tier.url or jofka.restore.url", schema: {type: string}}]
       responses:
         '200': {description: The backups of all clusters, content: {application/json: {schema: {$ref: '#/components/schemas/BackupList'}}}}
         default: {$ref: '#/components/responses/Problem'}
@@ -1455,6 +1457,69 @@ paths:
       description: "Responds when the backup is complete."
       responses:
         '200': {description: The backup, content: {application/json: {schema: {$ref: '#/components/schemas/BackupInfo'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+    delete:
+      operationId: deleteBackups
+      x-right: alter cluster
+      tags: [Tiering]
+      summary: Delete backups of this cluster, with the records that only they have
+      description: "Give either `at` or `before`."
+      parameters:
+        - {name: at, in: query, description: The backup of exactly this time, schema: {type: string, maxLength: 64}}
+        - {name: before, in: query, description: "All backups before this time: RFC 3339, or a time ago such as 2d", schema: {type: string, maxLength: 64}}
+        - {$ref: '#/components/parameters/DryRun'}
+      responses:
+        '200': {description: The deleted backups, content: {application/json: {schema: {$ref: '#/components/schemas/BackupList'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/backups/content:
+    get:
+      operationId: getBackupContent
+      x-right: describe cluster, inside
+      tags: [Tiering]
+      summary: Get the topics, groups and queues in a backup
+      description: "Has those whose configurations the caller may describe."
+      parameters:
+        - {name: url, in: query, description: "jofka.backup.url, which is the default, jofka.tier.url or jofka.restore.url", schema: {type: string}}
+        - {name: generation, in: query, description: "The cluster, if the store has several", schema: {type: string, maxLength: 64}}
+        - {name: at, in: query, description: "The newest backup up to this time: RFC 3339, or a time ago such as 1h", schema: {type: string, maxLength: 64}}
+      responses:
+        '200': {description: The content, content: {application/json: {schema: {$ref: '#/components/schemas/BackupContent'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/backups/transfers:
+    post:
+      operationId: startTransfer
+      x-right: inside
+      tags: [Tiering]
+      summary: Begin a backup into a folder of the client, or a restore from one
+      description: "Needs the rights to what is saved or restored. Answer the calls of the transfer until it has a result."
+      parameters: [{$ref: '#/components/parameters/DryRun'}]
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/BackupTransferSpec'}}}}
+      responses:
+        '200': {description: The transfer, content: {application/json: {schema: {$ref: '#/components/schemas/BackupTransfer'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/backups/transfers/{transfer}:
+    parameters: [{name: transfer, in: path, required: true, description: The id of the transfer, schema: {type: string, maxLength: 60}}]
+    post:
+      operationId: continueTransfer
+      x-right: inside
+      tags: [Tiering]
+      summary: Answer a call of a transfer, and wait a few seconds for the next one
+      description: "Only for the user who has begun it. It ends after 20 seconds without a request. If it has failed, the response is its problem."
+      parameters: [{name: call, in: query, description: The number of the call that the body answers; 0 for none, schema: {type: integer, format: int32, minimum: 0, default: 0}}]
+      requestBody: {content: {application/octet-stream: {schema: {type: string, format: binary}}}}
+      responses:
+        '200': {description: The transfer, content: {application/json: {schema: {$ref: '#/components/schemas/BackupTransfer'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/backups/transfers/{transfer}/content:
+    parameters: [{name: transfer, in: path, required: true, description: The id of the transfer, schema: {type: string, maxLength: 60}}]
+    get:
+      operationId: getTransferContent
+      x-right: inside
+      tags: [Tiering]
+      summary: Get the bytes that a call of a transfer wants written
+      parameters: [{name: call, in: query, description: The number of the call, schema: {type: integer, format: int32, minimum: 0, default: 0}}]
+      responses:
+        '200': {description: The content of the file, content: {application/octet-stream: {schema: {type: string, format: binary}}}}
         default: {$ref: '#/components/responses/Problem'}
   /api/v1/backups/status:
     get:
@@ -1480,7 +1545,7 @@ paths:
       operationId: restoreBackup
       x-right: alter cluster
       tags: [Tiering]
-      summary: Restore a cluster or topics from a backup in a store
+      summary: Restore topics, queues, groups, users and ACLs, or the cluster from a store
       description: "Needs a super user, and only reads its source. If the request fails, repeat it: it continues where it stopped."
       parameters: [{$ref: '#/components/parameters/DryRun'}]
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/BackupRestoreSpec'}}}}
@@ -1490,6 +1555,7 @@ paths:
   /api/v1/backups/pins:
     post:
       operationId: pinTopics
+      deprecated: true
       x-right: inside
       tags: [Tiering]
       summary: Pause compaction while a client copies topics
@@ -1501,6 +1567,7 @@ paths:
   /api/v1/backups/cuts:
     post:
       operationId: createCut
+      deprecated: true
       x-right: inside
       tags: [Tiering]
       summary: Get a consistent state for a backup by a client
@@ -1512,6 +1579,7 @@ paths:
   /api/v1/backups/details:
     post:
       operationId: restoreDetails
+      deprecated: true
       x-right: inside
       tags: [Tiering]
       summary: Restore the gaps, offset metadata and group settings of a cut
@@ -1523,6 +1591,7 @@ paths:
   /api/v1/backups/keys:
     post:
       operationId: restoreKeys
+      deprecated: true
       x-right: alter cluster
       tags: [Tiering]
       summary: Restore the idempotency keys of a cut
@@ -1534,6 +1603,7 @@ paths:
   /api/v1/backups/used-offsets:
     get:
       operationId: listUsedOffsets
+      deprecated: true
       x-right: describe cluster
       tags: [Tiering]
       summary: List the offsets that a repeated restore must skip
@@ -4508,6 +4578,8 @@ components:
         addedBytes: {type: integer, format: int64, description: "Size of the records that it had to upload"}
         damage: {type: array, items: {type: string}, description: "What is missing or damaged"}
         notes: {type: array, items: {type: string}, description: "What it leaves out"}
+        cluster: {type: string, description: "The id of its cluster"}
+        records: {type: integer, format: int64, description: "In tiered objects, markers and aborted records count too"}
     BackupList:
       type: object
       description: The backups in a store, newest first
@@ -4521,30 +4593,110 @@ components:
       properties:
         lastBackupAt: {type: string, format: date-time, description: "Of the last backup to the store"}
         intervalMs: {type: integer, format: int64, description: "0 without scheduled backups"}
-        problem: {type: string, description: "Why the last scheduled backup has failed"}
+        problem: {type: string, description: "Why the last backup has failed or is incomplete, or old ones are not deleted"}
         restoringTopics: {type: integer, format: int32, description: "Topics that take no records, since their restore is unfinished"}
         restorePercent: {type: integer, format: int32, description: "How much of their records is restored"}
         copyingPartitions: {type: integer, format: int32, description: "Restored partitions whose tiered records are still read from the source"}
+    BackupContent:
+      type: object
+      description: What a backup has, or a restore brings back
+      required: [format, createdAt, topics, groups]
+      properties:
+        format: {type: integer, format: int32, description: The version of the format of folders}
+        createdAt: {type: string, format: date-time, description: It has everything that was acknowledged before this time}
+        topics: {type: array, items: {$ref: '#/components/schemas/BackupTopic'}}
+        groups: {type: array, items: {$ref: '#/components/schemas/BackupGroup'}}
+        queues: {type: array, items: {$ref: '#/components/schemas/BackupGroup'}}
+        schemaVersions: {type: integer, format: int32}
+        users: {type: integer, format: int32}
+        acls: {type: integer, format: int32}
+        quotas: {type: integer, format: int32}
+        damage: {type: array, items: {type: string}, description: What it lacks}
+        notes: {type: array, items: {type: string}, description: What it leaves out on purpose}
+    BackupTopic:
+      type: object
+      description: A topic in a backup, with its own configurations and its partitions in order
+      required: [name, replicationFactor, configs, partitions]
+      properties:
+        name: {type: string}
+        replicationFactor: {type: integer, format: int32}
+        configs: {$ref: '#/components/schemas/StringValues'}
+        partitions: {type: array, items: {$ref: '#/components/schemas/BackupPartition'}}
+    BackupPartition:
+      type: object
+      description: A partition in a backup, with the offsets from `startOffset` to before `endOffset`
+      required: [startOffset, endOffset, records]
+      properties:
+        startOffset: {type: integer, format: int64}
+        endOffset: {type: integer, format: int64}
+        records: {type: integer, format: int64, description: "In tiered objects, markers and aborted records count too"}
+    BackupGroup:
+      type: object
+      description: A group with its committed offsets, or a queue with the first offsets that it has not taken
+      required: [name, offsets]
+      properties:
+        name: {type: string}
+        offsets: {type: array, items: {$ref: '#/components/schemas/RecordAddress'}}
+        configs: {$ref: '#/components/schemas/StringValues'}
+    FolderBackupSpec:
+      type: object
+      description: What a backup into a folder has
+      properties:
+        topics: {type: array, items: {type: string}, description: "Only these, with the groups and queues that read them; * stands for any text"}
+        withoutAccess: {type: boolean, description: "Leave out users, ACLs and quotas"}
+    BackupTransferSpec:
+      type: object
+      description: Either a backup into a folder of the client, or a restore from one
+      properties:
+        backup: {$ref: '#/components/schemas/FolderBackupSpec'}
+        restore: {$ref: '#/components/schemas/BackupRestoreSpec'}
+      example: {backup: {topics: [orders]}}
+    BackupTransfer:
+      type: object
+      description: A backup or restore with a folder of the client. It has ended when it has `saved` or `restored`
+      required: [id]
+      properties:
+        id: {type: string}
+        call: {$ref: '#/components/schemas/BackupTransferCall'}
+        saved: {$ref: '#/components/schemas/BackupContent'}
+        restored: {$ref: '#/components/schemas/RestoreReport'}
+    BackupTransferCall:
+      type: object
+      description: What the client must do with its folder next
+      required: [number, operation, key, from, length]
+      properties:
+        number: {type: integer, format: int32}
+        operation: {type: string, description: "list: answer with a line of size, space and key for the next files after the key, sorted. check: answer with any text if the file is known to be damaged. read: answer with the bytes of the range. write: get the content and store it"}
+        key: {type: string, description: "The path of a file in the folder, with slashes"}
+        from: {type: integer, format: int64, description: The first byte to read}
+        length: {type: integer, format: int32, description: "How many bytes the answer may have, or the content has"}
     BackupChoice:
       type: object
       description: Selects a backup
       properties:
-        url: {type: string, description: "jofka.tier.url, which is the default, or jofka.restore.url"}
+        url: {type: string, description: "jofka.backup.url, which is the default, jofka.tier.url or jofka.restore.url"}
         generation: {type: string, description: "The cluster, if the store has several"}
-        at: {type: string, description: "The newest backup up to this time in RFC 3339"}
+        at: {type: string, description: "The newest backup up to this time: RFC 3339, or a time ago such as 1h"}
       example: {at: "2026-03-01T12:00:00Z"}
     BackupRestoreSpec:
       type: object
-      description: What to restore from a store. The retention settings in `configs` replace those of the topics
+      description: What to restore. Without topics, queues, groups and access, it is the whole cluster. `configs` replace those of the topics
       properties:
         backup: {$ref: '#/components/schemas/BackupChoice'}
         topics: {type: array, items: {type: string}, description: "Only these, into a cluster that may be in use; * stands for any text"}
         newName: {type: string, description: "For a single topic, which then gets no groups and queues"}
         configs: {$ref: '#/components/schemas/StringValues'}
         withoutGroups: {type: boolean, description: "Leave out queues and the offsets of groups"}
-        offsetGap: {type: integer, format: int64, description: "Offsets to leave unused after the restored records. Default: recovery.offset.gap, or none with newName"}
+        offsetGap: {type: integer, format: int64, description: "Offsets to leave unused after the restored records. Default: recovery.offset.gap, or none under another name"}
         acceptLoss: {type: boolean, description: "Restore although objects are missing or damaged"}
         laterRecords: {type: boolean, description: "With newName: instead of the saved records, those that tiering has uploaded after the backup"}
+        queues: {type: array, items: {type: string}, description: "These, on the topics that the cluster has"}
+        groups: {type: array, items: {type: string}, description: "The offsets of these, in the topics that the cluster has"}
+        access: {type: boolean, description: "Add the users, ACLs and quotas that the cluster lacks"}
+        prefix: {type: string, description: "For the names of the topics and of their subjects, groups and queues"}
+        replicas: {type: integer, format: int32, description: "The replication factor of new topics. Default: as in the backup, if there are enough brokers"}
+        withoutSchemas: {type: boolean, description: "Leave the schema registry as it is"}
+        resumeQueues: {type: boolean, description: "Let the queues run that the restore creates, unless they have a webhook"}
       example: {topics: [orders], newName: orders-old}
     BackupPin:
       type: object
@@ -4697,6 +4849,7 @@ components:
         partitions: {type: array, items: {$ref: '#/components/schemas/RestoredPartition'}}
         damage: {type: array, items: {type: string}, description: What is missing or damaged in the store}
         notes: {type: array, items: {type: string}, description: What else differs from the lost cluster}
+        content: {$ref: '#/components/schemas/BackupContent'}
     RestoredPartition:
       type: object
       required: [topic, partition, tiered, startOffset, endOffset, knownEndOffset, cutTransactions]

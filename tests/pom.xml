@@ -32,7 +32,7 @@
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
     <dependency>
-      <groupId>io.jofka</groupId><artifactId>jofka-cli</artifactId><version>${project.version}</version><scope>test</scope>
+      <groupId>io.jofka</groupId><artifactId>jofka-cli</artifactId><version>${project.version}</version>
     </dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-api</artifactId><scope>test</scope></dependency>

@@ -42,8 +42,8 @@ Work with a running node or cluster (docs/use/cli.md; each command has --help):
   streams                             show running stream-processing applications and their rows
   user, acl, quota                    manage users, what they may do, and how much
   events                              show the events of the cluster
-  backup, restore                     save topics, schemas and groups in a folder, and restore them
-  tier                                show tiered storage, and adopt the objects of a restored cluster
+  backup, restore                     back up the cluster, and restore topics, queues, groups, users or all
+  tier                                show the state of tiered storage
   link                                copy topics from Kafka or another cluster, and promote the copies
   perf                                measure write and read performance
   completion                          print a shell completion script

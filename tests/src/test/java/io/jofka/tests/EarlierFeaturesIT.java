@@ -3,6 +3,7 @@ package io.jofka.tests;
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.containsInAnyOrder;
+import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.hasSize;
 import static org.hamcrest.Matchers.is;
 
@@ -26,10 +27,13 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * What later releases have stored opens whole. One sample has transactions, users and ACLs, with what its release read from
- * it. The other is from a killed node with a journal, a queue, a typed and a tiered topic, with its store and a backup.
+ * it. The second is from a killed node with a journal, a queue, a typed and a tiered topic, with its store and a backup. The third
+ * adds a schedule, a cancelled job, the promoted copy of a link, and a backup in its store.
  */
 class EarlierFeaturesIT {
     private static final Duration DEADLINE = Duration.ofSeconds(60);
@@ -118,6 +122,32 @@ class EarlierFeaturesIT {
         try (TestNode node = start("features-0.1.zip", "new", "store")) {
             new EmbeddedCli(node.rest(), folder).run("restore file:DIR/store").ok();
             assertHistory(node);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"data, store, topic list", "new, empty, restore DIR/backup", "new, store, restore --cluster"})
+    void schedulesAndJobsOpenAndAreRestored(String data, String store, String command) throws IOException {
+        try (TestNode node = start("schedules-0.1.zip", data, store)) {
+            EmbeddedCli cli = new EmbeddedCli(node.rest(), folder);
+            cli.run(command).ok();
+
+            List<String> records = Files.readAllLines(folder.resolve("seen/records"));
+            List<String> topics = List.of("copied", "orders", "prices");
+            for (int i = 0; i < topics.size(); i++) {
+                JsonNode read = get(node, "/topics/" + topics.get(i) + "/records?from=earliest")
+                        .path("records");
+                for (String member : List.of("offset", "value")) {
+                    assertThat(
+                            read.findValues(member),
+                            is(Rest.JSON.readTree(records.get(i)).findValues(member)));
+                }
+            }
+            assertSame(get(node, "/groups/billing/offsets"), "group", "offset");
+            assertSame(get(node, "/queues/mailer/schedules"), "schedules", "cron");
+            assertThat(get(node, "/queues/mailer/records?state=dead").findValuesAsText("value"), contains("dead"));
+            assertThat(cli.run("queue job mailer mails:0:2").ok(), containsString("ready"));
+            assertThat(cli.run("queue job mailer mails:0:4").ok(), containsString("cancelled"));
         }
     }
 

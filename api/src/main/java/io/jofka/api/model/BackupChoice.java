@@ -5,9 +5,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Selects a backup.
  *
- * @param url jofka.tier.url, which is the default, or jofka.restore.url
+ * @param url one of the stores of the nodes; the default is that of their backups
  * @param generation the cluster, if the store has several
- * @param at the newest backup up to this time in RFC 3339
+ * @param at the newest backup up to this time, in RFC 3339 or as a time ago such as 1h
  */
 public record BackupChoice(
         @Nullable String url,

@@ -2,6 +2,7 @@ package io.jofka.api.model;
 
 import java.time.Instant;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One backup in an object store.
@@ -14,6 +15,7 @@ import java.util.List;
  * @param addedBytes size of the records that it had to upload
  * @param damage what is missing or damaged
  * @param notes what it leaves out
+ * @param cluster the id of its cluster; null from earlier versions, as is {@code records}
  */
 public record BackupInfo(
         String generation,
@@ -24,4 +26,20 @@ public record BackupInfo(
         long bytes,
         long addedBytes,
         List<String> damage,
-        List<String> notes) {}
+        List<String> notes,
+        @Nullable String cluster,
+        @Nullable Long records) {
+    /** Without the cluster and the number of records. */
+    public BackupInfo(
+            String generation,
+            Instant createdAt,
+            boolean scheduled,
+            String state,
+            int topics,
+            long bytes,
+            long addedBytes,
+            List<String> damage,
+            List<String> notes) {
+        this(generation, createdAt, scheduled, state, topics, bytes, addedBytes, damage, notes, null, null);
+    }
+}

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param lastBackupAt of the last backup to the store
  * @param intervalMs 0 without scheduled backups
- * @param problem why the last scheduled backup has failed
+ * @param problem why the last backup has failed or is incomplete, or old ones are not deleted
  * @param restoringTopics topics that take no records, since their restore is unfinished
  * @param restorePercent how much of their records is restored
  * @param copyingPartitions restored partitions whose tiered records are still read from the source

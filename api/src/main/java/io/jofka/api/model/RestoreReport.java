@@ -4,7 +4,11 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What a restore from the object store brings back, and what is lost. */
+/**
+ * What a restore brings back, and what is lost.
+ *
+ * @param content under the names that it gets; null from earlier versions
+ */
 public record RestoreReport(
         String generation,
         Instant metadataSavedAt,
@@ -13,4 +17,18 @@ public record RestoreReport(
         int groups,
         List<RestoredPartition> partitions,
         List<String> damage,
-        List<String> notes) {}
+        List<String> notes,
+        @Nullable BackupContent content) {
+    /** Without the content. */
+    public RestoreReport(
+            String generation,
+            Instant metadataSavedAt,
+            @Nullable Instant offsetsSavedAt,
+            int users,
+            int groups,
+            List<RestoredPartition> partitions,
+            List<String> damage,
+            List<String> notes) {
+        this(generation, metadataSavedAt, offsetsSavedAt, users, groups, partitions, damage, notes, null);
+    }
+}

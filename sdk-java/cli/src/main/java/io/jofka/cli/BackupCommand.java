@@ -4,16 +4,19 @@ import static io.jofka.cli.Column.number;
 import static io.jofka.cli.Column.text;
 
 import io.jofka.api.model.BackupChoice;
+import io.jofka.api.model.BackupContent;
 import io.jofka.api.model.BackupInfo;
-import io.jofka.cli.backup.BackupDirectory;
-import io.jofka.cli.backup.BackupResult;
-import io.jofka.cli.backup.ClusterBackup;
-import io.jofka.cli.backup.Manifest;
-import io.jofka.cli.backup.TopicSelection;
-import io.jofka.sdk.http.Nodes;
+import io.jofka.api.model.BackupStatus;
+import io.jofka.api.model.BackupTransfer;
+import io.jofka.api.model.BackupTransferSpec;
+import io.jofka.api.model.FolderBackupSpec;
+import io.jofka.cli.backup.BackupFolder;
+import io.jofka.cli.backup.FolderTransfer;
+import io.jofka.sdk.admin.BackupAdmin;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -25,13 +28,14 @@ import picocli.CommandLine.ParentCommand;
 @Command(
         name = "backup",
         addMethodSubcommands = false,
-        commandListHeading = "Instead of a FOLDER, for the backups in an object store:%n",
+        commandListHeading = "Instead of a FOLDER:%n",
         description =
                 "Save topics with their records, schemas, the offsets of groups and queues, and users, ACLs and quotas.")
 final class BackupCommand implements Callable<Integer> {
-    static final String AT = "The newest backup up to this time, such as 2026-03-01T12:00:00Z.";
+    static final String AT = "The newest backup up to this time, such as 2026-03-01T12:00:00Z, or 1h for an hour ago.";
     static final String GENERATION = "The cluster, if the store has several; see 'jofka backup list'.";
-    private static final String STORE = "The jofka.restore.url of the nodes. Default: the cluster's own store.";
+    static final String STORE =
+            "The folder of a backup, or a store of the nodes. Default: the store of the cluster's backups.";
 
     @SuppressWarnings("NullAway.Init")
     @ParentCommand
@@ -53,7 +57,7 @@ final class BackupCommand implements Callable<Integer> {
     private boolean withoutAccess;
 
     @Override
-    public Integer call() throws IOException {
+    public Integer call() throws IOException, InterruptedException {
         Path target = folder;
         if (target == null) {
             rejectDirectoryOptions();
@@ -61,18 +65,20 @@ final class BackupCommand implements Callable<Integer> {
         }
         Usage.rejectIf(
                 target.toString().matches("(?s)[A-Za-z][A-Za-z0-9+]+:/.*"),
-                "the FOLDER is a URL. Name a local folder, or leave it out to back up to the jofka.tier.url of the nodes");
-        BackupResult saved;
-        try (Nodes nodes = main.nodes();
-                Progress progress = main.progress()) {
-            ClusterBackup backup = new ClusterBackup(
-                    main.admin(),
-                    nodes,
-                    main.timeout(),
-                    (topic, records) -> progress.show(NumberFormat.of(records, "record") + ", now " + topic));
-            saved = backup.write(target, new TopicSelection(topics), !withoutAccess);
+                "the FOLDER is a URL. Name a local folder, or leave it out to back up to the jofka.backup.url of the nodes");
+        BackupFolder files = BackupFolder.create(target);
+        BackupAdmin backups = main.admin().backups();
+        BackupContent saved;
+        try (Progress progress = main.progress()) {
+            BackupTransfer started = backups.startTransfer(
+                    new BackupTransferSpec(new FolderBackupSpec(topics, withoutAccess), null), false);
+            saved = Objects.requireNonNull(
+                    new FolderTransfer(backups, files, bytes -> progress.show(NumberFormat.of(bytes, "byte")))
+                            .run(started)
+                            .saved());
         }
-        return print(main, "Saved", saved);
+        files.finish(saved);
+        return print("Saved", saved);
     }
 
     static boolean isStore(String source) {
@@ -85,42 +91,114 @@ final class BackupCommand implements Callable<Integer> {
                 "a FOLDER, --topic and --no-access are only for a backup into a folder");
     }
 
-    @Command(description = "List the backups in an object store.")
-    void list(@Parameters(paramLabel = "URL", arity = "0..1", description = STORE) @Nullable String url) {
+    @Command(
+            description = "List the backups in a store. With a folder, --at or --generation, show what one backup has.")
+    void list(
+            @Parameters(paramLabel = "URL|FOLDER", arity = "0..1", description = STORE) @Nullable String url,
+            @Option(names = "--generation", paramLabel = "ID", description = GENERATION) @Nullable String generation,
+            @Option(names = "--at", paramLabel = "TIME", description = AT) @Nullable String at)
+            throws IOException {
         rejectDirectoryOptions();
+        if (url != null && !isStore(url)) {
+            new BackupOutput(main).content(open(url, generation, at).content());
+        } else if (generation != null || at != null) {
+            new BackupOutput(main).content(main.admin().backups().content(new BackupChoice(url, generation, at)));
+        } else {
+            table(main.admin().backups().list(url));
+        }
+    }
+
+    private static BackupFolder open(String folder, @Nullable String generation, @Nullable String at)
+            throws IOException {
+        Usage.rejectIf(generation != null || at != null, "--generation and --at are only for a backup in a store");
+        return BackupFolder.open(Path.of(folder));
+    }
+
+    private void table(List<BackupInfo> backups) {
         main.out()
                 .list(
-                        main.admin().backups().list(url),
+                        backups,
                         text("TIME", backup -> backup.createdAt().toString()),
                         text("GENERATION", BackupInfo::generation),
                         text("KIND", backup -> backup.scheduled() ? "scheduled" : "requested"),
                         number("TOPICS", BackupInfo::topics),
                         number("BYTES", BackupInfo::bytes),
                         number("ADDED", BackupInfo::addedBytes),
-                        text("STATE", BackupInfo::state));
+                        text("STATE", BackupInfo::state),
+                        number("RECORDS", BackupInfo::records),
+                        text("CLUSTER", BackupInfo::cluster));
     }
 
-    @Command(description = "Show the time of the last backup to the store, and the progress of a restore.")
-    void status() {
+    @Command(
+            description =
+                    "Show the time of the last backup to the store, and the progress of a restore. Exits with 1 while backups fail.")
+    int status() {
         rejectDirectoryOptions();
-        main.out().details(main.admin().backups().status());
+        BackupStatus status = main.admin().backups().status();
+        Output out = main.out();
+        if (out.json()) {
+            out.json(status);
+        } else {
+            out.printMessage((status.lastBackupAt() == null
+                            ? "The store has no backup of this cluster."
+                            : "The last backup is from " + status.lastBackupAt() + ".")
+                    + (status.intervalMs() == 0
+                            ? " No backups are scheduled; see jofka.backup.url and jofka.backup.interval."
+                            : " One is made every "
+                                    + NumberFormat.of(Math.ceilDiv(status.intervalMs(), 1_000), "second") + "."));
+            if (status.restoringTopics() > 0) {
+                out.printMessage("The restore of " + NumberFormat.of(status.restoringTopics(), "topic")
+                        + " is unfinished, at " + status.restorePercent() + " % of the records.");
+            }
+            if (status.copyingPartitions() > 0) {
+                out.printMessage("The tiered records of " + NumberFormat.of(status.copyingPartitions(), "partition")
+                        + " are still being copied from the source of a restore.");
+            }
+        }
+        if (status.problem() != null) {
+            main.warn(status.problem());
+        }
+        return (status.problem() == null ? ExitCode.DONE : ExitCode.REFUSED).number();
+    }
+
+    @Command(description = "Delete backups of this cluster from its store, with the records that only they have.")
+    void delete(
+            @Option(
+                            names = "--at",
+                            paramLabel = "TIME",
+                            description = "The backup of exactly this time, as 'jofka backup list' shows it.")
+                    @Nullable
+                    String at,
+            @Option(
+                            names = "--before",
+                            paramLabel = "TIME",
+                            description =
+                                    "All backups before this time, such as 2026-03-01T12:00:00Z, or 2d for two days ago.")
+                    @Nullable
+                    String before,
+            @Option(names = "--dry-run", description = "Only list them.") boolean isDryRun) {
+        rejectDirectoryOptions();
+        Usage.rejectIf((at == null) == (before == null), "give either --at or --before");
+        List<BackupInfo> deleted = main.admin().backups().delete(at, before, isDryRun);
+        table(deleted);
+        if (!main.out().json()) {
+            main.out()
+                    .printMessage((isDryRun ? "Would delete " : "Deleted ") + NumberFormat.of(deleted.size(), "backup")
+                            + ".");
+        }
     }
 
     @Command(description = "Read everything that the restore of a backup would need.")
     int verify(
-            @Parameters(paramLabel = "URL|FOLDER", arity = "0..1", description = STORE + " Or the folder of a backup.")
-                    @Nullable
-                    String url,
+            @Parameters(paramLabel = "URL|FOLDER", arity = "0..1", description = STORE) @Nullable String url,
             @Option(names = "--generation", paramLabel = "ID", description = GENERATION) @Nullable String generation,
             @Option(names = "--at", paramLabel = "TIME", description = AT) @Nullable String at)
             throws IOException {
         rejectDirectoryOptions();
         if (url != null && !isStore(url)) {
-            Usage.rejectIf(generation != null || at != null, "--generation and --at are only for a backup in a store");
-            return print(
-                    main,
-                    "Verified",
-                    new BackupResult(BackupDirectory.open(Path.of(url)).manifest(), List.of(), false));
+            BackupFolder files = open(url, generation, at);
+            files.verify();
+            return print("Verified", files.content());
         }
         return print("Read", main.admin().backups().verify(new BackupChoice(url, generation, at)));
     }
@@ -140,18 +218,9 @@ final class BackupCommand implements Callable<Integer> {
         return (backup.damage().isEmpty() ? ExitCode.DONE : ExitCode.PARTLY).number();
     }
 
-    /** Returns the exit code. */
-    static int print(Main main, String verb, BackupResult result) {
-        Manifest backup = result.content();
-        if (main.out().json()) {
-            main.out().json(backup);
-        } else {
-            main.out()
-                    .printMessage(verb + " " + NumberFormat.of(backup.topics().size(), "topic") + " with "
-                            + NumberFormat.of(backup.records(), "record") + ", and the offsets of "
-                            + NumberFormat.of(backup.groups().size(), "group") + ".");
-        }
-        result.notes().forEach(main.out().json() ? main::warn : main.out()::printMessage);
-        return (result.isPartial() ? ExitCode.PARTLY : ExitCode.DONE).number();
+    private int print(String verb, BackupContent content) {
+        new BackupOutput(main).summary(verb, content);
+        List<String> damage = content.damage();
+        return (damage == null || damage.isEmpty() ? ExitCode.DONE : ExitCode.PARTLY).number();
     }
 }

@@ -1,8 +1,8 @@
 package io.jofka.cli;
 
-import io.jofka.cli.backup.RegistryImport;
-import io.jofka.cli.backup.RegistryReader;
-import io.jofka.cli.backup.SavedRegistry;
+import io.jofka.cli.registry.RegistryImport;
+import io.jofka.cli.registry.RegistryReader;
+import io.jofka.cli.registry.SavedRegistry;
 import io.jofka.sdk.ClientConfig;
 import io.jofka.sdk.Profile;
 import io.jofka.sdk.error.JofkaException;

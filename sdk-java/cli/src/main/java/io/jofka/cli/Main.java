@@ -263,7 +263,10 @@ final class Main {
             case JofkaException silent
             when !(silent instanceof ProblemException) && errorMessage(silent).contains("did not respond to GET") ->
                 error(errorMessage(silent) + " Is this the REST port, and not Kafka's?", ExitCode.UNREACHABLE);
-            case JofkaException rejected -> error(errorMessage(rejected), ExitCode.of(rejected));
+            case JofkaException rejected -> {
+                warn(rejected);
+                yield ExitCode.of(rejected).number();
+            }
             case InterruptedException stopped -> ExitCode.INTERRUPTED.number();
             case IllegalArgumentException wrong -> error(wrong.getMessage(), ExitCode.USAGE);
             case IOException file -> error(TextFiles.describe(file), ExitCode.INPUT);
@@ -273,6 +276,16 @@ final class Main {
                         ExitCode.INPUT);
             default -> throw failure;
         };
+    }
+
+    /** A problem may list choices, each on an indented line. */
+    void warn(JofkaException failure) {
+        List<String> lines = errorMessage(failure).lines().toList();
+        warn(lines.isEmpty() ? "" : lines.getFirst());
+        lines.stream()
+                .skip(1)
+                .takeWhile(line -> failure instanceof ProblemException && line.startsWith("  "))
+                .forEach(this::warn);
     }
 
     /** Describes a failure for the user. */
@@ -286,7 +299,8 @@ final class Main {
         String place = problem.errors().isEmpty()
                 ? ""
                 : " " + problem.errors().getFirst().detail();
-        return problem.detail() + (problem.detail().contains(place.strip()) ? "" : place) + " (" + problem.code() + ")";
+        String[] lines = (problem.detail() + (problem.detail().contains(place.strip()) ? "" : place)).split("\n", 2);
+        return lines[0] + " (" + problem.code() + ")" + (lines.length > 1 ? "\n" + lines[1] : "");
     }
 
     private int error(@Nullable String message, ExitCode code) {

@@ -1,21 +1,21 @@
 package io.jofka.cli;
 
+import io.jofka.api.fault.Fault;
 import io.jofka.api.model.BackupChoice;
 import io.jofka.api.model.BackupRestoreSpec;
+import io.jofka.api.model.BackupTransfer;
+import io.jofka.api.model.BackupTransferSpec;
 import io.jofka.api.model.RestoreReport;
-import io.jofka.cli.backup.BackupDirectory;
-import io.jofka.cli.backup.BackupResult;
-import io.jofka.cli.backup.ClusterRestore;
-import io.jofka.cli.backup.PreflightErrors;
-import io.jofka.cli.backup.RestoreOptions;
-import io.jofka.cli.backup.TopicSelection;
+import io.jofka.cli.backup.BackupFolder;
+import io.jofka.cli.backup.FolderTransfer;
 import io.jofka.sdk.admin.BackupAdmin;
 import io.jofka.sdk.error.JofkaException;
-import io.jofka.sdk.http.Nodes;
+import io.jofka.sdk.error.ProblemException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -23,30 +23,52 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
-import picocli.CommandLine.Spec;
 
 @Command(
         name = "restore",
         description =
-                "Restore a backup from a folder or an object store. Repeat the command to continue after an interruption.")
+                "Restore topics, queues, groups, users and ACLs, or the whole cluster from a backup. Repeat the command to continue after an interruption.")
 final class RestoreCommand implements Callable<Integer> {
+    private static final long MAX_GAP = 1L << 40;
+
     @SuppressWarnings("NullAway.Init")
     @ParentCommand
     private Main main;
 
     @Parameters(
             paramLabel = "FOLDER|URL",
+            arity = "0..1",
             description =
-                    "The folder of a backup, or the jofka.tier.url or jofka.restore.url of the nodes: s3://bucket/prefix or file:/path.")
-    private String source = "";
+                    "Like --source. Unless other options say what to restore, a FOLDER means --topic '*' --resume-queues, and a URL means --cluster.")
+    private @Nullable String shorthand;
 
-    @SuppressWarnings("NullAway.Init")
-    @Spec
-    private CommandSpec command;
+    @Option(names = "--source", paramLabel = "FOLDER|URL", description = BackupCommand.STORE)
+    private @Nullable String source;
+
+    @Option(
+            names = "--queue",
+            paramLabel = "NAME",
+            description =
+                    "Restore these queues on the topics that the cluster has; * stands for any text. Can be repeated.")
+    private List<String> queues = List.of();
+
+    @Option(
+            names = "--group",
+            paramLabel = "NAME",
+            description =
+                    "Restore the offsets of these groups in the topics that the cluster has; * stands for any text. Can be repeated.")
+    private List<String> groups = List.of();
+
+    @Option(names = "--cluster", description = "Restore everything into a new cluster.")
+    private boolean isCluster;
+
+    @Option(
+            names = "--resume-queues",
+            description = "Let the queues run that the restore creates, unless they have a webhook.")
+    private boolean resumesQueues;
 
     @Option(names = "--generation", paramLabel = "ID", description = BackupCommand.GENERATION)
     private @Nullable String generation;
@@ -54,10 +76,7 @@ final class RestoreCommand implements Callable<Integer> {
     @Option(names = "--at", paramLabel = "TIME", description = BackupCommand.AT)
     private @Nullable String at;
 
-    @Option(
-            names = "--as",
-            paramLabel = "NAME",
-            description = "Another name for the one topic that is restored from a store.")
+    @Option(names = "--as", paramLabel = "NAME", description = "Another name for the one topic that is restored.")
     private @Nullable String newName;
 
     @Option(
@@ -67,7 +86,7 @@ final class RestoreCommand implements Callable<Integer> {
                     "Leave N offsets unused after the restored records. Default: a billion, or none under another name.")
     private @Nullable Long offsetGap;
 
-    @Option(names = "--accept-loss", description = "Restore from a store although objects are missing or damaged.")
+    @Option(names = "--accept-loss", description = "Restore although objects are missing or damaged.")
     private boolean acceptsLoss;
 
     @Option(
@@ -98,7 +117,8 @@ final class RestoreCommand implements Callable<Integer> {
     @Option(
             names = {"-t", "--topic"},
             paramLabel = "NAME",
-            description = "Restore only these topics and the offsets in them; * stands for any text. Can be repeated.")
+            description =
+                    "Restore these topics with their groups, queues and schemas; * stands for any text. Can be repeated.")
     private List<String> topics = List.of();
 
     @Option(names = "--no-groups", description = "Leave out queues and the offsets of groups.")
@@ -107,52 +127,102 @@ final class RestoreCommand implements Callable<Integer> {
     @Option(names = "--no-schemas", description = "Leave the schema registry as it is.")
     private boolean withoutSchemas;
 
-    @Option(names = "--access", description = "Also add the users, ACLs and quotas that the cluster does not have.")
+    @Option(names = "--access", description = "Add the users, ACLs and quotas that the cluster does not have.")
     private boolean withAccess;
 
-    @Option(names = "--dry-run", description = "Check the backup or store and the cluster, and change nothing.")
+    @Option(names = "--dry-run", description = "Check the backup and the cluster, and change nothing.")
     private boolean isDryRun;
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        if (BackupCommand.isStore(source)) {
-            return restoreFromStore();
-        }
-        reject("a store", "--generation", "--accept-loss", "--at", "--as", "--later-records");
+        Usage.rejectIf(shorthand != null && source != null, "name the source once");
+        String from = shorthand == null ? source : shorthand;
+        boolean isFolder = from != null && !BackupCommand.isStore(from);
+        boolean hasSelection = !topics.isEmpty() || !queues.isEmpty() || !groups.isEmpty() || withAccess;
         Usage.rejectIf(
-                offsetGap != null && (offsetGap < 0 || offsetGap > RestoreOptions.MAX_GAP),
-                "--offset-gap must be between 0 and " + RestoreOptions.MAX_GAP);
-        BackupResult restored;
-        long gap;
-        try (Nodes nodes = main.nodes();
-                Progress progress = main.progress()) {
-            progress.show("Checking the backup and the cluster");
-            ClusterRestore restore = new ClusterRestore(main.admin(), nodes, main.timeout());
-            restored = restore(BackupDirectory.open(Path.of(source), new TopicSelection(topics)), restore, progress);
-            gap = restore.gap();
+                isCluster && hasSelection,
+                "--cluster restores everything, so it excludes --topic, --queue, --group and --access");
+        Usage.rejectIf(
+                !isCluster && !hasSelection && shorthand == null,
+                "say what to restore with --topic, --queue, --group, --access or --cluster");
+        Usage.rejectIf(
+                offsetGap != null && (offsetGap < 0 || offsetGap > MAX_GAP),
+                "--offset-gap must be between 0 and " + MAX_GAP);
+        BackupChoice choice = new BackupChoice(isFolder ? null : from, generation, at);
+        if (isFolder && shorthand != null && !isCluster && queues.isEmpty() && groups.isEmpty()) {
+            return restoreShorthandFolder(Path.of(shorthand), choice);
         }
-        if (gap > 0) {
-            main.note("new records start " + NumberFormat.of(gap, "offset")
-                    + " later, so that none gets the offset of a lost record");
-        }
-        return BackupCommand.print(main, isDryRun ? "Would restore" : "Restored", restored);
+        BackupRestoreSpec spec = spec(choice, topics, resumesQueues);
+        BackupAdmin backups = main.admin().backups();
+        RestoreReport report = isFolder
+                ? restoreFolder(Path.of(Objects.requireNonNull(from)), spec)
+                : isDryRun ? backups.planRestore(spec) : restoreWithProgress(backups, spec);
+        new BackupOutput(main).report(verb(), report);
+        return (acceptsLoss || report.damage().isEmpty() ? ExitCode.DONE : ExitCode.PARTLY).number();
     }
 
-    private int restoreFromStore() throws InterruptedException {
-        reject("a folder", "--prefix", "--replicas", "--no-schemas", "--access");
-        var spec = new BackupRestoreSpec(
-                new BackupChoice(source, generation, at),
-                topics,
+    private String verb() {
+        return isDryRun ? "Would restore" : "Restored";
+    }
+
+    /** Leaves out what is not given, so that nodes of earlier versions accept it. */
+    private BackupRestoreSpec spec(BackupChoice choice, List<String> selected, boolean resumes) {
+        return new BackupRestoreSpec(
+                choice,
+                selected,
                 newName,
                 configs,
                 withoutGroups,
                 offsetGap,
                 acceptsLoss,
-                isForLaterRecords);
+                isForLaterRecords,
+                queues.isEmpty() ? null : queues,
+                groups.isEmpty() ? null : groups,
+                withAccess ? true : null,
+                prefix.isEmpty() ? null : prefix,
+                replicas,
+                withoutSchemas ? true : null,
+                resumes ? true : null);
+    }
+
+    /** The form {@code restore FOLDER} keeps its defaults, its output and its exit codes. */
+    private int restoreShorthandFolder(Path folder, BackupChoice choice) throws IOException, InterruptedException {
+        RestoreReport report;
+        try {
+            report = restoreFolder(
+                    folder, spec(choice, topics.isEmpty() ? List.of("*") : topics, !withoutGroups && newName == null));
+        } catch (ProblemException e) {
+            if (e.isOutcomeUnknown()) {
+                throw new StoppedException(ExitCode.PARTLY, Main.errorMessage(e), e);
+            }
+            main.warn(e);
+            throw new StoppedException(ExitCode.INPUT, "Nothing was restored.", e);
+        }
+        new BackupOutput(main).summary(verb(), Objects.requireNonNull(report.content()));
+        return (acceptsLoss || report.damage().isEmpty() ? ExitCode.DONE : ExitCode.INPUT).number();
+    }
+
+    private RestoreReport restoreFolder(Path folder, BackupRestoreSpec spec) throws IOException, InterruptedException {
+        BackupFolder files = BackupFolder.open(folder);
         BackupAdmin backups = main.admin().backups();
-        RestoreReport report = isDryRun ? backups.planRestore(spec) : restoreWithProgress(backups, spec);
-        TierCommands.print(main.out(), isDryRun ? "Would restore" : "Restored", report);
-        return (acceptsLoss || report.damage().isEmpty() ? ExitCode.DONE : ExitCode.PARTLY).number();
+        BackupTransfer started = backups.startTransfer(new BackupTransferSpec(null, spec), isDryRun);
+        try (Progress progress = main.progress()) {
+            return Objects.requireNonNull(
+                    new FolderTransfer(backups, files, bytes -> progress.show(NumberFormat.of(bytes, "byte")))
+                            .run(started)
+                            .restored());
+        } catch (IOException | JofkaException e) {
+            // any other problem is the result of the restore, and says itself whether that has changed anything
+            if (isDryRun
+                    || (e instanceof ProblemException problem
+                            && !problem.is(Fault.NOT_FOUND)
+                            && !problem.problem().retriable())) {
+                throw e;
+            }
+            String why = e instanceof JofkaException failed ? Main.errorMessage(failed) : e.getMessage();
+            throw new StoppedException(
+                    ExitCode.PARTLY, why + " Not everything is restored; repeat the command to continue.", e);
+        }
     }
 
     private RestoreReport restoreWithProgress(BackupAdmin backups, BackupRestoreSpec spec) throws InterruptedException {
@@ -171,45 +241,6 @@ final class RestoreCommand implements Callable<Integer> {
                 timer.shutdown();
                 timer.awaitTermination(1, TimeUnit.SECONDS);
             }
-        }
-    }
-
-    private void reject(String otherSource, String... options) {
-        for (String option : options) {
-            Usage.rejectIf(
-                    Usage.isGiven(command.commandLine().getParseResult(), option),
-                    option + " is only for a backup in " + otherSource);
-        }
-    }
-
-    private BackupResult restore(BackupDirectory files, ClusterRestore restore, Progress progress)
-            throws IOException, InterruptedException {
-        RestoreOptions options = new RestoreOptions(
-                new TopicSelection(topics),
-                prefix,
-                replicas,
-                configs,
-                !withoutGroups,
-                !withoutSchemas,
-                withAccess,
-                isDryRun,
-                offsetGap);
-        try {
-            return restore.restore(
-                    files,
-                    options,
-                    all -> (topic, records) -> progress.show(Math.min(records, all), all, "records, now " + topic));
-        } catch (PreflightErrors.PreflightException e) {
-            progress.close();
-            e.messages().forEach(main::warn);
-            throw e;
-        } catch (IOException | JofkaException e) {
-            if (!restore.hasChanged()) {
-                throw e;
-            }
-            String why = e instanceof JofkaException rejected ? Main.errorMessage(rejected) : e.getMessage();
-            throw new StoppedException(
-                    ExitCode.PARTLY, why + " Not everything is restored; repeat the command to continue.", e);
         }
     }
 }

@@ -3,8 +3,6 @@ package io.jofka.cli;
 import static io.jofka.cli.Column.number;
 import static io.jofka.cli.Column.text;
 
-import io.jofka.api.model.RestoreReport;
-import io.jofka.api.model.RestoredPartition;
 import io.jofka.api.model.TierGeneration;
 import io.jofka.api.model.TierNode;
 import io.jofka.api.model.TierStatus;
@@ -58,33 +56,5 @@ final class TierCommands {
     void adopt(@Option(names = "--force", description = "Has no effect.") boolean force) {
         main.admin().tier().adopt(force);
         main.out().printMessage("This cluster no longer needs the source of its restore.");
-    }
-
-    /** Prints the result of a restore from the store. */
-    static void print(Output out, String verb, RestoreReport report) {
-        if (out.json()) {
-            out.json(report);
-            return;
-        }
-        List<RestoredPartition> all = report.partitions();
-        out.printMessage(verb + " the backup of " + report.metadataSavedAt() + " from generation " + report.generation()
-                + ": "
-                + NumberFormat.of(
-                        all.stream().map(RestoredPartition::topic).distinct().count(), "topic") + ", "
-                + NumberFormat.of(report.users(), "user") + ", and the offsets of "
-                + NumberFormat.of(report.groups(), "group") + ".");
-        out.list(
-                all,
-                text("TOPIC", RestoredPartition::topic),
-                number("PARTITION", RestoredPartition::partition),
-                number("START", RestoredPartition::startOffset),
-                number("END", RestoredPartition::endOffset));
-        out.printMessage("Records and changes after that time are not restored."
-                + (all.stream().anyMatch(RestoredPartition::tiered)
-                        ? " For those that tiering has uploaded, add --topic NAME --as OTHER --later-records --generation "
-                                + report.generation() + " --at " + report.metadataSavedAt() + "."
-                        : ""));
-        report.damage().forEach(message -> out.printMessage("Damage: " + message));
-        report.notes().forEach(out::printMessage);
     }
 }

@@ -78,10 +78,14 @@ record AdminRequests(Nodes nodes) {
 
     /** Posts a change that may take up to an hour. */
     <T extends Record> T postLongRunning(Class<T> type, String path, @Nullable Object body) {
+        return sendLongRunning(type, "POST", path, body);
+    }
+
+    <T extends Record> T sendLongRunning(Class<T> type, String method, String path, @Nullable Object body) {
         // without a reachable node, fail within the usual timeout
         nodes.call(HttpRequest.get(ROOT + "/whoami"));
         long lastRetryNanos = System.nanoTime() + Duration.ofSeconds(10).toNanos();
-        HttpRequest request = HttpRequest.of("POST", ROOT + path).timeout(Duration.ofDays(1));
+        HttpRequest request = HttpRequest.of(method, ROOT + path).timeout(Duration.ofDays(1));
         HttpResponse response = nodes.call(
                 body == null ? request : request.json(body), problem -> System.nanoTime() - lastRetryNanos > 0);
         if (!response.isOk()) {

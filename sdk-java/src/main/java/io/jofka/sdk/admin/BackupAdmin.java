@@ -1,6 +1,8 @@
 package io.jofka.sdk.admin;
 
+import io.jofka.api.fault.Fault;
 import io.jofka.api.model.BackupChoice;
+import io.jofka.api.model.BackupContent;
 import io.jofka.api.model.BackupCut;
 import io.jofka.api.model.BackupCutSpec;
 import io.jofka.api.model.BackupDetails;
@@ -10,15 +12,22 @@ import io.jofka.api.model.BackupList;
 import io.jofka.api.model.BackupPin;
 import io.jofka.api.model.BackupRestoreSpec;
 import io.jofka.api.model.BackupStatus;
+import io.jofka.api.model.BackupTransfer;
+import io.jofka.api.model.BackupTransferSpec;
 import io.jofka.api.model.OpenRecordsPage;
 import io.jofka.api.model.RestoreReport;
 import io.jofka.api.model.SavedSchedules;
 import io.jofka.api.model.UsedOffsets;
+import io.jofka.sdk.error.ProblemException;
+import io.jofka.sdk.http.HttpRequest;
+import io.jofka.sdk.http.HttpResponse;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Objects;
+import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
-/** Backups in the cluster's object store, and cuts for backups by clients. See {@link Admin} for what all calls have in common. */
+/** Backups in the cluster's store and in folders of clients. See {@link Admin} for what all calls have in common. */
 public final class BackupAdmin {
     private final AdminRequests calls;
 
@@ -56,36 +65,135 @@ public final class BackupAdmin {
         return calls.postLongRunning(RestoreReport.class, "/backups/restore?dryRun=true", spec);
     }
 
-    /** Pauses the compaction of the topics for two minutes. */
+    /** What the newest backup up to a time has, as far as the user may describe it. */
+    public BackupContent content(BackupChoice backup) {
+        return calls.get(
+                BackupContent.class,
+                "/backups/content" + query("url", backup.url(), "generation", backup.generation(), "at", backup.at()));
+    }
+
+    /** Deletes the backup of exactly the time {@code at}, or all {@code before} a time, and returns them. It waits up to a day. */
+    public List<BackupInfo> delete(@Nullable String at, @Nullable String before, boolean dryRun) {
+        return calls.sendLongRunning(
+                        BackupList.class,
+                        "DELETE",
+                        "/backups" + query("at", at, "before", before, "dryRun", String.valueOf(dryRun)),
+                        null)
+                .items();
+    }
+
+    /** Leaves out the names whose value is null. */
+    private static String query(@Nullable String... namesAndValues) {
+        StringJoiner query = new StringJoiner("&", "?", "").setEmptyValue("");
+        for (int i = 0; i < namesAndValues.length; i += 2) {
+            String value = namesAndValues[i + 1];
+            if (value != null) {
+                query.add(namesAndValues[i] + "=" + HttpRequest.encoded(value));
+            }
+        }
+        return query.toString();
+    }
+
+    /** Begins a backup into a folder of this client, or a restore from one. Answer its calls until it has a result. */
+    public BackupTransfer startTransfer(BackupTransferSpec spec, boolean dryRun) {
+        return transfer(HttpRequest.of("POST", AdminRequests.address("/backups/transfers?dryRun=" + dryRun))
+                .json(spec));
+    }
+
+    /**
+     * Answers a call, and waits a few seconds for the next one. The transfer ends after 20 seconds without a request.
+     *
+     * @param call 0 for none
+     */
+    public BackupTransfer continueTransfer(String id, int call, byte[] answer) {
+        return transfer(HttpRequest.of(
+                        "POST", AdminRequests.address(AdminRequests.path("/backups/transfers/{}?call={}", id, call)))
+                .body("application/octet-stream", ByteBuffer.wrap(answer))
+                .asRepeatable());
+    }
+
+    /** An unknown outcome is the result of the transfer, which no further request changes. */
+    private BackupTransfer transfer(HttpRequest request) {
+        HttpResponse response =
+                calls.nodes().call(request, problem -> problem.code().equals(Fault.OUTCOME_UNKNOWN.name()));
+        if (!response.isOk()) {
+            throw new ProblemException(response.problem(), true);
+        }
+        return response.as(BackupTransfer.class);
+    }
+
+    /** The bytes that a call wants written. */
+    public byte[] transferContent(String id, int call) {
+        return calls.nodes()
+                .call(HttpRequest.get(AdminRequests.address(
+                                AdminRequests.path("/backups/transfers/{}/content?call={}", id, call)))
+                        .header("Accept", "application/octet-stream"))
+                .body();
+    }
+
+    /**
+     * Pauses the compaction of the topics for two minutes.
+     *
+     * @deprecated a node makes and restores the backup in a folder; see {@link #startTransfer}
+     */
+    @Deprecated
     public void pin(BackupPin pin) {
         calls.change("POST", "/backups/pins", pin);
     }
 
+    /**
+     * @deprecated a node makes and restores the backup in a folder; see {@link #startTransfer}
+     */
+    @Deprecated
     public BackupCut cut(List<String> topics) {
         return calls.sendIdempotent(BackupCut.class, "POST", "/backups/cuts", new BackupCutSpec(topics));
     }
 
-    /** The queue must be paused, and reset to the offsets of the cut. */
+    /**
+     * The queue must be paused, and reset to the offsets of the cut.
+     *
+     * @deprecated a node makes and restores the backup in a folder; see {@link #startTransfer}
+     */
+    @Deprecated
     public void restoreOpenRecords(String queue, OpenRecordsPage page) {
         calls.change("POST", AdminRequests.path("/queues/{}/open-records", queue), page);
     }
 
-    /** Sets the schedules of a cut, which continue after their last saved records. Call it after the topic is restored. */
+    /**
+     * Sets the schedules of a cut, which continue after their last saved records. Call it after the topic is restored.
+     *
+     * @deprecated a node makes and restores the backup in a folder; see {@link #startTransfer}
+     */
+    @Deprecated
     public void restoreSchedules(String queue, SavedSchedules schedules) {
         calls.change("POST", AdminRequests.path("/queues/{}/saved-schedules", queue), schedules);
     }
 
-    /** Call after the records are restored. */
+    /**
+     * Call after the records are restored.
+     *
+     * @deprecated a node makes and restores the backup in a folder; see {@link #startTransfer}
+     */
+    @Deprecated
     public void restoreDetails(BackupDetails details) {
         calls.change("POST", "/backups/details", details);
     }
 
-    /** Returns the number of the restore. */
+    /**
+     * Returns the number of the restore.
+     *
+     * @deprecated a node makes and restores the backup in a folder; see {@link #startTransfer}
+     */
+    @Deprecated
     public long restoreKeys(BackupKeys keys) {
         return Objects.requireNonNull(calls.sendIdempotent(BackupKeys.class, "POST", "/backups/keys", keys)
                 .restore());
     }
 
+    /**
+     * @deprecated a node makes and restores the backup in a folder; see {@link #startTransfer}
+     */
+    @Deprecated
     public UsedOffsets usedOffsets() {
         return calls.get(UsedOffsets.class, "/backups/used-offsets");
     }

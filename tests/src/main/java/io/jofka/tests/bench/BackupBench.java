@@ -8,6 +8,9 @@ import io.jofka.tests.harness.Folders;
 import io.jofka.tests.harness.NodeOptions;
 import io.jofka.tests.harness.NodeProcess;
 import io.jofka.tests.harness.S3Server;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -24,12 +27,14 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 /**
  * Benchmarks backups and restores of one node with MinIO. See tests/README.md.
  *
- * <p>usage: BackupBench [gb=10] [out=FILE] [local] [tiered]
+ * <p>usage: BackupBench [gb=10] [out=FILE] [local] [tiered] [idle]
  */
 public final class BackupBench {
     private static final int VALUE_BYTES = 100_000;
     private static final int RECORDS_PER_GB = 10_000;
     private static final int ROUNDS = 20;
+    private static final int IDLE_PARTITIONS = 1_000;
+    private static final int BACKUPS_OF_A_WEEK = 7 * 24 * 12;
 
     private final BenchOptions options;
     private final Figures figures;
@@ -51,6 +56,9 @@ public final class BackupBench {
         Stream.of("local", "tiered")
                 .filter(options::has)
                 .forEach(kind -> new BackupBench(options, figures, kind).run());
+        if (options.has("idle")) {
+            new BackupBench(options, figures, "idle").idleWeek();
+        }
         System.out.println(figures.table());
     }
 
@@ -81,6 +89,44 @@ public final class BackupBench {
                     produce(node, 1);
                 });
             }
+        }
+    }
+
+    /** Measures the first backups of idle partitions. The others of the week have no topics, since a list reads only summaries. */
+    private void idleWeek() {
+        Path objects = Path.of(System.getProperty("java.io.tmpdir"), "jofka-s3-" + UUID.randomUUID());
+        try (S3Server store = S3Server.minio(objects);
+                NodeProcess node = start(store);
+                JofkaClient client = JofkaClient.connect(node.rest().toString())) {
+            BackupAdmin backups = client.admin().backups();
+            node.api().createTopic("idle", IDLE_PARTITIONS, Map.of());
+            TypedLoad.produce(node, IDLE_PARTITIONS, i -> new ProducerRecord<>("idle", i, null, new byte[100]));
+            backups.create();
+            long first = bytes(objects);
+            IntStream.range(0, ROUNDS).forEach(_ -> backups.create());
+            figures.add(
+                    "jofka",
+                    "size_of_a_week",
+                    kind,
+                    (first + (bytes(objects) - first) * (double) BACKUPS_OF_A_WEEK / ROUNDS) / 1e6,
+                    "MB");
+            node.api().delete("/topics/idle").orFail();
+            IntStream.range(1 + ROUNDS, BACKUPS_OF_A_WEEK).forEach(_ -> backups.create());
+            long began = System.nanoTime();
+            int listed = backups.list(null).size();
+            figures.add("jofka", "list", listed + " backups", (System.nanoTime() - began) / 1e9, "s");
+        }
+    }
+
+    /** With the server's own metadata of each object. */
+    private static long bytes(Path objects) {
+        try (Stream<Path> files = Files.walk(objects)) {
+            return files.filter(file ->
+                            Files.isRegularFile(file) && !file.toString().contains(".minio.sys"))
+                    .mapToLong(file -> file.toFile().length())
+                    .sum();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 

@@ -233,8 +233,8 @@ class BackupIT {
     @Test
     void recordsOffsetsAndGroupsAreTheSameAfterwards() {
         String done = "Restored 6 topics with 2,767 records, and the offsets of 3 groups.\n";
-        assertThat(restore("").orFail(), is(done));
-        assertThat("repeated", restore("").orFail(), is(done));
+        assertThat(restore("").orFail(), startsWith(done));
+        assertThat("repeated", restore("").orFail(), allOf(startsWith(done), containsString("stays as it is")));
         for (String topic : List.of("codecs", "stamped", "trimmed", "large", "compacted")) {
             int partitions = topic.equals("codecs") ? CODECS.size() : 1;
             assertThat(topic, records(target, topic, partitions), is(records(source, topic, partitions)));
@@ -297,13 +297,13 @@ class BackupIT {
     void aDryRunFindsAllObstaclesAndChangesNothing() {
         assertThat(restore(" --prefix dry. --dry-run").orFail(), startsWith("Would restore 6 topics"));
         target.api().createTopic("dry.empty", 1, Map.of());
-        target.api().createTopic("dry.large", 1, Map.of("max.message.bytes", "1000"));
+        target.api().createTopic("dry.large", 2, Map.of());
         Commands.Result refused = restore(" --prefix dry.");
         assertThat(
                 refused.err(),
                 allOf(
-                        containsString("dry.empty exists with 1 partitions"),
-                        containsString("max.message.bytes=1000 does not fit"),
+                        containsString("dry.empty exists with 1 partition;"),
+                        containsString("dry.large exists with 2 partitions;"),
                         containsString("Nothing was restored.")));
         assertThat(
                 target.api().get("/topics?namePrefix=dry.").json().get("total").asInt(), is(2));
@@ -356,7 +356,7 @@ class BackupIT {
             assertThat(
                     shell.run("jofka restore saved").orFail(),
                     allOf(
-                            containsString("1 topic keeps its old values"),
+                            containsString("Topics keep the old default retention.ms=-1"),
                             containsString("1 user, 1 ACL and 1 quota. To restore them, add --access.")));
             assertThat(
                     configs(fresh, "scans").toString(),

@@ -4,7 +4,6 @@ import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.allOf;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.is;
-import static org.hamcrest.Matchers.not;
 import static org.hamcrest.Matchers.startsWith;
 
 import io.jofka.tests.harness.Commands;
@@ -35,10 +34,15 @@ class OfflinePartitionIT {
         cluster.node(3).stop();
         try {
             assertThat(shell.run("jofka node await-sync --within 1s").exit(), is(7));
-            Commands.Result backup = shell.run("jofka backup all --timeout 3");
-            assertThat(backup.exit(), not(0));
-            assertThat(backup.err(), containsString("fragile"));
-            assertThat(shell.run("jofka restore all --prefix old.").err(), containsString("no finished backup"));
+            Commands.Result backup = shell.run("jofka backup all");
+            assertThat(backup.exit(), is(6));
+            assertThat(backup.out(), containsString("Partition fragile-0 cannot be read"));
+            assertThat(
+                    shell.run("jofka restore all --prefix old. --dry-run").out(),
+                    containsString("Damage: Partition fragile-0"));
+            assertThat(
+                    shell.run("jofka restore all --topic sound --dry-run").orFail(),
+                    startsWith("Would restore 1 topic with 1 record"));
             assertThat(
                     shell.run("jofka backup rest --topic sound").orFail(), startsWith("Saved 1 topic with 1 record"));
         } finally {

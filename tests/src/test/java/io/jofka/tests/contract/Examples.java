@@ -198,6 +198,20 @@ final class Examples {
         send("verifyBackup", "", "{}");
         send("restoreBackup", "", "{'topics':['box'],'newName':'restored-box'}");
         send("adoptGenerations", "", "");
+        send("getBackupContent", "", "");
+        send("deleteBackups", "before=0s dryRun=true", "");
+        transfer();
+    }
+
+    /** The folder is empty, and then gets its first file. */
+    private void transfer() {
+        JsonNode state = send("startTransfer", "", "{'backup':{'topics':['box']}}");
+        names.put("transfer", state.path("id").asText());
+        while (!state.at("/call/operation").asText().equals("write")) {
+            state = send("continueTransfer", "call=" + state.at("/call/number").asInt(), "");
+        }
+        fuzz.expectSuccess(
+                call("getTransferContent", "call=" + state.at("/call/number").asInt(), ""));
     }
 
     private void transactions() {

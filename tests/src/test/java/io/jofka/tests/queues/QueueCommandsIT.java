@@ -95,8 +95,7 @@ class QueueCommandsIT {
 
         node.api().delete("/topics/ordered").orFail();
         node.api().createTopic("ordered", 1, Map.of());
-        assertThat(shell.run("jofka restore saved 2>&1").out(), containsString("Pause it"));
-        shell.run("jofka queue pause ordered && jofka restore saved").orFail();
+        assertThat(shell.run("jofka restore saved").orFail(), containsString("Queue ordered is paused"));
         assertThat(queue.describe().at("/partitions/0/startOffset").asInt(), is(1));
     }
 

@@ -266,7 +266,9 @@ class ScheduleRestoreIT {
     void aTopicThatWasEmptyAtTheBackupCountsAsRestoredIfItWasCreatedAgain() {
         TestQueue.create(node.api(), "void", 1, "");
         cli("backup DIR/void --topic void", "queue pause void", "topic delete void", "topic create void");
-        assertThat(cli("restore DIR/void"), containsString("Queue void has its offsets in the restored topics"));
+        assertThat(
+                cli("restore DIR/void"),
+                containsString("Jobs that were finished or cancelled after the backup are open again"));
     }
 
     @Test

@@ -49,7 +49,7 @@ class MovingSchemasIT {
         old = new EmbeddedCli(source.rest(), folder);
         old.run("topic create orders -p 1").ok();
         old.feed("untyped\n", "produce orders").ok();
-        assertThat(old.run("backup DIR/early -o json").ok(), containsString("\"format\":2"));
+        assertThat(old.run("backup DIR/early -o json").ok(), containsString("\"schemaVersions\":0"));
         old.feed(MONEY, "schema register shared/money -").ok();
         old.run("config set --topic orders schema.value=full").ok();
         for (String doc : List.of("first", "second")) {
@@ -88,7 +88,7 @@ class MovingSchemasIT {
         source.api()
                 .post("/topics/prices/records", "{\"records\":[{\"valueBase64\":\"AAAAAAEA\"}]}")
                 .orFail();
-        assertThat(old.run("backup DIR/all -o json").ok(), containsString("\"format\":4"));
+        assertThat(old.run("backup DIR/all -o json").ok(), containsString("\"schemaVersions\":4"));
     }
 
     @AfterAll
@@ -111,21 +111,15 @@ class MovingSchemasIT {
 
     @Test
     void aBackupOfSomeTopicsHasOnlyTheSchemasThatTheyUse() {
-        assertThat(old.run("backup DIR/copies --topic copies").ok(), containsString("3 schema versions of 2 subjects"));
-        assertThat(old.run("backup DIR/empty --topic empty -o json").ok(), containsString("\"format\":2"));
+        assertThat(old.run("backup DIR/copies --topic copies -o json").ok(), containsString("\"schemaVersions\":3"));
+        assertThat(old.run("backup DIR/empty --topic empty -o json").ok(), containsString("\"schemaVersions\":0"));
     }
 
     @Test
     void aTypedTopicIsRestoredWholeAndIsTypedAfterwards() {
         try (TestNode target = TestNode.start("moving-restore")) {
             EmbeddedCli cli = new EmbeddedCli(target.rest(), old.folder());
-            cli.run("topic create orders -p 1 -c schema.value=id").ok();
-            assertThat(cli.run("restore DIR/all").failed(5), containsString("schema.value=id"));
-            cli.run("topic delete orders").ok();
             cli.run("restore DIR/all --topic copies --no-schemas").ok();
-            cli.run("topic create prices -p 1 -c schema.value=id").ok();
-            assertThat(cli.run("restore DIR/all --no-schemas --dry-run").failed(5), containsString("prices-value"));
-            cli.run("topic delete prices").ok();
             cli.run("restore DIR/all --dry-run").ok();
             assertThat(target.api().get("//subjects").text(), is("[]"));
 
@@ -146,19 +140,17 @@ class MovingSchemasIT {
                 cli.feed(VALUE, "produce " + topic).ok();
                 assertThat(cli.run("consume " + topic + " -e").ok(), is("untyped\n" + VALUE.repeat(3)));
             }
-            anExistingTopicNeedsTheSchemaInItsOwnSubject(cli);
+            anExistingTypedTopicGetsAllRecordsAndStaysTyped(cli);
         }
     }
 
-    private static void anExistingTopicNeedsTheSchemaInItsOwnSubject(EmbeddedCli cli) {
-        String restore = "restore DIR/all --topic prices --prefix new.";
-        String reason = "schema 1 is not an active version of the subject new.prices-value";
-        cli.run("topic create new.prices -p 1 -c schema.value=id").ok();
-        assertThat(cli.run(restore + " --dry-run").failed(5), containsString(reason));
-        cli.feed(MONEY, "schema register new.prices-value -").ok();
-        cli.run(restore + " --no-schemas --dry-run").ok();
-        cli.run("schema delete new.prices-value").ok();
-        assertThat(cli.run(restore + " --no-schemas").failed(5), containsString(reason));
+    private static void anExistingTypedTopicGetsAllRecordsAndStaysTyped(EmbeddedCli cli) {
+        cli.run("topic create new.orders -p 1 -c schema.value=id").ok();
+        assertThat(
+                cli.run("restore DIR/all --topic orders --prefix new.").ok(),
+                containsString("has schema.value=id instead of the saved full"));
+        assertThat(cli.run("consume new.orders -e").ok(), is("untyped\n" + VALUE.repeat(2)));
+        cli.feed("{}", "produce new.orders").failed(1);
     }
 
     private static Rest.Answer importOther(TestNode node, String members) {
@@ -277,7 +269,7 @@ class MovingSchemasIT {
                     new EmbeddedCli(target.rest(), old.folder())
                             .run("restore DIR/all")
                             .failed(5),
-                    containsString("with id 2"));
+                    containsString("subject 'orders-value' references is another schema here"));
             assertThat(registry(target), is(before));
             assertThat(target.api().get("/topics/orders").status(), is(404));
         }
@@ -300,8 +292,8 @@ class MovingSchemasIT {
             cli.run("restore DIR/all" + ann.replace("ann", "admin")).ok();
             assertThat(cli.run("consume orders -e" + ann).ok(), endsWith(VALUE));
             assertThat(
-                    cli.run("backup DIR/own --topic orders" + ann).ok(),
-                    containsString("3 schema versions of 2 subjects"));
+                    cli.run("backup DIR/own --topic orders -o json" + ann).ok(),
+                    containsString("\"schemaVersions\":3"));
             assertThat(
                     old.run("import registry --from " + node.rest()
                                     + " --from-user ann --from-password-file DIR/password")
@@ -311,16 +303,14 @@ class MovingSchemasIT {
     }
 
     @Test
-    void aGatewayThatHidesTheRegistryFailsTheBackupOfATypedTopic() throws IOException {
-        old.run("topic create hidden -p 1 -c schema.value=id").ok();
+    void aBackupThroughAGatewayThatHidesTheRegistryHasTheSchemas() throws IOException {
         try (ScriptedServer gateway = new ScriptedServer(request ->
                         request.target().contains("/schemas") ? answer(404, "{}") : request.forward(source));
                 JofkaClient client = JofkaClient.connect(gateway.address().toString())) {
             assertThat(client.admin().schemas().ofTopic("empty").value().validation(), is("off"));
             EmbeddedCli cli = new EmbeddedCli(gateway.address(), old.folder());
             assertThat(cli.run("schema list").failed(1), containsString("no schema registry"));
-            cli.run("backup DIR/untyped --topic empty").ok();
-            assertThat(cli.run("backup DIR/hidden --topic hidden").failed(5), containsString("Schemas are not saved"));
+            assertThat(cli.run("backup DIR/typed --topic orders -o json").ok(), containsString("\"schemaVersions\":3"));
         }
     }
 }

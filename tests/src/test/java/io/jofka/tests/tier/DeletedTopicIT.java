@@ -1,6 +1,7 @@
 package io.jofka.tests.tier;
 
 import static org.hamcrest.MatcherAssert.assertThat;
+import static org.hamcrest.Matchers.anyOf;
 import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.greaterThan;
@@ -28,16 +29,16 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Programs go on with their keys, offsets and producer ids after a topic is restored. */
 class DeletedTopicIT {
     private static long send(TestNode node, String key) {
+        return post(node, key).orFail().json().at("/results/0/offset").asLong();
+    }
+
+    private static Rest.Answer post(TestNode node, String key) {
         return node.api()
                 .send(
                         "POST",
                         "/topics/orders/records",
                         BodyPublishers.ofString("{\"records\":[{\"key\":\"" + key + "\",\"value\":1}]}"),
-                        Map.of("Content-Type", "application/json", "Idempotency-Key", key))
-                .orFail()
-                .json()
-                .at("/results/0/offset")
-                .asLong();
+                        Map.of("Content-Type", "application/json", "Idempotency-Key", key));
     }
 
     @ParameterizedTest
@@ -179,10 +180,13 @@ class DeletedTopicIT {
                         .get("/topics/orders/records?from=earliest")
                         .text()
                         .contains("saved")) {
-                    assertThat(send(node, "saved"), is(0L));
+                    assertThat(
+                            post(node, "saved").text(),
+                            anyOf(containsString("is being restored"), containsString("\"offset\":0")));
                 }
             }
             assertThat(restore.join(), startsWith("Restored"));
+            assertThat(send(node, "saved"), is(0L));
         }
     }
 }

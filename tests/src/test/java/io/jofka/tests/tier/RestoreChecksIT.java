@@ -56,7 +56,7 @@ class RestoreChecksIT {
                 .withProperty("log.retention.ms", "-1")
                 .withProperty("message.max.bytes", "5000000"))) {
             Rest api = node.api();
-            assertThat(restore(node, "").err(), containsString("no such backup of another cluster"));
+            assertThat(restore(node, "").err(), containsString("no finished backup of another cluster"));
             api.createTopic(
                     "frozen",
                     1,
@@ -98,7 +98,7 @@ class RestoreChecksIT {
         try (TestNode node = TestNode.start(options("checks-new").withProperty("log.cleanup.policy", "compact"))) {
             assertThat(restore(node, "/other").err(), containsString("with jofka.restore.url"));
             assertThat(restore(node, " --generation ../x").err(), containsString("Choose one"));
-            assertThat(restore(node, " --prefix t").err(), containsString("only for a backup in a folder"));
+            assertThat(restore(node, " --prefix t").err(), containsString("A prefix is for topics"));
             node.api().createTopic("t", 1, Map.of());
             assertThat(restore(node, "").err(), containsString("has the topic t"));
             node.api().delete("/topics/t").orFail();

@@ -434,8 +434,9 @@ class StoreBackupIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"backup, file:DIR/store", "backup DIR/saved, DIR/saved"})
-    void aGroupKeepsItsSettingsAndOffsetAlsoWhenTheGapIsDeleted(String backup, String source) throws Exception {
+    @CsvSource({"backup, file:DIR/store, 1", "backup DIR/saved, DIR/saved, 1000000001"})
+    void aGroupKeepsItsSettingsAndOffsetAlsoWhenTheGapIsDeleted(String backup, String source, long offset)
+            throws Exception {
         TopicPartition orders = new TopicPartition("orders", 0);
         var offsets = Map.of(orders, new OffsetAndMetadata(1, "stream time"));
         var group = new ConfigResource(ConfigResource.Type.GROUP, "g");
@@ -457,7 +458,7 @@ class StoreBackupIT {
                     after.listConsumerGroupOffsets("g")
                             .partitionsToOffsetAndMetadata()
                             .get(),
-                    is(offsets));
+                    is(Map.of(orders, new OffsetAndMetadata(offset, "stream time"))));
             assertThat(
                     after.describeConfigs(List.of(group)).all().get().toString(),
                     containsString(setting.name() + ", value=50000"));

@@ -1,16 +1,21 @@
 package io.jofka.tests.tier;
 
 import static org.hamcrest.MatcherAssert.assertThat;
+import static org.hamcrest.Matchers.allOf;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.is;
+import static org.hamcrest.Matchers.matchesPattern;
+import static org.hamcrest.Matchers.stringContainsInOrder;
 
 import io.jofka.cli.EmbeddedCli;
 import io.jofka.tests.harness.NodeOptions;
 import io.jofka.tests.harness.TestNode;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -61,9 +66,11 @@ class TopicRestoreIT {
         run("backup", "topic delete pay-us");
         assertThat(
                 cli("restore file:DIR/store --topic pay-eu --topic pay-us").failed(1),
-                containsString("last saved at different times"));
+                stringContainsInOrder(
+                        "Several backups could be meant", "pay-us with 1 record", "pay-eu with 0 records"));
         assertThat(
-                cli("restore file:DIR/store --topic pay-*").ok(), containsString("deleted before this backup: pay-eu"));
+                cli("restore file:DIR/store --topic pay-*").ok(),
+                matchesPattern("(?s).*deleted before this backup: --at \\S+ topic pay-eu .*"));
         assertThat(cli("consume pay-us --end --format value").ok(), is("v\n"));
     }
 
@@ -76,19 +83,39 @@ class TopicRestoreIT {
                 "backup DIR/" + topic + " --topic " + topic,
                 "topic delete " + topic,
                 "topic create " + topic + " -c min.insync.replicas=1");
-        assertThat(cli("restore DIR/" + topic).err(), containsString("would delete records that the saved " + config));
-        assertThat(cli("consume " + topic + " --end").ok(), is(""));
-        run("config set --topic " + topic + " " + config, "restore DIR/" + topic);
+        run("restore DIR/" + topic);
+        assertThat(
+                node.api()
+                        .get("/topics/" + topic)
+                        .json()
+                        .path("configs")
+                        .toString()
+                        .replace("\":\"", "="),
+                allOf(containsString(config), containsString("min.insync.replicas=1")));
         assertThat(cli("consume " + topic + " --end --format value").ok(), is("v\n"));
     }
 
     @Test
     void aDamagedFileStopsOnlyTheRestoreOfItsTopic() throws IOException {
         run("topic create mails", "topic create stock");
-        List.of("mails", "stock").forEach(TopicRestoreIT::produce);
+        node.api()
+                .post("/topics/mails/records", "{\"records\":[{\"value\":\"long text\"}]}")
+                .orFail();
+        produce("stock");
         run("backup DIR/cut --topic mails --topic stock", "topic delete mails", "topic delete stock");
-        Files.writeString(folder.resolve("cut/topics/mails/0.batches"), "cut");
-        assertThat(cli("restore DIR/cut --topic mails").failed(5), containsString("its checksum is wrong"));
+        try (Stream<Path> files = Files.walk(folder.resolve("cut"))) {
+            for (Path chunk :
+                    files.filter(file -> file.toString().contains("/chunks/")).toList()) {
+                byte[] bytes = Files.readAllBytes(chunk);
+                if (new String(bytes, StandardCharsets.ISO_8859_1).contains("long text")) {
+                    bytes[bytes.length - 2]++;
+                    Files.write(chunk, bytes);
+                }
+            }
+        }
+        assertThat(
+                cli("restore DIR/cut --topic mails").failed(5),
+                containsString("mails-0: Offsets 0 to 0 are unreadable"));
         run("restore DIR/cut --topic stock");
         assertThat(cli("consume stock --end --format value").ok(), is("v\n"));
     }
@@ -113,7 +140,7 @@ class TopicRestoreIT {
                 "topic delete carts");
         String advice = cli("restore file:DIR/store --topic carts").failed(1);
         run("restore file:DIR/store --topic carts "
-                + advice.replaceFirst("(?s).*carts with [1-9]\\d* bytes \\((.*?)\\).*", "$1"));
+                + advice.replaceFirst("(?s).*(--at \\S+): topic carts with 1 record.*", "$1"));
         assertThat(cli("consume carts --end --format value").ok(), is("v\n"));
     }
 
@@ -128,8 +155,8 @@ class TopicRestoreIT {
                 "topic create events",
                 "group reset audit --topic events --to earliest");
         node.api().put("/queues/later", "{\"topics\":[\"events\"]}").orFail();
-        assertThat(cli("restore DIR/events").err(), containsString("Queue later reads a restored topic"));
-        run("queue pause later", "restore DIR/events");
+        assertThat(cli("restore DIR/events").ok(), containsString("The backup has no state of queue later"));
+        assertThat(node.api().get("/queues/later").json().path("paused").asBoolean(), is(true));
         assertThat(node.api().get("/groups/audit/lag").json().get("lagRecords").asInt(), is(0));
     }
 }

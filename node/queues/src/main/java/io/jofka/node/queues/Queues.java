@@ -10,6 +10,7 @@ import io.jofka.node.queues.push.Destinations;
 import io.jofka.node.queues.push.PushWorkers;
 import io.jofka.node.queues.rest.QueuesResource;
 import io.jofka.node.queues.rest.RecordListing;
+import io.jofka.node.queues.rest.ScheduleImports;
 import io.jofka.node.queues.rest.WorkerRoutes;
 import io.jofka.node.server.Extensions;
 import io.jofka.node.server.FeatureContext;
@@ -77,6 +78,10 @@ public final class Queues implements NodeFeature {
 
     public QueueBackups backups() {
         return new QueueBackups(admin);
+    }
+
+    public ScheduleImports scheduleImports() {
+        return new ScheduleImports(admin);
     }
 
     /** Registers the operations on queues. */

@@ -74,8 +74,8 @@ public final class CallerAccess {
         return caller.isAnonymous() ? "" : "Bearer " + authenticator.delegate(caller.login());
     }
 
-    /** Serves a request with this access. */
-    void serve(Runnable request) {
+    /** Serves a request with this access, or work that goes on after its request on another thread. */
+    public void serve(Runnable request) {
         ScopedValue.where(CURRENT, this)
                 .run(() -> new ChangeAuthor(caller, "rest").call(() -> {
                     request.run();

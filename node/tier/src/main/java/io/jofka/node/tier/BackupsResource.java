@@ -5,6 +5,7 @@ import static io.jofka.node.rest.ProblemException.valueOrThrow;
 import com.google.common.base.Throwables;
 import io.jofka.api.fault.Fault;
 import io.jofka.api.model.BackupChoice;
+import io.jofka.api.model.BackupContent;
 import io.jofka.api.model.BackupCut;
 import io.jofka.api.model.BackupCutSpec;
 import io.jofka.api.model.BackupDetails;
@@ -14,35 +15,41 @@ import io.jofka.api.model.BackupList;
 import io.jofka.api.model.BackupPin;
 import io.jofka.api.model.BackupRestoreSpec;
 import io.jofka.api.model.BackupStatus;
+import io.jofka.api.model.BackupTransferSpec;
 import io.jofka.api.model.RestoreReport;
 import io.jofka.api.model.UsedOffsets;
+import io.jofka.node.access.QuotaKey;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.rest.CallerAccess;
 import io.jofka.node.rest.Parameters;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.resource.CurrentRequest;
 import io.jofka.node.rest.transport.ConnectionGuard;
-import io.jofka.node.security.AccessPolicy;
 import io.jofka.node.security.ChangeAudit;
 import io.jofka.node.server.Platform;
 import io.jofka.node.tier.backup.Backups;
 import io.jofka.node.tier.backup.ClientCuts;
 import io.jofka.node.tier.backup.ClientRestores;
+import io.jofka.node.tier.folder.Transfers;
+import io.jofka.node.tier.restore.BackupCatalog;
+import io.jofka.node.tier.restore.RestoreRequest;
 import io.jofka.node.tier.restore.Restores;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -55,25 +62,35 @@ public final class BackupsResource {
     private final ClientCuts cuts;
     private final ClientRestores clients;
     private final Backups backups;
+    private final BackupCatalog catalog;
     private final Restores restores;
+    private final Transfers transfers;
 
     @Inject
-    BackupsResource(Platform platform, ClientCuts cuts, Backups backups, Restores restores) {
+    BackupsResource(
+            Platform platform,
+            ClientCuts cuts,
+            Backups backups,
+            BackupCatalog catalog,
+            Restores restores,
+            Transfers transfers) {
         this.audit = new ChangeAudit(platform.security().audit());
         this.cuts = cuts;
         this.clients = new ClientRestores(cuts.cuts().cluster());
         this.backups = backups;
+        this.catalog = catalog;
         this.restores = restores;
+        this.transfers = transfers;
     }
 
     @GET
     public BackupList list(@QueryParam("url") @Nullable String url) {
-        return new BackupList(read(() -> restores.list(url)));
+        return new BackupList(read(() -> catalog.list(url)));
     }
 
     @POST
     public BackupInfo create() {
-        return auditAndUnwrap("createBackup", "", attempt(() -> backups.create(false)));
+        return audited("createBackup", "", () -> backups.create(false));
     }
 
     @GET
@@ -86,18 +103,69 @@ public final class BackupsResource {
     @Path("/verify")
     @Consumes(MediaType.APPLICATION_JSON)
     public BackupInfo verify(BackupChoice backup) {
-        return read(() -> restores.verify(backup));
+        return read(() -> catalog.verify(backup));
     }
 
     @POST
     @Path("/restore")
     @Consumes(MediaType.APPLICATION_JSON)
     public RestoreReport restore(BackupRestoreSpec spec, @QueryParam("dryRun") @DefaultValue("false") boolean dryRun) {
-        return asSuperUser(
-                "restoreCluster",
-                "dryRun=" + dryRun + " acceptLoss=" + Boolean.TRUE.equals(spec.acceptLoss()) + " topics="
-                        + Parameters.abbreviate(Objects.toString(spec.topics(), "[]")),
-                () -> restores.restore(spec, dryRun));
+        RestoreRequest request = RestoreRequest.of(spec, dryRun);
+        return audited("restoreCluster", request.auditDetails(), () -> restores.restore(request));
+    }
+
+    @GET
+    @Path("/content")
+    public BackupContent content(
+            @QueryParam("url") @Nullable String url,
+            @QueryParam("generation") @Nullable String generation,
+            @QueryParam("at") @Nullable String at) {
+        return read(() -> catalog.content(new BackupChoice(url, generation, at)));
+    }
+
+    @DELETE
+    public BackupList delete(
+            @QueryParam("at") @Nullable String at,
+            @QueryParam("before") @Nullable String before,
+            @QueryParam("dryRun") @DefaultValue("false") boolean dryRun) {
+        LongPredicate times = catalog.times(at, before);
+        return new BackupList(audited(
+                "deleteBackups",
+                Parameters.abbreviate("dryRun=" + dryRun + " at=" + at + " before=" + before),
+                () -> backups.delete(times, dryRun)));
+    }
+
+    @POST
+    @Path("/transfers")
+    @Consumes(MediaType.APPLICATION_JSON)
+    public byte[] startTransfer(BackupTransferSpec spec, @QueryParam("dryRun") @DefaultValue("false") boolean dryRun) {
+        return transfers.start(spec, dryRun);
+    }
+
+    @POST
+    @Path("/transfers/{transfer}")
+    @Consumes(MediaType.APPLICATION_OCTET_STREAM)
+    public byte[] continueTransfer(
+            @PathParam("transfer") String transfer, @QueryParam("call") @DefaultValue("0") int call, byte[] answer) {
+        useQuota(QuotaKey.PRODUCER_BYTE_RATE, answer.length);
+        return transfers.next(transfer, call, answer);
+    }
+
+    @GET
+    @Path("/transfers/{transfer}/content")
+    @Produces(MediaType.APPLICATION_OCTET_STREAM)
+    public byte[] transferContent(
+            @PathParam("transfer") String transfer, @QueryParam("call") @DefaultValue("0") int call) {
+        byte[] content = transfers.content(transfer, call);
+        useQuota(QuotaKey.CONSUMER_BYTE_RATE, content.length);
+        return content;
+    }
+
+    private static void useQuota(QuotaKey key, int bytes) {
+        if (bytes > 0) {
+            CallerAccess.current().requireQuota(key);
+            CallerAccess.current().recordUsage(key, bytes);
+        }
     }
 
     @POST
@@ -127,7 +195,7 @@ public final class BackupsResource {
     @Path("/keys")
     @Consumes(MediaType.APPLICATION_JSON)
     public BackupKeys restoreKeys(BackupKeys keys) {
-        return auditAndUnwrap("restoreKeys", "", attempt(() -> clients.restore(keys)));
+        return audited("restoreKeys", "", () -> clients.restore(keys));
     }
 
     @GET
@@ -136,18 +204,8 @@ public final class BackupsResource {
         return clients.usedOffsets();
     }
 
-    /** Requires a super user, since a backup has password hashes and may have the records of another cluster. */
-    <T> T asSuperUser(String operation, String details, Supplier<T> change) {
-        CallerAccess caller = CallerAccess.current();
-        return auditAndUnwrap(
-                operation,
-                details,
-                !restores.hasStore() || caller.enforcement() == AccessPolicy.Enforcement.NONE || caller.isSuperUser()
-                        ? attempt(change)
-                        : Outcome.rejected(Fault.FORBIDDEN, "Only a super user can restore from a store."));
-    }
-
-    private <T> T auditAndUnwrap(String operation, String details, Outcome<T> outcome) {
+    <T> T audited(String operation, String details, Supplier<T> change) {
+        Outcome<T> outcome = attempt(change);
         return valueOrThrow(audit.report(
                         operation, "cluster", details, CompletableFuture.completedFuture(outcome), ChangeAudit::fault)
                 .join());

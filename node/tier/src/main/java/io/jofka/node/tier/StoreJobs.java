@@ -1,7 +1,7 @@
 package io.jofka.node.tier;
 
 import com.google.common.base.Throwables;
-import io.jofka.node.common.Meters;
+import io.jofka.api.fault.Fault;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.server.Platform;
 import io.jofka.node.tier.backup.SavedImages;
@@ -13,6 +13,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Predicate;
 
 /** Repeats the work on the store that the online broker with the lowest id does for the cluster. Thread-safe. */
 final class StoreJobs implements AutoCloseable {
@@ -29,13 +30,10 @@ final class StoreJobs implements AutoCloseable {
 
     private final CountDownLatch closed = new CountDownLatch(1);
 
-    StoreJobs(Platform platform, LeasedStore store) {
+    StoreJobs(Platform platform, LeasedStore store, LongAdder failures) {
         this.platform = platform;
         this.store = store;
-        this.failures = Meters.counter(
-                platform.node().metrics(),
-                "jofka.tier.snapshot.failures",
-                "Failed scheduled backups, and failed copies of restored objects");
+        this.failures = failures;
     }
 
     /** Why the cluster makes no backups, although its topics may work. */
@@ -45,12 +43,13 @@ final class StoreJobs implements AutoCloseable {
                 : storeProblems.values().stream().findFirst();
     }
 
-    void repeat(String name, Runnable job) {
+    /** @param needs what the job needs of the store */
+    void repeat(String name, Predicate<LeasedStore> needs, Runnable job) {
         Thread.ofVirtual().name("jofka-tier-" + name).start(() -> {
             int failed = 0;
             while (isOpenAfter(Math.min(MAX_RETRY_MS, TICK_MS * (1 + (long) failed * failed)))) {
                 try {
-                    if (isResponsibleBroker()) {
+                    if (needs.test(store) && isResponsibleBroker()) {
                         job.run();
                     }
                     storeProblems.remove(name);
@@ -66,7 +65,9 @@ final class StoreJobs implements AutoCloseable {
         failures.increment();
         String message =
                 "The " + name + " job keeps failing, so a restore may be outdated or impossible: " + cause.getMessage();
-        if (failed >= REPORTED_FAILURES && cause instanceof IOException) {
+        boolean isOfStore = cause instanceof IOException
+                || (cause instanceof ProblemException known && known.problem().fault() == Fault.REMOTE_UNAVAILABLE);
+        if (failed >= REPORTED_FAILURES && isOfStore) {
             storeProblems.put(name, message);
         }
         // a single failure is normal while the cluster starts
@@ -86,11 +87,10 @@ final class StoreJobs implements AutoCloseable {
     }
 
     private boolean isResponsibleBroker() {
-        return store.isReady()
-                && platform.images().current().nodes().stream()
-                        .filter(node -> node.broker() && !node.fenced())
-                        .limit(1)
-                        .anyMatch(node -> node.id() == platform.nodeId());
+        return platform.images().current().nodes().stream()
+                .filter(node -> node.broker() && !node.fenced())
+                .limit(1)
+                .anyMatch(node -> node.id() == platform.nodeId());
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.jofka.node.tier;
 
+import io.jofka.node.common.Meters;
 import io.jofka.node.server.Platform;
 import io.jofka.node.tier.backup.Backups;
 import io.jofka.node.tier.store.LeasedStore;
@@ -7,6 +8,7 @@ import io.jofka.node.tier.upload.Uploader;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
 
 /** The metrics of uploads and of the store's state. */
@@ -59,6 +61,13 @@ final class TierMetrics {
         Gauge.builder("jofka.backup.interval.seconds", () -> backups.intervalMs() / 1000.0)
                 .description("Time between scheduled backups; 0 without them")
                 .register(metrics);
+    }
+
+    static LongAdder jobFailures(MeterRegistry metrics) {
+        return Meters.counter(
+                metrics,
+                "jofka.tier.snapshot.failures",
+                "Failed scheduled backups, and failed copies of restored objects");
     }
 
     private static void gauge(MeterRegistry metrics, String name, String description, Supplier<Number> value) {

@@ -6,6 +6,7 @@ import io.jofka.api.model.RestoreReport;
 import io.jofka.api.model.RestoreSpec;
 import io.jofka.api.model.TierGenerations;
 import io.jofka.api.model.TierStatus;
+import io.jofka.node.tier.restore.BackupCatalog;
 import io.jofka.node.tier.restore.Restores;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
@@ -25,12 +26,14 @@ import jakarta.ws.rs.core.Response;
 @Produces(MediaType.APPLICATION_JSON)
 public final class TierResource {
     private final TierReport report;
+    private final BackupCatalog catalog;
     private final Restores restores;
     private final BackupsResource backups;
 
     @Inject
-    TierResource(TierReport report, Restores restores, BackupsResource backups) {
+    TierResource(TierReport report, BackupCatalog catalog, Restores restores, BackupsResource backups) {
         this.report = report;
+        this.catalog = catalog;
         this.restores = restores;
         this.backups = backups;
     }
@@ -43,7 +46,7 @@ public final class TierResource {
     @GET
     @Path("/generations")
     public TierGenerations generations() {
-        return new TierGenerations(BackupsResource.read(restores::generations));
+        return new TierGenerations(BackupsResource.read(catalog::generations));
     }
 
     @POST
@@ -58,7 +61,7 @@ public final class TierResource {
     @POST
     @Path("/adopt")
     public Response adopt(@QueryParam("force") @DefaultValue("false") boolean force) {
-        var _ = backups.asSuperUser("adoptGenerations", "", restores::requireSourceUnneeded);
+        var _ = backups.audited("adoptGenerations", "", restores::requireSourceUnneeded);
         return Response.noContent().build();
     }
 }

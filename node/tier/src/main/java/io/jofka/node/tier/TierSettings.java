@@ -63,7 +63,28 @@ public record TierSettings(
     private static final String BACKUP_INTERVAL = "jofka.backup.interval";
     private static final String BACKUP_KEEP = "jofka.backup.keep";
     private static final String BACKUP_EXCLUDE = "jofka.backup.exclude";
-    static final String RESTORE_URL = "jofka.restore.url";
+    private static final String TIER = "jofka.tier.";
+    static final String BACKUP = "jofka.backup.";
+    static final String RESTORE = "jofka.restore.";
+    static final String BACKUP_URL = BACKUP + "url";
+    static final String RESTORE_URL = RESTORE + "url";
+    private static final List<String> BUCKET_KEYS = List.of(
+            ENDPOINT,
+            CA,
+            REGION,
+            CREDENTIALS,
+            ACCESS_KEY,
+            SECRET_KEY,
+            SESSION_TOKEN,
+            PATH_STYLE,
+            PROXY,
+            ENCRYPTION,
+            KMS_KEY,
+            STORAGE_CLASS);
+
+    /** Those that the stores of backups and of restores can set for themselves. */
+    private static final List<String> OWN_KEYS = List.of(URL, ENDPOINT, REGION, ACCESS_KEY, SECRET_KEY);
+
     private static final long MIN_BACKUP_INTERVAL_MS = 1_000;
     private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(15);
 
@@ -121,6 +142,14 @@ public record TierSettings(
                     1,
                     30 * Setting.DAY_MS,
                     "How long an object stays in the store after it is no longer needed, so that running reads can finish."),
+            Setting.text(
+                    BACKUP_URL,
+                    "",
+                    "The store for backups, the same on all nodes: `s3://bucket/prefix` or `file:/path`. Without it, they go to `jofka.tier.url`. Its other settings default to those of `jofka.tier`."),
+            Setting.text(keyOf(BACKUP, ENDPOINT), "", "URL of the server of that store."),
+            Setting.text(keyOf(BACKUP, REGION), "", "Region of that store."),
+            Setting.secret(keyOf(BACKUP, ACCESS_KEY), "Access key for that store."),
+            Setting.secret(keyOf(BACKUP, SECRET_KEY), "Secret key for that store."),
             Setting.duration(
                     BACKUP_INTERVAL,
                     "5m",
@@ -132,7 +161,7 @@ public record TierSettings(
                     "7d",
                     1,
                     3650 * Setting.DAY_MS,
-                    "How long backups stay in the store, with the tiered objects that they name."),
+                    "How long every backup stays in the store, with the tiered objects that they name."),
             Setting.text(
                     BACKUP_EXCLUDE,
                     "",
@@ -141,10 +170,10 @@ public record TierSettings(
                     RESTORE_URL,
                     "",
                     "A further store from which to restore; it is only read. Its other settings default to those of `jofka.tier`."),
-            Setting.text(restoreKey(ENDPOINT), "", "URL of the server of that store."),
-            Setting.text(restoreKey(REGION), "", "Region of that store."),
-            Setting.secret(restoreKey(ACCESS_KEY), "Access key for that store."),
-            Setting.secret(restoreKey(SECRET_KEY), "Secret key for that store."));
+            Setting.text(keyOf(RESTORE, ENDPOINT), "", "URL of the server of that store."),
+            Setting.text(keyOf(RESTORE, REGION), "", "Region of that store."),
+            Setting.secret(keyOf(RESTORE, ACCESS_KEY), "Access key for that store."),
+            Setting.secret(keyOf(RESTORE, SECRET_KEY), "Secret key for that store."));
 
     /** @throws Settings.BadSettings if they do not describe a store */
     public static TierSettings of(Settings settings) {
@@ -161,7 +190,9 @@ public record TierSettings(
         long given = settings.number(BACKUP_INTERVAL);
         boolean isSet = settings.isSet(BACKUP_INTERVAL);
         return new Backups.Schedule(
-                url.isEmpty() ? 0 : isSet ? given : Math.clamp(deleteDelayMs, MIN_BACKUP_INTERVAL_MS, given),
+                url.isEmpty() && !hasBackupStore(settings)
+                        ? 0
+                        : isSet ? given : Math.clamp(deleteDelayMs, MIN_BACKUP_INTERVAL_MS, given),
                 isSet,
                 settings.number(BACKUP_KEEP),
                 Stream.of(settings.text(BACKUP_EXCLUDE).split(",", -1))
@@ -169,15 +200,26 @@ public record TierSettings(
                         .toList());
     }
 
-    private static String restoreKey(String key) {
-        return key.replace("jofka.tier.", "jofka.restore.");
+    /** Whether the backups go to another store than tiered records. */
+    boolean hasBackupStore(Settings settings) {
+        return !settings.text(BACKUP_URL).isEmpty()
+                && Stream.of(URL, ENDPOINT)
+                        .anyMatch(key -> settings.isSet(keyOf(BACKUP, key))
+                                && !settings.text(keyOf(BACKUP, key)).equals(settings.text(key)));
     }
 
-    static Supplier<BlockingStore> restoreSource(Settings settings) {
+    private static String keyOf(String prefix, String tierKey) {
+        return tierKey.replace(TIER, prefix);
+    }
+
+    /** @param prefix of the settings that replace those of tiering */
+    static Supplier<BlockingStore> storeOf(Settings settings, String prefix) {
         Map<String, String> replaced = new HashMap<>();
-        Stream.of(URL, ENDPOINT, REGION, ACCESS_KEY, SECRET_KEY)
-                .filter(key -> settings.isSet(restoreKey(key)))
-                .forEach(key -> replaced.put(key, settings.text(restoreKey(key))));
+        // a drill reads the bucket of backups, with the keys that the node has for it
+        Stream.of(BACKUP, prefix)
+                .forEach(from -> OWN_KEYS.stream()
+                        .filter(key -> settings.isSet(keyOf(from, key)))
+                        .forEach(key -> replaced.put(key, settings.text(keyOf(from, key)))));
         if (replaced.containsKey(ACCESS_KEY)) {
             replaced.putAll(Map.of(CREDENTIALS, "keys", SESSION_TOKEN, ""));
         }
@@ -186,7 +228,7 @@ public record TierSettings(
         } catch (Settings.BadSettings e) {
             throw new Settings.BadSettings(e.faults().stream()
                     .map(fault -> fault.replaceAll(
-                            "jofka\\.tier\\.(url|endpoint|region|access-key|secret-key)", "jofka.restore.$1"))
+                            "jofka\\.tier\\.(url|endpoint|region|access-key|secret-key)", prefix + "$1"))
                     .toList());
         }
     }
@@ -194,39 +236,29 @@ public record TierSettings(
     /** Validates the settings, and names those without effect. */
     public static List<String> warnings(Settings settings) {
         TierSettings tier = of(settings);
-        if (!settings.text(RESTORE_URL).isEmpty()) {
-            var _ = restoreSource(settings);
+        List<String> others = Stream.of(BACKUP, RESTORE)
+                .filter(prefix -> !settings.text(keyOf(prefix, URL)).isEmpty())
+                .toList();
+        others.forEach(prefix -> storeOf(settings, prefix));
+        if (!others.isEmpty()) {
             return List.of();
-        }
-        if (tier.isDirectory()) {
-            return Stream.of(
-                            ENDPOINT,
-                            CA,
-                            REGION,
-                            CREDENTIALS,
-                            ACCESS_KEY,
-                            SECRET_KEY,
-                            SESSION_TOKEN,
-                            PATH_STYLE,
-                            PROXY,
-                            ENCRYPTION,
-                            KMS_KEY,
-                            STORAGE_CLASS)
+        } else if (tier.isDirectory()) {
+            return BUCKET_KEYS.stream()
                     .filter(settings::isSet)
                     .map(key -> key + " has no effect with a folder in " + URL)
                     .toList();
         }
         return ALL.stream()
                 .map(Setting::key)
-                .filter(key -> tier.url().isEmpty() && !key.equals(URL) && settings.isSet(key))
-                .map(key -> key + " has no effect without " + URL)
+                .filter(key -> tier.url().isEmpty() && !key.endsWith(".url") && settings.isSet(key))
+                .map(key -> key + " has no effect without " + (key.startsWith(BACKUP) ? BACKUP_URL : URL))
                 .toList();
     }
 
     /** The system properties that the store needs before the node is assembled. */
     public static Map<String, String> systemProperties(Settings settings, Properties current) {
-        return settings.text(URL).startsWith("s3:")
-                        || settings.text(RESTORE_URL).startsWith("s3:")
+        return Stream.of(URL, BACKUP_URL, RESTORE_URL)
+                        .anyMatch(key -> settings.text(key).startsWith("s3:"))
                 ? S3Store.systemProperties(!settings.text(CREDENTIALS).equals("aws"), current)
                 : Map.of();
     }

@@ -1,7 +1,4 @@
-/**
- * Saves the topics and groups of a cluster in a folder, and restores them. Start with {@link
- * io.jofka.cli.backup.ClusterBackup} and {@link io.jofka.cli.backup.ClusterRestore}.
- */
+/** Moves the objects of backups between a folder and the node that makes or restores them. */
 @NullMarked
 package io.jofka.cli.backup;
 

@@ -23,7 +23,7 @@ final class ClearOut extends Action {
     /** The metadata, and the last segments of internal topics. */
     private static final long MAX_BYTES_OF_A_NODE = 1 << 20;
 
-    private static final long MAX_BYTES_OF_THE_STORE = 16 << 10;
+    private static final long MAX_BYTES_OF_THE_STORE = 64 << 10;
 
     ClearOut() {
         super(Kind.OPTIONAL, 1);
@@ -42,6 +42,8 @@ final class ClearOut extends Action {
         List.copyOf(world.model().queues().keySet())
                 .forEach(queue -> Actions.run(world, "delete-queue queue=" + queue));
         world.model().topics().forEach(topic -> Actions.run(world, "delete-topic topic=" + topic.name()));
+        // a backup stays until a later one is older than jofka.backup.keep
+        Actions.run(world, "backup by=request");
         Actions.run(world, "pass time=365d");
         // a coordinator ignores a jump of the calendar until it is loaded again
         Actions.run(world, "restart node=each");

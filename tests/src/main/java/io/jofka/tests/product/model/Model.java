@@ -1,6 +1,9 @@
 package io.jofka.tests.product.model;
 
+import java.nio.file.Path;
+import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +22,7 @@ public final class Model {
     private final Map<String, QueueFacts> queues = new TreeMap<>();
     private final Set<Right> rights = new HashSet<>();
     private final Set<String> deletedNames = new HashSet<>();
+    private final List<BackupFacts> backups = new ArrayList<>();
     private int changes;
 
     public Model(InstantSource calendar) {
@@ -46,6 +50,23 @@ public final class Model {
     public void deleteTopic(String name) {
         topics.remove(name);
         deletedNames.add(name);
+        noteChange();
+    }
+
+    /** Notes that a backup has all that was acknowledged so far. */
+    public void backUp(Instant time, Optional<Path> folder) {
+        Map<String, TopicFacts> saved = new TreeMap<>();
+        topics.forEach((name, topic) -> saved.put(name, topic.copy(name)));
+        backups.add(new BackupFacts(time, folder, saved));
+    }
+
+    /** Oldest first. */
+    public List<BackupFacts> backups() {
+        return backups;
+    }
+
+    public void restoreTopic(TopicFacts topic) {
+        topics.put(topic.name(), topic);
         noteChange();
     }
 

@@ -26,6 +26,17 @@ public final class RecordFacts {
         this.transaction = transaction;
     }
 
+    RecordFacts copy(TransactionFacts of) {
+        RecordFacts copy = new RecordFacts(id, key, value, timestampMs, of);
+        copy.stored = stored;
+        copy.partition = partition;
+        copy.offset = offset;
+        copy.mayBeExpired = mayBeExpired;
+        copy.mayBeCompacted = mayBeCompacted;
+        copy.isTruncated = isTruncated;
+        return copy;
+    }
+
     public String id() {
         return id;
     }

@@ -9,6 +9,8 @@ public enum Rule {
     INVISIBLE("rejected, aborted, uncommitted and deleted records do not appear"),
     SKIPPED("no reader skips a record without saying so"),
     REPEATED("a reader repeats only what was not confirmed, or what a reset has selected"),
+    RESTORABLE(
+            "for as long as jofka.backup.keep, a restore brings back what was acknowledged one interval before any time"),
     ANSWER("a request gets the answer that the facts imply"),
     RIGHTS("a user has exactly the rights that the ACLs give"),
     UNCHANGED("maintenance and healed faults change nothing that users see"),

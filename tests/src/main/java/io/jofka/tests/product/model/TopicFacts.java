@@ -44,6 +44,22 @@ public final class TopicFacts {
         this.calendar = calendar;
     }
 
+    /** The topic as a backup has it. Running transactions are aborted there. */
+    public TopicFacts copy(String newName) {
+        TopicFacts copy = new TopicFacts(newName, partitions, cleanup, calendar);
+        Map<TransactionFacts, TransactionFacts> transactions = new HashMap<>();
+        for (RecordFacts record : records()) {
+            RecordFacts same =
+                    record.copy(transactions.computeIfAbsent(record.transaction, one -> one.ended(calendar.millis())));
+            copy.send(same);
+            if (same.offset >= 0) {
+                copy.offsets(same.partition).put(same.offset, same);
+            }
+        }
+        copy.truncatedBefore.putAll(truncatedBefore);
+        return copy;
+    }
+
     public String name() {
         return name;
     }

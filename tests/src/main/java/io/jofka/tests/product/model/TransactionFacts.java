@@ -19,6 +19,13 @@ public final class TransactionFacts {
         endedMs = nowMs;
     }
 
+    /** A copy, which is aborted if this transaction runs. */
+    TransactionFacts ended(long nowMs) {
+        TransactionFacts copy = new TransactionFacts();
+        copy.end(committed == null ? Certainty.IMPOSSIBLE : committed, Math.min(endedMs, nowMs));
+        return copy;
+    }
+
     boolean isRunning() {
         return committed == null;
     }

@@ -1,5 +1,6 @@
 package io.jofka.tests.product.site;
 
+import io.jofka.cli.EmbeddedCli;
 import io.jofka.tests.harness.Await;
 import io.jofka.tests.harness.Background;
 import io.jofka.tests.harness.Folders;
@@ -72,6 +73,7 @@ public final class Site implements AutoCloseable {
         Path users = scratch.resolve("users");
         try {
             Files.writeString(users, ADMIN + ":" + PASSWORD + "\n" + USER + ":" + PASSWORD + "\n");
+            Files.writeString(scratch.resolve("password"), PASSWORD);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -104,6 +106,20 @@ public final class Site implements AutoCloseable {
 
     public Path store() {
         return store.content();
+    }
+
+    /** A name for a folder that is deleted with the site. */
+    public Path folder(String name) {
+        return scratch.resolve(name);
+    }
+
+    /** Heals, and runs the command line as the administrator. It must succeed. */
+    public void command(String line) {
+        settle();
+        EmbeddedCli.Outcome outcome = new EmbeddedCli(restUri(members.getLast()), scratch)
+                .run(line + " --user " + ADMIN + " --password-file DIR/password");
+        transcript.add("  jofka " + line + " -> " + outcome);
+        Rule.ANSWER.check(outcome.exit() == 0, () -> "'jofka " + line + "' has failed: " + outcome);
     }
 
     /** Thread-safe. */

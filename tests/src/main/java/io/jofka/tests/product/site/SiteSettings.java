@@ -7,7 +7,7 @@ import java.nio.file.Path;
 final class SiteSettings {
     private static final String SETTINGS = """
         auto.create.topics.enable=false
-        jofka.backup.interval=0
+        jofka.backup.interval=5m
         jofka.balance.max-disk-percent=100
         jofka.balance.mode=auto
         jofka.balance.settle-time=300ms

@@ -5,6 +5,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.metadata.ClusterImage;
+import io.jofka.node.metadata.MetadataRecord;
 import io.jofka.node.queues.machine.Ids;
 import io.jofka.node.queues.proto.Definition;
 import io.jofka.node.queues.proto.OpenPage;
@@ -19,7 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.ToLongFunction;
+import java.util.function.Function;
 
 /** Saves and restores the whole state of queues. Thread-safe; blocks, and throws problems. */
 public record QueueBackups(QueueAdmin admin) implements QueueStates {
@@ -30,6 +31,14 @@ public record QueueBackups(QueueAdmin admin) implements QueueStates {
                         row.getKey(),
                         QueueKind.parse(Definition.parser(), row.getValue().toByteArray())))
                 .toList();
+    }
+
+    /** The record that puts a queue into an image. */
+    public static MetadataRecord record(QueueRef queue) {
+        return new MetadataRecord.TableChange(
+                QueueCatalog.TABLE,
+                1,
+                Map.of(queue.name(), Optional.of(queue.definition().toByteString())));
     }
 
     @Override
@@ -63,7 +72,10 @@ public record QueueBackups(QueueAdmin admin) implements QueueStates {
 
     @Override
     public void restore(
-            QueueRef saved, List<String> topics, List<Progress> progress, ToLongFunction<String> savedUntilMs) {
+            QueueRef saved,
+            List<String> topics,
+            List<Progress> progress,
+            Function<String, Optional<Long>> savedUntilMs) {
         boolean isNew = !admin.has(saved.name());
         Map<Long, ScheduleStatus> statuses = isNew
                 ? Map.of()
@@ -90,9 +102,7 @@ public record QueueBackups(QueueAdmin admin) implements QueueStates {
             }
             RestoredSchedules.continueAfter(
                     next,
-                    one -> topics.contains(one.getTopic())
-                            ? Optional.of(savedUntilMs.applyAsLong(one.getName()))
-                            : Optional.empty(),
+                    one -> topics.contains(one.getTopic()) ? savedUntilMs.apply(one.getName()) : Optional.empty(),
                     statuses);
             topics.stream()
                     .filter(topic -> !present.contains(topic))
@@ -119,7 +129,7 @@ public record QueueBackups(QueueAdmin admin) implements QueueStates {
     }
 
     /** The definitions of the schedules that write to a topic, without what a restore sets anew. */
-    public static byte[] schedules(QueueRef queue, String topic) {
+    public static Definition schedules(QueueRef queue, String topic) {
         Definition.Builder saved = Definition.newBuilder()
                 .addAllDeletedSchedules(queue.definition().getDeletedSchedulesList());
         queue.definition().getSchedulesList().stream()
@@ -129,7 +139,7 @@ public record QueueBackups(QueueAdmin admin) implements QueueStates {
                         .clearPrincipals()
                         .clearClientAddress()
                         .clearUser()));
-        return saved.build().toByteArray();
+        return saved.build();
     }
 
     public static ByteString withoutReasons(ByteString page) {

@@ -4,7 +4,8 @@ import com.google.protobuf.ByteString;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.queues.proto.ScheduleStatus;
 import java.util.List;
-import java.util.function.ToLongFunction;
+import java.util.Optional;
+import java.util.function.Function;
 
 /** What backups need of a cluster's queues. Thread-safe; blocks, and throws problems. */
 public interface QueueStates {
@@ -23,7 +24,12 @@ public interface QueueStates {
     /**
      * Creates a paused queue as it was saved, or adds the topics to the existing one, and sets their progress.
      *
-     * @param savedUntilMs maps the name of a schedule to the time up to which the topics have its records
+     * @param savedUntilMs maps the name of a schedule to the time up to which the topics have its records; empty
+     *     for one that stays as it is
      */
-    void restore(QueueRef saved, List<String> topics, List<Progress> progress, ToLongFunction<String> savedUntilMs);
+    void restore(
+            QueueRef saved,
+            List<String> topics,
+            List<Progress> progress,
+            Function<String, Optional<Long>> savedUntilMs);
 }

@@ -336,8 +336,7 @@ public final class QueuesResource {
     @Path("/{queue}/saved-schedules")
     @Consumes(MediaType.APPLICATION_JSON)
     public Response restoreSchedules(@PathParam("queue") String name, SavedSchedules saved) {
-        new ScheduleImports(new ScheduleChanges(platform, admin))
-                .restore(queues.catalog().get(name), saved);
+        new ScheduleImports(admin).restore(name, saved);
         return Response.noContent().build();
     }
 

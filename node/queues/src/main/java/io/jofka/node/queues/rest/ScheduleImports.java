@@ -7,6 +7,7 @@ import io.jofka.api.model.ScheduleProgress;
 import io.jofka.api.model.ScheduleSpec;
 import io.jofka.node.access.AclOperation;
 import io.jofka.node.access.ResourceType;
+import io.jofka.node.queues.coordinator.QueueAdmin;
 import io.jofka.node.queues.coordinator.QueueRef;
 import io.jofka.node.queues.coordinator.RestoredSchedules;
 import io.jofka.node.queues.machine.Ids;
@@ -32,12 +33,19 @@ import org.jspecify.annotations.Nullable;
  * Restores the schedules of a cut. They come from a client, so they are checked like new ones and run with the rights of the caller.
  * Thread-safe; throws problems.
  */
-record ScheduleImports(ScheduleChanges changes) {
+public final class ScheduleImports {
     private static final Instant FIRST_TIME = Instant.parse("1999-01-01T00:00:00Z");
     private static final Instant LAST_TIME = Instant.parse("3001-01-01T00:00:00Z");
 
+    private final ScheduleChanges changes;
+
+    public ScheduleImports(QueueAdmin admin) {
+        this.changes = new ScheduleChanges(admin.platform(), admin);
+    }
+
     /** Restores all that {@code progress} names, or none. It can be repeated. */
-    void restore(QueueRef queue, SavedSchedules saved) {
+    public void restore(String queueName, SavedSchedules saved) {
+        QueueRef queue = changes.admin().queues().catalog().get(queueName);
         Definition definitions = parse(saved.definitions());
         CallerAccess.current().require(AclOperation.WRITE, ResourceType.TOPIC, saved.topic());
         Map<String, Long> untilMs = new HashMap<>();

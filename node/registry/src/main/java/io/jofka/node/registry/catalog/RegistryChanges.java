@@ -117,6 +117,13 @@ public final class RegistryChanges {
         });
     }
 
+    /** The command that imports a version into any state, which need not be that of this registry. */
+    public RegistryCommand importCommand(RegistryState state, SchemaRequest request) {
+        return command(request, true)
+                .setAdd(SchemaProposal.with(state, parsing, request, SchemaProposal::toImport))
+                .build();
+    }
+
     private static RegistryCommand.Builder command(SchemaRequest request, boolean importing) {
         return RegistryCommand.newBuilder().setSubject(request.subject()).setImporting(importing);
     }

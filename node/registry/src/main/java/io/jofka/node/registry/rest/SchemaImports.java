@@ -1,18 +1,29 @@
 package io.jofka.node.registry.rest;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.jofka.node.metadata.FeatureTable;
+import io.jofka.node.registry.catalog.Attachments;
 import io.jofka.node.registry.catalog.RegistryChanges;
 import io.jofka.node.registry.catalog.RegistryReads;
 import io.jofka.node.registry.catalog.SchemaRequest;
 import io.jofka.node.registry.machine.RegistryError;
+import io.jofka.node.registry.machine.RegistryMachine;
 import io.jofka.node.registry.machine.RegistryState;
 import io.jofka.node.registry.proto.DeleteVersions;
 import io.jofka.node.registry.proto.RegistryCommand;
+import io.jofka.node.registry.proto.RegistryReply;
 import io.jofka.node.registry.proto.SetConfig;
+import io.jofka.node.registry.proto.SetMode;
 import io.jofka.node.registry.proto.StoredSchema;
 import io.jofka.node.registry.proto.StoredVersion;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** Takes over what another registry has, on behalf of the node itself. Thread-safe; blocks, and throws a {@link RegistryError}. */
 public record SchemaImports(RegistryReads reads, Supplier<RegistryChanges> changes) {
@@ -39,6 +50,64 @@ public record SchemaImports(RegistryReads reads, Supplier<RegistryChanges> chang
         var _ = dryRun
                 ? changes.get().dryRun(request, true, ALL_RIGHTS)
                 : changes.get().register(request, true, ALL_RIGHTS);
+    }
+
+    /** Builds the table of a registry from the {@code schemas.json} of an earlier version's backup. Changes nothing. */
+    public FeatureTable tableOf(JsonNode saved) {
+        RegistryState state = new RegistryState(FeatureTable.EMPTY);
+        List<SchemaRequest> waiting = saved.path("versions")
+                .valueStream()
+                .map(version -> RegistryBodies.schema(
+                        () -> RegistryCall.validSubject(version.path("subject").asText()), version, (_, _, _) -> {}))
+                .collect(Collectors.toCollection(ArrayList::new));
+        while (!waiting.isEmpty()) {
+            RegistryState before = state;
+            List<SchemaRequest> ready = waiting.stream()
+                    .filter(one -> one.schema().getReferencesList().stream()
+                            .allMatch(to -> before.version(to.getSubject(), to.getVersion(), true)
+                                    .isPresent()))
+                    .toList();
+            // without any, the first one names what it lacks
+            for (SchemaRequest request : ready.isEmpty() ? List.of(waiting.getFirst()) : ready) {
+                state = after(state, changes.get().importCommand(state, request));
+            }
+            waiting.removeAll(Set.copyOf(ready));
+        }
+        for (JsonNode settings : saved.path("settings")) {
+            String subject = settings.path("subject").asText();
+            SetConfig.Builder config = SetConfig.newBuilder();
+            settings.path("values")
+                    .forEachEntry((name, value) -> config.putValues(
+                            name,
+                            value instanceof ObjectNode attachment ? Attachments.text(attachment) : value.asText()));
+            String mode = config.getValuesOrDefault("mode", "");
+            state = after(
+                    state,
+                    command(subject).setConfig(config.removeValues("mode")).build());
+            if (!mode.isEmpty()) {
+                state = after(
+                        state,
+                        command(subject)
+                                .setMode(SetMode.newBuilder().setMode(mode).setForce(true))
+                                .build());
+            }
+        }
+        RegistryCommand.Builder ids =
+                command(RegistryState.GLOBAL).setMaxId(saved.path("maxId").asInt());
+        saved.path("deletedIds")
+                .forEach(one -> ids.putAllRetired(DeletedIds.parse(JsonNodeFactory.instance
+                        .objectNode()
+                        .set("deleted", JsonNodeFactory.instance.arrayNode().add(one)))));
+        return after(state, ids.build()).table();
+    }
+
+    private static RegistryState after(RegistryState state, RegistryCommand command) {
+        RegistryMachine machine = new RegistryMachine(state, Long.MAX_VALUE);
+        RegistryReply reply = machine.decide(command);
+        if (reply.getStatus() != RegistryReply.Status.DONE) {
+            throw new RegistryError(reply.getErrorCode(), reply.getMessage());
+        }
+        return new RegistryState(state.table().with(1, machine.rows()));
     }
 
     /** Empty if the version does not exist. */

@@ -3,9 +3,15 @@ package io.jofka.node.tier.backup;
 import static io.jofka.node.rest.ProblemException.valueOrThrow;
 
 import com.google.protobuf.ByteString;
+import io.jofka.api.batch.BatchReader;
+import io.jofka.api.batch.BatchSequence;
+import io.jofka.api.batch.CutReader;
 import io.jofka.api.batch.LogRecord;
 import io.jofka.api.fault.Fault;
+import io.jofka.node.broker.FetchService;
+import io.jofka.node.broker.FetchService.FetchOutcome;
 import io.jofka.node.common.Outcome;
+import io.jofka.node.common.TopicPartition;
 import io.jofka.node.groups.coordinator.ConsumerGroups;
 import io.jofka.node.groups.message.GroupRequest;
 import io.jofka.node.groups.message.GroupResponse;
@@ -19,13 +25,18 @@ import io.jofka.node.metadata.TopicSettings;
 import io.jofka.node.metadata.config.ConfigKey;
 import io.jofka.node.metadata.config.TopicConfigKeys;
 import io.jofka.node.queues.coordinator.QueueStates;
+import io.jofka.node.records.read.AbortedFilter;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.security.AccessPolicy;
 import io.jofka.node.server.Platform;
+import io.jofka.node.storage.LogSlice;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
@@ -59,6 +70,12 @@ public record BackupContext(
             .map(name -> TopicConfigKeys.table().key(name).orElseThrow())
             .toList();
 
+    /** Prefix of the rows of {@link TierTables#RESTORE}, by the id of a restored topic, with the key of its backup and its name there. */
+    public static final String ORIGIN = "topic/";
+
+    /** For small reads from a store. */
+    public static final int STORE_THREADS = 32;
+
     private static final int PAUSE_MS = 200;
     private static final int OFFSETS_AT_ONCE = 200;
 
@@ -66,6 +83,56 @@ public record BackupContext(
     @FunctionalInterface
     public interface IdempotencyKeys {
         void restore(List<LogRecord> saved, long settledOffset, long restore);
+    }
+
+    /** Where a restored topic comes from: the key of a backup, and its name there. */
+    public record Origin(String backup, String savedName, String name) {}
+
+    public static Optional<Origin> origin(ClusterImage image, TopicImage topic) {
+        return rowText(image, TierTables.RESTORE, ORIGIN + topic.id())
+                .map(row -> row.split(" ", 2))
+                .map(parts -> new Origin(parts[0], parts[1], topic.name()));
+    }
+
+    public static boolean isBeingRestored(ClusterImage image, UUID topic) {
+        return image.table(TierTables.RESTORING).rows().containsKey(topic.toString());
+    }
+
+    public static Stream<Origin> unfinishedRestores(ClusterImage image) {
+        return image.table(TierTables.RESTORING).rows().keySet().stream()
+                .flatMap(id -> image.topic(UUID.fromString(id)).stream())
+                .flatMap(topic -> origin(image, topic).stream());
+    }
+
+    /** The batches of a fetch, in a buffer of their own. Closes its slice. */
+    public static CutReader.Page page(FetchOutcome.Data data, boolean committed) {
+        try (LogSlice slice = data.slice()) {
+            AbortedFilter aborted = new AbortedFilter(data.aborted());
+            List<BatchReader> batches = new ArrayList<>();
+            for (BatchReader batch : BatchSequence.of(
+                    ByteBuffer.allocate(slice.sizeBytes()).put(slice.toBuffer()).flip(), CutReader.ANY_SIZE)) {
+                if (!committed || !aborted.excludes(batch)) {
+                    batches.add(batch);
+                }
+            }
+            return new CutReader.Page(batches, slice.nextOffset(), false);
+        }
+    }
+
+    /** Reads from an offset below the high watermark. */
+    public CutReader.Page read(TopicPartition id, long offset, int maxBytes, boolean committed) {
+        var request = new FetchService.FetchRequest(
+                List.of(new FetchService.FetchPosition(id, offset, maxBytes)),
+                0,
+                maxBytes,
+                0,
+                committed ? FetchService.Isolation.READ_COMMITTED : FetchService.Isolation.READ_UNCOMMITTED);
+        FetchOutcome outcome =
+                platform.partitions().fetch().fetchLoaded(request).getFirst();
+        if (outcome instanceof FetchOutcome.Rejected rejected) {
+            throw new ProblemException(rejected.fault(), rejected.detail());
+        }
+        return page((FetchOutcome.Data) outcome, committed);
     }
 
     /** Returns a metadata image with everything that was committed before the call. */
@@ -86,12 +153,6 @@ public record BackupContext(
 
     public long wallMs() {
         return platform.clock().wallMs();
-    }
-
-    public String generation() {
-        return TierTables.generation(currentImage())
-                .orElseThrow(() -> rejection(
-                        "The cluster has no store. Start its nodes with jofka.tier.url, or back up to a folder."));
     }
 
     public AccessPolicy policy() {

@@ -2,35 +2,23 @@ package io.jofka.node.tier.backup;
 
 import io.jofka.node.tier.proto.Chunk;
 import io.jofka.node.tier.proto.SavedLog;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Which backups stay, and which chunks the next one uses again. Pure. */
 final class BackupRules {
     static final int CHUNK_BYTES = 4 << 20;
     private static final int MERGED_CHUNKS = 16;
-    private static final long HOUR_MS = 3_600_000;
-    private static final long DAY_MS = 24 * HOUR_MS;
 
     private BackupRules() {}
 
-    /**
-     * The newest two stay in any case. Of the scheduled ones, only the last of each hour stays after an hour, and the last
-     * of each day after a day.
-     */
-    static List<BackupStore.Listed> expired(List<BackupStore.Listed> newestFirst, long nowMs, long keepMs) {
-        List<BackupStore.Listed> expired = new ArrayList<>();
-        for (int i = 2; i < newestFirst.size(); i++) {
-            BackupStore.Listed backup = newestFirst.get(i);
-            long ageMs = nowMs - backup.timeMs();
-            long periodMs = ageMs > DAY_MS ? DAY_MS : ageMs > HOUR_MS ? HOUR_MS : 1;
-            boolean hasNewerInPeriod = newestFirst.get(i - 1).timeMs() / periodMs == backup.timeMs() / periodMs;
-            if (ageMs > keepMs || (backup.isScheduled() && hasNewerInPeriod)) {
-                expired.add(backup);
-            }
-        }
-        return expired;
+    /** A restore can go back to any time from {@code oldestMs} on, so the newest usable backup up to that time stays too. */
+    static Stream<BackupStore.Listed> expired(
+            List<BackupStore.Listed> newestFirst, long oldestMs, Predicate<BackupStore.Listed> isUsable) {
+        return newestFirst.stream()
+                .dropWhile(backup -> backup.timeMs() > oldestMs || !isUsable.test(backup))
+                .skip(1);
     }
 
     /** The intact chunks from an offset on. Many small ones at the end are left out, so that they are merged. */

@@ -1,247 +1,160 @@
 package io.jofka.node.tier.backup;
 
-import io.jofka.api.model.BackupInfo;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.metadata.MetadataImage;
-import io.jofka.node.metadata.RemoteLog;
-import io.jofka.node.metadata.TierTables;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.metadata.TopicSettings;
-import io.jofka.node.records.idempotency.IdempotencyConfig;
-import io.jofka.node.rest.ProblemException;
-import io.jofka.node.tier.format.ObjectKey;
 import io.jofka.node.tier.proto.Backup;
 import io.jofka.node.tier.proto.Chunk;
-import io.jofka.node.tier.proto.DataObject;
 import io.jofka.node.tier.proto.Manifest;
 import io.jofka.node.tier.proto.SavedLog;
 import io.jofka.node.tier.store.VerifiedReads;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.Function;
-import java.util.stream.Collectors;
+import java.util.function.Predicate;
 
-/** Makes one backup in the cluster's store, and deletes what has expired. Blocks; single use. */
+/**
+ * Copies the records of one backup, and builds its manifest. What it cannot read keeps its state from the previous backup, and
+ * is named. Blocks; single use.
+ */
 final class BackupRun {
     private static final int THREADS = 2;
     private static final int ATTEMPTS = 10;
 
+    /** @param backup without its metadata */
+    record Result(long timeMs, MetadataImage image, Backup backup) {}
+
     private final BackupContext cluster;
     private final Cuts cuts;
-    private final BackupStore target;
-    private final StorePin pin;
-    private final Function<RemoteLog, CompletableFuture<Manifest>> manifests;
-    private final List<BackupStore.Listed> earlier;
+    private final BackupTarget target;
+    private final PreviousBackup previous;
     private final Map<String, Long> chunkSizes;
-    private final Map<TopicPartition, SavedLog> ofEarlierBackup = new HashMap<>();
+    private final TieredObjects tiered;
     private final Map<TopicPartition, SavedLog> ofEarlierCut = new ConcurrentHashMap<>();
-    private final Set<String> incompletePartitions = new ConcurrentSkipListSet<>();
+    private final Set<TopicPartition> overtaken = ConcurrentHashMap.newKeySet();
 
-    BackupRun(Cuts cuts, BackupStore target, StorePin pin, Function<RemoteLog, CompletableFuture<Manifest>> manifests) {
+    BackupRun(Cuts cuts, BackupTarget target, PreviousBackup previous) {
         this.cluster = cuts.cluster();
         this.cuts = cuts;
         this.target = target;
-        this.pin = pin;
-        this.manifests = manifests;
-        this.earlier = target.list();
-        this.chunkSizes = new VerifiedReads(target.store()).sizes(target.chunkDirectory());
-        earlier.stream().limit(1).flatMap(last -> target.read(last).stream()).forEach(last -> {
-            MetadataImage image = SavedImages.unpack(last.getMetadata().getRecords());
-            BackupStore.allLogs(last)
-                    .forEach(log -> ofEarlierBackup.put(
-                            new TopicPartition(
-                                    image.topic(log.getTopic()).orElseThrow().id(), log.getPartition()),
-                            log));
-        });
+        this.previous = previous;
+        this.chunkSizes =
+                new VerifiedReads(target.store().store()).sizes(target.store().chunkDirectory());
+        this.tiered = new TieredObjects(cluster, target, chunkSizes.keySet());
     }
 
-    /** @param exclusion why a topic is saved without its records */
-    BackupInfo save(boolean isScheduled, Function<TopicImage, Optional<String>> exclusion) {
-        for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-            Cuts.Cut cut = cuts.take(topic -> !isBeingRestored(topic), BackupContext.TIMEOUT_MS);
+    /** @param exclusion why a topic is saved without chunks */
+    Result save(Predicate<TopicImage> selection, Function<TopicImage, Optional<String>> exclusion) {
+        for (int attempt = 1; ; attempt++) {
+            Cuts.Cut cut = cuts.takeWhatIsReadable(
+                    topic ->
+                            selection.test(topic) && !BackupContext.isBeingRestored(cluster.currentImage(), topic.id()),
+                    previous.hasOmissions() ? 0 : BackupTarget.PATIENCE_MS);
             if (SavedImages.isHalfRestored(cut.image())) {
                 throw BackupContext.rejection("The restore of this cluster is unfinished.");
             }
-            incompletePartitions.clear();
-            List<SavedLog> logs = cluster.inParallel(
-                    THREADS,
-                    cut.parts(),
-                    part -> copy(part, exclusion.apply(part.topic()).isEmpty()));
-            if (incompletePartitions.isEmpty()) {
-                Backup backup = manifest(cut, logs, exclusion);
-                pin.confirm();
-                // it becomes the newest even if the clock has gone back
-                BackupStore.Listed written = target.write(
-                        Math.max(
-                                cut.timeMs(),
-                                earlier.isEmpty() ? 0 : earlier.getFirst().timeMs() + 1),
-                        isScheduled,
-                        backup);
-                confirmOrDelete(written);
-                return target.info(written, backup, List.of());
+            overtaken.clear();
+            Map<TopicPartition, SavedLog> logs = new ConcurrentHashMap<>();
+            var _ = cluster.inParallel(THREADS, cut.parts(), part -> {
+                copy(cut, part, exclusion.apply(part.topic()).isEmpty()).ifPresent(log -> logs.put(part.id(), log));
+                return part;
+            });
+            if (attempt == ATTEMPTS) {
+                overtaken.forEach(id -> cut.omissions()
+                        .partitions
+                        .put(id, "Its records are deleted faster than they can be saved. Raise its retention."));
+            }
+            if (attempt == ATTEMPTS || overtaken.isEmpty()) {
+                return new Result(cut.timeMs(), cut.image(), manifest(cut, logs, selection, exclusion));
             }
         }
-        throw BackupContext.rejection(
-                "The records of " + incompletePartitions
-                        + " are deleted faster than they can be saved. Raise their retention, or list their topics in jofka.backup.exclude.");
     }
 
-    private void confirmOrDelete(BackupStore.Listed written) {
+    private Optional<SavedLog> copy(Cuts.Cut cut, Cuts.Part part, boolean withChunks) {
+        target.pin().renew();
+        LogCopy copy = new LogCopy(cluster, target, part);
+        Manifest remote = tiered.of(part);
+        if (!withChunks) {
+            return Optional.of(tiered.checked(copy.withoutChunks(remote)));
+        }
         try {
-            pin.confirm();
-        } catch (ProblemException e) {
-            target.delete(written);
-            throw e;
-        }
-    }
-
-    private boolean isBeingRestored(TopicImage topic) {
-        return cluster.currentImage()
-                .table(TierTables.RESTORING)
-                .rows()
-                .containsKey(topic.id().toString());
-    }
-
-    /** The folders in the source of a restore that have objects of this partition which are not copied yet. */
-    private List<String> sourceDirectories(Cuts.Part part) {
-        return part
-                .remote()
-                .flatMap(log -> BackupContext.rowText(cluster.currentImage(), BackupContext.SOURCES, log.directory()))
-                .stream()
-                .flatMap(String::lines)
-                .skip(1)
-                .toList();
-    }
-
-    private Backup manifest(Cuts.Cut cut, List<SavedLog> logs, Function<TopicImage, Optional<String>> exclusion) {
-        Backup.Builder backup = Backup.newBuilder()
-                .setMetadata(SavedImages.of(cluster, cut.image()))
-                .addAllLogs(logs.stream().filter(log -> !hasKeys(log)).toList())
-                .addAllKeys(logs.stream().filter(BackupRun::hasKeys).toList())
-                .addAllGroups(cut.groups())
-                .addAllQueues(cut.queues())
-                .setAddedBytes(logs.stream()
-                        .flatMap(log -> log.getChunksList().stream())
-                        .filter(chunk -> !isIntact(chunk))
-                        .mapToLong(Chunk::getBytes)
-                        .sum());
-        logs.forEach(log -> log.getTiered().getObjectsList().stream()
-                .filter(this::isDamaged)
-                .forEach(object -> backup.addDamage("The tiered object " + ObjectKey.of(log.getTiered(), object)
-                        + " of topic " + log.getTopic() + " was found damaged. Put it back, and verify again.")));
-        cut.parts().stream()
-                .filter(part -> !sourceDirectories(part).isEmpty())
-                .map(part -> part.topic().name())
-                .distinct()
-                .forEach(topic ->
-                        backup.addNotes("This backup may need the source from which the tiered records of topic "
-                                + topic + " were still being copied."));
-        Set<String> saved = logs.stream().map(SavedLog::getTopic).collect(Collectors.toSet());
-        for (TopicImage topic : BackupContext.topics(cut.image())) {
-            if (!saved.contains(topic.name())) {
-                backup.addDamage("Topic " + topic.name() + " is missing, because it was being restored.");
+            SavedLog ofThisRun = ofEarlierCut.get(part.id());
+            SavedLog last = previous.log(part.id()).orElse(SavedLog.getDefaultInstance());
+            SavedLog saved = ofThisRun != null
+                    ? copy.run(remote, ofThisRun, _ -> true, false)
+                    : copy.run(remote, last, this::isIntact, mayHaveLostRecords(part, last));
+            ofEarlierCut.put(part.id(), saved);
+            if (copy.hasMissedRecords()) {
+                overtaken.add(part.id());
             }
-            exclusion
-                    .apply(topic)
-                    .ifPresent(why ->
-                            backup.addNotes("Topic " + topic.name() + " is saved without its records, " + why + "."));
+            return Optional.of(tiered.checked(saved));
+        } catch (LogCopy.Unreadable e) {
+            cut.omissions().partitions.put(part.id(), String.valueOf(e.getMessage()));
+            return Optional.empty();
         }
-        return backup.build();
     }
 
-    private static boolean hasKeys(SavedLog log) {
-        return log.getTopic().equals(IdempotencyConfig.TOPIC);
-    }
-
-    private SavedLog copy(Cuts.Part part, boolean withRecords) {
-        pin.renew();
-        LogCopy copy = new LogCopy(cluster, target, pin, part);
-        if (!withRecords) {
-            return copy.withoutRecords();
-        }
-        SavedLog ofThisRun = ofEarlierCut.get(part.id());
-        SavedLog saved = ofThisRun != null
-                ? copy.run(remote(part), ofThisRun, _ -> true)
-                : copy.run(remote(part), incrementalBase(part), this::isIntact);
-        ofEarlierCut.put(part.id(), saved);
-        if (copy.hasMissedRecords()) {
-            incompletePartitions.add(part.name());
-        }
-        return saved;
-    }
-
-    /** Ends before a damaged object whose records are still on disk, so that they are saved as chunks. */
-    private Manifest remote(Cuts.Part part) {
-        Manifest all = part.remote()
-                .filter(RemoteLog::hasRecords)
-                .map(log -> manifests.apply(log).join())
-                .orElse(Manifest.getDefaultInstance());
-        return all.toBuilder()
-                .addAllFolders(sourceDirectories(part))
-                .clearObjects()
-                .addAllObjects(all.getObjectsList().stream()
-                        .takeWhile(object -> !isDamaged(object)
-                                || Math.max(
-                                                object.getBaseOffset(),
-                                                part.offsets().logStartOffset())
-                                        < part.localStart())
-                        .toList())
-                .build();
-    }
-
-    private boolean isDamaged(DataObject object) {
-        return chunkSizes.containsKey(target.damageMarker(object.getRandom()));
-    }
-
-    /** A compacted log is saved anew if a tombstone may have come and gone, or if most of the saved records are replaced. */
-    private SavedLog incrementalBase(Cuts.Part part) {
-        SavedLog last = ofEarlierBackup.get(part.id());
+    /** Compaction may have erased a value, removed a tombstone that no backup has seen, or replaced most of the saved records. */
+    private boolean mayHaveLostRecords(Cuts.Part part, SavedLog last) {
         TopicSettings topic = cluster.settings(part.topic());
-        return last == null
-                        || (topic.compact()
-                                && (cluster.wallMs() - earlier.getFirst().timeMs() >= topic.deleteRetentionMs() / 2
-                                        || BackupStore.bytes(last) > 2 * part.localBytes()))
-                ? SavedLog.getDefaultInstance()
-                : last;
+        long nowMs = cluster.wallMs();
+        return (last.getComparedMs() != 0 && Math.abs(nowMs - last.getComparedMs()) >= target.compareMs())
+                || (topic.compact()
+                        && (last.getComparedMs() == 0
+                                || !last.getProblem().isEmpty()
+                                || nowMs - previous.timeMs() >= topic.deleteRetentionMs() / 2
+                                || BackupContents.bytes(last) > 2 * part.localBytes()));
     }
 
     private boolean isIntact(Chunk chunk) {
-        String key = target.key(chunk);
+        String key = target.store().key(chunk);
         return chunkSizes.getOrDefault(key, -1L) == chunk.getBytes()
                 && !chunkSizes.containsKey(key + BackupStore.DAMAGED);
     }
 
-    /** Also deletes the chunks of failed backups. Only chunks that were listed under this pin can be among them. */
-    void deleteExpired(long newestMs, long keepMs) {
-        List<BackupStore.Listed> kept = target.list();
-        List<BackupStore.Listed> expired = BackupRules.expired(kept, cluster.wallMs(), keepMs);
-        if (expired.isEmpty() || kept.getFirst().timeMs() != newestMs) {
-            return;
-        }
-        kept.removeAll(expired);
-        expired.forEach(target::delete);
-        for (BackupStore.Listed listed : kept) {
-            pin.renew();
-            Optional<Backup> backup = target.read(listed);
-            if (backup.isEmpty()) {
-                // its chunks are unknown until it has expired
-                return;
+    private Backup manifest(
+            Cuts.Cut cut,
+            Map<TopicPartition, SavedLog> copied,
+            Predicate<TopicImage> selection,
+            Function<TopicImage, Optional<String>> exclusion) {
+        Backup.Builder backup =
+                Backup.newBuilder().setCopiesTieredRecords(target.tiered().isEmpty());
+        for (TopicImage topic : cut.image().topics()) {
+            List<SavedLog> logs = topic.partitions().stream()
+                    .map(one -> new TopicPartition(topic.id(), one.partition()))
+                    .flatMap(id -> Optional.ofNullable(
+                            cut.omissions().partitions.get(id))
+                            .map(why -> previous.substitute(
+                                    topic, id, why, exclusion.apply(topic).isPresent()))
+                            .or(() -> Optional.ofNullable(copied.get(id)))
+                            .stream())
+                    .toList();
+            if (topic.internal()) {
+                backup.addAllKeys(logs);
+            } else if (!logs.isEmpty()) {
+                backup.addAllLogs(logs);
+                exclusion
+                        .apply(topic)
+                        .ifPresent(why -> backup.addNotes("Topic " + topic.name() + " is saved "
+                                + (logs.stream().anyMatch(SavedLog::hasTiered)
+                                        ? "with only its tiered records, "
+                                        : "without its records, ")
+                                + why + "."));
+            } else if (selection.test(topic)) {
+                backup.addMissingTopics(topic.name());
             }
-            BackupStore.allLogs(backup.get())
-                    .flatMap(log -> log.getChunksList().stream())
-                    .map(target::key)
-                    .forEach(chunkSizes::remove);
         }
-        chunkSizes.keySet().removeIf(key -> key.endsWith(BackupStore.DAMAGED));
-        for (String key : chunkSizes.keySet()) {
-            pin.renew();
-            target.store().delete(key).join();
-        }
+        previous.addProgress(backup, cut);
+        return backup.addAllNotes(tiered.notes(cut))
+                .setAddedBytes(copied.values().stream()
+                        .flatMap(log -> log.getChunksList().stream())
+                        .filter(chunk -> !isIntact(chunk))
+                        .mapToLong(Chunk::getBytes)
+                        .sum())
+                .build();
     }
 }

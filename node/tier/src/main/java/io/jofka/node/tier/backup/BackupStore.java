@@ -1,13 +1,21 @@
 package io.jofka.node.tier.backup;
 
+import com.google.protobuf.ByteString;
+import com.google.protobuf.UnsafeByteOperations;
 import io.jofka.api.model.BackupInfo;
+import io.jofka.node.tier.format.Deltas;
 import io.jofka.node.tier.format.Frame;
 import io.jofka.node.tier.proto.Backup;
+import io.jofka.node.tier.proto.BackupHead;
+import io.jofka.node.tier.proto.BackupSummary;
 import io.jofka.node.tier.proto.Chunk;
-import io.jofka.node.tier.proto.DataObject;
-import io.jofka.node.tier.proto.SavedLog;
+import io.jofka.node.tier.proto.Delta;
 import io.jofka.node.tier.store.ObjectStore;
 import io.jofka.node.tier.store.VerifiedReads;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -18,19 +26,60 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import java.util.zip.DeflaterOutputStream;
+import java.util.zip.InflaterInputStream;
 
-/** The backups of one generation. Blocks. */
-public record BackupStore(ObjectStore store, String generation) {
+/** The backups of one generation. Thread-safe; blocks. */
+public final class BackupStore {
     /** Endings of the objects that store what a verification has found. */
     public static final String VERIFIED = ".verified";
 
     public static final String DAMAGED = ".damaged";
 
-    private static final Frame<Backup> FRAME = new Frame<>(0x4A54424B, Backup.parser());
+    /** The limit of any object that is read whole, also after it is inflated. A manifest may come from a client. */
+    public static final int MAX_OBJECT_BYTES = Math.clamp(Runtime.getRuntime().maxMemory() / 4, 1, 1 << 30);
+
+    private static final Frame<Backup> FORMAT_1 = new Frame<>(0x4A54424B, Backup.parser());
+    private static final Frame<BackupHead> HEAD = new Frame<>(0x4A544248, BackupHead.parser());
     private static final Pattern KEY = Pattern.compile(".*/(\\d{15})-(scheduled|requested)\\.metadata");
 
-    /** @param state complete, verified or damaged */
-    public record Listed(String key, long timeMs, boolean isScheduled, long bytes, String state) {}
+    /** A smaller manifest is not worth a base. */
+    private static final int MIN_BASE_BYTES = 4 << 10;
+
+    /** @param state complete, verified or damaged, as far as the names of the objects tell */
+    public record Listed(String key, long timeMs, boolean isScheduled, long bytes, String state) {
+        public Instant time() {
+            return Instant.ofEpochMilli(timeMs);
+        }
+    }
+
+    /** @param head without its delta */
+    public record Stored(BackupHead head, Backup backup) {}
+
+    private record Base(Chunk chunk, ByteString bytes) {}
+
+    private final ObjectStore store;
+    private final String generation;
+
+    /** Backups that follow each other share it. */
+    private volatile Base lastBase = new Base(Chunk.getDefaultInstance(), ByteString.EMPTY);
+
+    public BackupStore(ObjectStore store, String generation) {
+        this.store = store;
+        this.generation = generation;
+    }
+
+    public ObjectStore store() {
+        return store;
+    }
+
+    public String generation() {
+        return generation;
+    }
+
+    public static boolean isManifest(String key) {
+        return KEY.matcher(key).matches();
+    }
 
     /** Newest first. */
     public List<Listed> list() {
@@ -49,28 +98,132 @@ public record BackupStore(ObjectStore store, String generation) {
         return all;
     }
 
+    /** Reads one small object. Empty if that is missing or damaged. */
+    public Optional<BackupSummary> summary(Listed backup) {
+        return head(backup).map(BackupHead::getSummary);
+    }
+
     /** Empty if its manifest is missing or damaged. */
     public Optional<Backup> read(Listed backup) {
+        return readStored(backup).map(Stored::backup);
+    }
+
+    Optional<Stored> readStored(Listed backup) {
+        return head(backup)
+                .flatMap(head -> base(head.getBase()).flatMap(base -> {
+                    try {
+                        ByteString whole =
+                                Deltas.apply(base, Delta.parseFrom(inflate(head.getDelta())), MAX_OBJECT_BYTES);
+                        return Optional.of(
+                                new Stored(head.toBuilder().clearDelta().build(), Backup.parseFrom(whole)));
+                    } catch (IOException damaged) {
+                        return Optional.empty();
+                    }
+                }));
+    }
+
+    private Optional<BackupHead> head(Listed backup) {
+        return readWhole(backup.key(), backup.bytes(), bytes -> {
+            if (!FORMAT_1.isTypeOf(bytes)) {
+                return HEAD.decode(backup.key(), bytes);
+            }
+            Backup old = FORMAT_1.decode(backup.key(), bytes);
+            return headOf(
+                            BackupContents.indexed(
+                                    old, SavedImages.unpack(old.getMetadata().getRecords())),
+                            ByteString.EMPTY)
+                    .build();
+        });
+    }
+
+    private Optional<ByteString> base(Chunk chunk) {
+        Base known = lastBase;
+        if (chunk.getBytes() == 0 || known.chunk().equals(chunk)) {
+            return Optional.of(chunk.getBytes() == 0 ? ByteString.EMPTY : known.bytes());
+        }
+        Optional<ByteString> found = readWhole(
+                key(chunk),
+                chunk.getBytes(),
+                bytes -> inflate(ByteString.copyFrom(Frame.verified(key(chunk), bytes, chunk.getCrc()))));
+        found.ifPresent(bytes -> lastBase = new Base(chunk, bytes));
+        return found;
+    }
+
+    private <T> Optional<T> readWhole(String key, long bytes, VerifiedReads.Decoder<T> decoder) {
         return new VerifiedReads(store)
-                .read(
-                        backup.key(),
-                        0,
-                        Math.clamp(backup.bytes(), 1, Integer.MAX_VALUE),
-                        bytes -> FRAME.decode(backup.key(), bytes),
-                        _ -> {})
+                .read(key, 0, Math.clamp(bytes, 1, MAX_OBJECT_BYTES), decoder, _ -> {})
                 .join();
     }
 
-    Listed write(long timeMs, boolean isScheduled, Backup backup) {
+    /**
+     * Stores a backup as its changes since the base of the previous one. Once the changes on a base have taken more room than
+     * the base, the backup becomes a new one.
+     *
+     * @param previous the default instance for none
+     * @param random names a new base
+     */
+    Listed write(long timeMs, boolean isScheduled, Backup backup, BackupHead previous, long random) {
+        Optional<ByteString> base = base(previous.getBase());
+        BackupHead.Builder head = headOf(backup, base.orElse(ByteString.EMPTY));
+        head.setDeltaBytes(head.getDelta().size());
+        if (base.filter(bytes -> !bytes.isEmpty()).isPresent()) {
+            head.setBase(previous.getBase())
+                    .setDeltaBytes(previous.getDeltaBytes() + head.getDelta().size());
+        }
+        if (head.getDeltaBytes() > Math.max(MIN_BASE_BYTES, head.getBase().getBytes())) {
+            byte[] bytes = deflate(backup.toByteString()).toByteArray();
+            Chunk chunk = Chunk.newBuilder()
+                    .setRandom(random)
+                    .setBytes(bytes.length)
+                    .setCrc(Frame.crc(bytes, 0, bytes.length))
+                    .build();
+            store.put(key(chunk), ObjectStore.Content.of(bytes)).join();
+            head = headOf(backup, backup.toByteString()).setBase(chunk);
+        }
+        return write(timeMs, isScheduled, head.build());
+    }
+
+    /** Stores a backup in one object. */
+    public Listed write(long timeMs, Backup backup) {
+        return write(timeMs, false, headOf(backup, ByteString.EMPTY).build());
+    }
+
+    private Listed write(long timeMs, boolean isScheduled, BackupHead head) {
         String key = String.format(
                 Locale.ROOT,
                 "%s/backups/%015d-%s.metadata",
                 generation,
                 timeMs,
                 isScheduled ? "scheduled" : "requested");
-        byte[] bytes = FRAME.encode(backup);
+        byte[] bytes = HEAD.encode(head);
         store.put(key, ObjectStore.Content.of(bytes)).join();
         return new Listed(key, timeMs, isScheduled, bytes.length, "complete");
+    }
+
+    private static BackupHead.Builder headOf(Backup backup, ByteString base) {
+        return BackupHead.newBuilder()
+                .setSummary(BackupContents.summary(backup))
+                .setDelta(deflate(Deltas.between(base, backup.toByteString()).toByteString()));
+    }
+
+    private static ByteString deflate(ByteString bytes) {
+        ByteString.Output packed = ByteString.newOutput();
+        try (OutputStream out = new DeflaterOutputStream(packed)) {
+            bytes.writeTo(out);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return packed.toByteString();
+    }
+
+    private static ByteString inflate(ByteString packed) throws IOException {
+        try (InputStream in = new InflaterInputStream(packed.newInput())) {
+            ByteString bytes = UnsafeByteOperations.unsafeWrap(in.readNBytes(MAX_OBJECT_BYTES));
+            if (in.read() >= 0) {
+                throw new IOException("A manifest needs more than a quarter of the heap");
+            }
+            return bytes;
+        }
     }
 
     void delete(Listed backup) {
@@ -84,42 +237,33 @@ public record BackupStore(ObjectStore store, String generation) {
     }
 
     public String key(Chunk chunk) {
-        return chunkDirectory() + HexFormat.of().toHexDigits(chunk.getRandom());
+        return key(chunk.getRandom());
+    }
+
+    String key(long random) {
+        return chunkDirectory() + HexFormat.of().toHexDigits(random);
     }
 
     /** Exists if a verification has found the chunk or tiered object with this random part damaged. */
     public String damageMarker(long random) {
-        return chunkDirectory() + HexFormat.of().toHexDigits(random) + DAMAGED;
+        return key(random) + DAMAGED;
     }
 
-    public BackupInfo info(Listed listed, Backup backup, List<String> damage) {
-        List<String> all =
-                Stream.concat(backup.getDamageList().stream(), damage.stream()).toList();
+    public BackupInfo info(Listed listed, BackupSummary summary, List<String> damage) {
+        List<String> all = Stream.concat(summary.getDamageList().stream(), damage.stream())
+                .distinct()
+                .toList();
         return new BackupInfo(
                 generation,
-                Instant.ofEpochMilli(listed.timeMs()),
+                listed.time(),
                 listed.isScheduled(),
                 all.isEmpty() ? listed.state() : "damaged",
-                backup.getMetadata().getTopics(),
-                allLogs(backup).mapToLong(BackupStore::bytes).sum(),
-                backup.getAddedBytes(),
+                summary.getTopics(),
+                summary.getBytes(),
+                summary.getAddedBytes(),
                 all,
-                List.copyOf(backup.getNotesList()));
-    }
-
-    /** The saved logs of topics and of idempotency keys. */
-    public static Stream<SavedLog> allLogs(Backup backup) {
-        return Stream.concat(backup.getLogsList().stream(), backup.getKeysList().stream());
-    }
-
-    public static long bytes(SavedLog log) {
-        return bytes(log.getChunksList())
-                + log.getTiered().getObjectsList().stream()
-                        .mapToLong(DataObject::getBatchBytes)
-                        .sum();
-    }
-
-    static long bytes(List<Chunk> chunks) {
-        return chunks.stream().mapToLong(Chunk::getBytes).sum();
+                List.copyOf(summary.getNotesList()),
+                summary.getCluster(),
+                summary.getRecords());
     }
 }

@@ -9,6 +9,8 @@ import io.jofka.node.metadata.RemoteLog;
 import io.jofka.node.metadata.TierTables;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.rest.ProblemException;
+import io.jofka.node.tier.proto.Backup;
+import io.jofka.node.tier.proto.BackupSummary;
 import io.jofka.node.tier.proto.Manifest;
 import io.jofka.node.tier.store.LeasedStore;
 import io.jofka.node.tier.store.VerifiedReads;
@@ -18,22 +20,35 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
+import java.util.function.LongPredicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** Makes backups in the cluster's store, on request and on schedule. Thread-safe; blocks, and throws problems. */
+/** Makes and deletes the backups in the cluster's store, on request and on schedule. Thread-safe; blocks, and throws problems. */
 public final class Backups {
-    /** The table with the time of the last backup, and why a later one has failed. */
+    /** The table with the times of the last backups, and their problems. */
     public static final String TABLE = "backup";
+
     /** The row with the end of the last backup. Without it, a backup is due. */
     public static final String FINISHED = "finished";
 
     private static final System.Logger LOG = System.getLogger(Backups.class.getName());
-    private static final String LAST = "last";
+
+    /** The last backup, and the last one without damage. */
+    private static final String NEWEST = "newest";
+
+    private static final String LAST_COMPLETE = "last";
     private static final String PROBLEM = "problem";
+    private static final String CLEANUP_PROBLEM = "cleanup-problem";
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(15);
+    private static final long MAX_CLEANUP_PERIOD_MS = 3_600_000;
 
     /**
      * @param intervalMs 0 for no schedule
@@ -45,20 +60,26 @@ public final class Backups {
     private final BackupContext cluster;
     private final Cuts cuts;
     private final LeasedStore store;
-    private final Function<RemoteLog, CompletableFuture<Manifest>> manifests;
+    private final Optional<Function<RemoteLog, CompletableFuture<Manifest>>> tiered;
     private final Schedule schedule;
     private final long startedMs;
+    private final Map<LeasedStore, Long> cleanedMs = new ConcurrentHashMap<>();
+
+    /** Whether a backup or a cleanup has failed, so that the store may have chunks that no backup names. */
+    private final AtomicBoolean hasOrphans = new AtomicBoolean();
+
     private volatile boolean isStopping;
 
+    /** @param tiered reads the manifests of tiered partitions; empty if their objects are in another store */
     public Backups(
             Cuts cuts,
             LeasedStore store,
-            Function<RemoteLog, CompletableFuture<Manifest>> manifests,
+            Optional<Function<RemoteLog, CompletableFuture<Manifest>>> tiered,
             Schedule schedule) {
         this.cluster = cuts.cluster();
         this.cuts = cuts;
         this.store = store;
-        this.manifests = manifests;
+        this.tiered = tiered;
         this.schedule = schedule;
         this.startedMs = cluster.wallMs();
     }
@@ -68,51 +89,105 @@ public final class Backups {
     }
 
     public Optional<Instant> last() {
-        return time(LAST).map(Instant::ofEpochMilli);
+        return time(NEWEST).or(() -> time(LAST_COMPLETE)).map(Instant::ofEpochMilli);
     }
 
-    /** The age of the last backup, or the uptime of this node if there is none. */
+    /** The age of the last complete backup, or the uptime of this node if there is none. */
     public long ageMs() {
-        return Math.max(0, cluster.wallMs() - time(LAST).orElse(startedMs));
+        return Math.max(0, cluster.wallMs() - time(LAST_COMPLETE).orElse(startedMs));
     }
 
     public Optional<String> problem() {
-        return BackupContext.rowText(cluster.currentImage(), TABLE, PROBLEM);
+        return store.problem().or(() -> row(PROBLEM)).or(() -> row(CLEANUP_PROBLEM));
     }
 
-    private Optional<Long> time(String row) {
-        return BackupContext.rowText(cluster.currentImage(), TABLE, row).map(Long::valueOf);
+    private Optional<String> row(String key) {
+        return BackupContext.rowText(cluster.currentImage(), TABLE, key);
+    }
+
+    private Optional<Long> time(String key) {
+        return row(key).map(Long::valueOf);
+    }
+
+    private static BackupStore backupsIn(LeasedStore store) {
+        return new BackupStore(
+                store,
+                store.generation()
+                        .orElseThrow(
+                                () -> BackupContext.rejection(
+                                        "The cluster has no store. Start its nodes with jofka.backup.url, or back up to a folder.")));
     }
 
     public BackupInfo create(boolean isScheduled) {
         store.problem().ifPresent(why -> {
             throw new ProblemException(Fault.REMOTE_UNAVAILABLE, "This node cannot use the store: " + why);
         });
-        BackupStore target = new BackupStore(store, cluster.generation());
-        boolean onlyTiered = isScheduled && !schedule.isIntervalSet() && isFromEarlierVersion();
-        try (StorePin pin = new StorePin(cluster, () -> isStopping)) {
-            BackupRun run = new BackupRun(cuts, target, pin, manifests);
-            BackupInfo backup = run.save(isScheduled, topic -> exclusion(topic, onlyTiered));
-            long timeMs = backup.createdAt().toEpochMilli();
+        BackupStore target = backupsIn(store);
+        try (StorePin pin = StorePin.ofStore(cluster, () -> isStopping)) {
+            BackupInfo backup = save(target, pin, isScheduled);
+            Optional<ByteString> time =
+                    BackupContext.rowValue(Long.toString(backup.createdAt().toEpochMilli()));
             Map<String, Optional<ByteString>> rows = new HashMap<>(Map.of(
                     FINISHED, BackupContext.rowValue(Long.toString(cluster.wallMs())),
+                    NEWEST, time,
                     PROBLEM, backup.damage().stream().findFirst().flatMap(BackupContext::rowValue)));
             if (backup.damage().isEmpty()) {
-                rows.put(LAST, BackupContext.rowValue(Long.toString(timeMs)));
+                rows.put(LAST_COMPLETE, time);
             }
             cluster.updateTable(TABLE, _ -> rows);
-            // a running restore may need any backup
-            if (backup.damage().isEmpty()) {
-                run.deleteExpired(timeMs, schedule.keepMs());
-            }
             return backup;
+        } catch (ProblemException | CompletionException e) {
+            report(
+                    PROBLEM,
+                    Optional.of(String.valueOf(Throwables.getRootCause(e).getMessage())));
+            throw e;
         }
     }
 
+    private void report(String key, Optional<String> problem) {
+        if (!isStopping && !row(key).equals(problem)) {
+            cluster.updateTable(TABLE, _ -> Map.of(key, problem.flatMap(BackupContext::rowValue)));
+        }
+    }
+
+    private BackupInfo save(BackupStore target, StorePin pin, boolean isScheduled) {
+        boolean onlyTiered = isScheduled && !schedule.isIntervalSet() && isFromEarlierVersion(target);
+        PreviousBackup previous = PreviousBackup.in(target);
+        BackupRun.Result saved;
+        try {
+            saved = new BackupRun(cuts, new BackupTarget(target, pin, tiered, schedule.keepMs() / 7, _ -> {}), previous)
+                    .save(_ -> true, topic -> exclusion(topic, onlyTiered));
+        } catch (RuntimeException e) {
+            // not after a failed write of the manifest, which may still take effect
+            hasOrphans.set(true);
+            throw e;
+        }
+        Backup backup = BackupContents.indexed(
+                saved.backup().toBuilder()
+                        .setMetadata(SavedImages.of(cluster, saved.image()))
+                        .build(),
+                saved.image());
+        pin.confirm();
+        // it becomes the newest even if the clock has gone back
+        BackupStore.Listed written = target.write(
+                Math.max(saved.timeMs(), previous.timeMs() + 1),
+                isScheduled,
+                backup,
+                previous.head(),
+                cluster.platform().node().random().nextLong());
+        try {
+            pin.confirm();
+        } catch (ProblemException e) {
+            target.delete(written);
+            throw e;
+        }
+        return target.info(written, BackupContents.summary(backup), List.of());
+    }
+
     /** Whether the store has snapshots of an earlier version. By default, only tiered topics are then backed up. */
-    private boolean isFromEarlierVersion() {
+    private boolean isFromEarlierVersion(BackupStore target) {
         return new VerifiedReads(store)
-                .sizes(cluster.generation() + "/cluster/").keySet().stream().anyMatch(key -> key.endsWith(".metadata"));
+                .sizes(target.generation() + "/cluster/").keySet().stream().anyMatch(key -> key.endsWith(".metadata"));
     }
 
     private Optional<String> exclusion(TopicImage topic, boolean onlyTiered) {
@@ -131,19 +206,98 @@ public final class Backups {
     }
 
     public void createIfDue() {
-        long sinceMs = cluster.wallMs() - time(FINISHED).orElse(0L);
-        if (!isScheduled() || Math.abs(sinceMs) < schedule.intervalMs()) {
+        if (isScheduled() && Math.abs(cluster.wallMs() - time(FINISHED).orElse(0L)) >= schedule.intervalMs()) {
+            var _ = create(true);
+        }
+    }
+
+    /**
+     * Deletes the expired backups in a store of this cluster, and the chunks of failed ones, if that is due.
+     *
+     * @param of the store of the backups, or one that had them earlier
+     */
+    public void cleanUpIfDue(LeasedStore of) {
+        boolean isCurrent = of.equals(store);
+        long nowMs = cluster.wallMs();
+        boolean isUrgent = isCurrent && hasOrphans.getAndSet(false);
+        if (!isUrgent
+                && Math.abs(nowMs - cleanedMs.getOrDefault(of, 0L))
+                        < Math.min(MAX_CLEANUP_PERIOD_MS, schedule.keepMs() / 100)) {
             return;
         }
+        BackupStore backups = backupsIn(of);
         try {
-            var _ = create(true);
+            if (isUrgent
+                    || !expired(backups, isCurrent).isEmpty()
+                    || (isCurrent && row(CLEANUP_PROBLEM).isPresent())) {
+                try (StorePin pin = StorePin.ofStore(cluster, () -> isStopping)) {
+                    report(CLEANUP_PROBLEM, new BackupCleanup(backups, pin).delete(expired(backups, isCurrent)));
+                }
+            }
+            cleanedMs.put(of, nowMs);
         } catch (RuntimeException e) {
-            String why = String.valueOf(Throwables.getRootCause(e).getMessage());
-            if (!isStopping && !problem().equals(Optional.of(why))) {
-                cluster.updateTable(TABLE, _ -> Map.of(PROBLEM, BackupContext.rowValue(why)));
+            hasOrphans.compareAndSet(false, isCurrent);
+            if (e instanceof CompletionException) {
+                report(
+                        CLEANUP_PROBLEM,
+                        Optional.of("Expired backups cannot be deleted: "
+                                + Throwables.getRootCause(e).getMessage()));
             }
             throw e;
         }
+    }
+
+    /** Not those that a restore needs in order to continue. */
+    private List<BackupStore.Listed> expired(BackupStore backups, boolean isCurrent) {
+        Set<String> inUse = BackupContext.unfinishedRestores(cluster.currentImage())
+                .map(BackupContext.Origin::backup)
+                .collect(Collectors.toSet());
+        long oldestMs = cluster.wallMs() - schedule.keepMs();
+        List<BackupStore.Listed> all = backups.list();
+        Stream<BackupStore.Listed> expired = isCurrent
+                ? BackupRules.expired(
+                        all,
+                        oldestMs,
+                        one -> !one.state().equals("damaged")
+                                && backups.summary(one).isPresent())
+                : all.stream().filter(one -> one.timeMs() < oldestMs);
+        return expired.filter(backup -> !inUse.contains(backup.key())).toList();
+    }
+
+    /** Deletes backups of this cluster with the records that only they have, and returns them. */
+    public List<BackupInfo> delete(LongPredicate byTime, boolean isDryRun) {
+        BackupStore backups = backupsIn(store);
+        List<BackupStore.Listed> selected =
+                backups.list().stream().filter(one -> byTime.test(one.timeMs())).toList();
+        if (selected.isEmpty()) {
+            throw new ProblemException(
+                    Fault.NOT_FOUND, "This cluster has no such backup. 'jofka backup list' shows their times.");
+        }
+        List<BackupInfo> deleted = cluster.inParallel(
+                BackupContext.STORE_THREADS,
+                selected,
+                one -> backups.info(one, backups.summary(one).orElse(BackupSummary.getDefaultInstance()), List.of()));
+        if (!isDryRun) {
+            try (StorePin pin = StorePin.ofStore(cluster, () -> isStopping)) {
+                // the next backup is due at once if the newest one goes
+                if (time(NEWEST)
+                        .or(() -> time(LAST_COMPLETE))
+                        .filter(byTime::test)
+                        .isPresent()) {
+                    cluster.updateTable(
+                            TABLE,
+                            _ -> Map.of(
+                                    FINISHED,
+                                    Optional.empty(),
+                                    NEWEST,
+                                    Optional.empty(),
+                                    LAST_COMPLETE,
+                                    Optional.empty()));
+                }
+                report(CLEANUP_PROBLEM, new BackupCleanup(backups, pin).delete(selected));
+            }
+        }
+        return deleted;
     }
 
     /** A single node makes a last backup, if that is quick. */

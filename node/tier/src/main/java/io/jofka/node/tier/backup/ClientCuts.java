@@ -35,7 +35,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Provides consistent offsets (cuts) and compaction pins for backups that a client writes itself. */
+/** The deprecated operations with which earlier command lines write a folder themselves: cuts and compaction pins. */
 public record ClientCuts(Cuts cuts) {
     private static final int MAX_TOPICS = 20_000;
     private static final int MAX_PINS = 16;
@@ -165,7 +165,9 @@ public record ClientCuts(Cuts cuts) {
                                 one.getName(), saved.getSchedulesOrThrow(one.getName()), one.getSinceMs()))
                         .toList(),
                 CallerAccess.current().isVisible(AclOperation.READ, ResourceType.GROUP, queue.name())
-                        ? Base64.getEncoder().encodeToString(QueueBackups.schedules(queue, saved.getTopic()))
+                        ? Base64.getEncoder()
+                                .encodeToString(QueueBackups.schedules(queue, saved.getTopic())
+                                        .toByteArray())
                         : null);
     }
 }

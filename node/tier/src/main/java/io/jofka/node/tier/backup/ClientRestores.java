@@ -18,8 +18,6 @@ import io.jofka.api.model.CutPosition;
 import io.jofka.api.model.UsedOffsets;
 import io.jofka.node.access.AclOperation;
 import io.jofka.node.access.ResourceType;
-import io.jofka.node.broker.FetchService;
-import io.jofka.node.broker.FetchService.FetchOutcome;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.controller.TopicAdmin;
@@ -48,11 +46,11 @@ import java.util.OptionalInt;
 import java.util.UUID;
 import java.util.stream.Collectors;
 
-/** Restores what a client cannot write itself when it copies topics back. Each call can be repeated. Blocks, and throws problems. */
+/** The deprecated operations with which earlier command lines restore a folder themselves. Each call can be repeated. Blocks, and throws problems. */
 public record ClientRestores(BackupContext cluster) {
     private static final int MAX_ITEMS = 1_000;
     private static final int MAX_GAPS = 100;
-    private static final long MAX_PRODUCER_ID = 1_000 * RecoveryMargins.PRODUCER_IDS;
+    public static final long MAX_PRODUCER_ID = 1_000 * RecoveryMargins.PRODUCER_IDS;
 
     /** @param offsets those that the caller may see */
     static BackupDetails details(Cuts.Cut cut, List<CutPosition> offsets) {
@@ -82,7 +80,7 @@ public record ClientRestores(BackupContext cluster) {
     }
 
     /** Excludes queue settings, which need further permissions and are restored with their queue. */
-    private static boolean isGroupSetting(String key) {
+    public static boolean isGroupSetting(String key) {
         return key.startsWith("consumer.") || key.startsWith("streams.");
     }
 
@@ -174,14 +172,7 @@ public record ClientRestores(BackupContext cluster) {
     }
 
     private long skipEmpty(TopicPartition id, long from, CutGap gap) {
-        var request = new FetchService.FetchRequest(
-                List.of(new FetchService.FetchPosition(id, from, 1)), 0, 1, 0, FetchService.Isolation.READ_UNCOMMITTED);
-        FetchOutcome outcome =
-                cluster.platform().partitions().fetch().fetchLoaded(request).getFirst();
-        if (outcome instanceof FetchOutcome.Rejected rejected) {
-            throw new ProblemException(rejected.fault(), rejected.detail());
-        }
-        CutReader.Page page = LogCopy.page((FetchOutcome.Data) outcome, false);
+        CutReader.Page page = cluster.read(id, from, 1, false);
         boolean isEmpty = page.nextOffset() > from;
         for (BatchReader batch : page.batches()) {
             isEmpty &= batch.header().isControl()

@@ -25,6 +25,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +35,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
@@ -77,43 +80,64 @@ public record Cuts(BackupContext cluster, MarkerHolds holds) {
     }
 
     /** @param image from after the offsets were read, so it has the schema of every record */
-    public record Cut(
+    record Cut(
             long timeMs,
             MetadataImage image,
             List<Part> parts,
             List<SavedProgress> groups,
-            List<SavedProgress> queues) {}
+            List<SavedProgress> queues,
+            Omissions omissions) {}
 
-    public Cut take(Predicate<TopicImage> selection, int timeoutMs) {
+    /** Fails unless everything can be read. */
+    Cut take(Predicate<TopicImage> selection, int timeoutMs) {
         AtomicInteger holdMs = new AtomicInteger(FIRST_HOLD_MS);
-        return cluster.withRetries(timeoutMs, () -> attempt(selection, holdMs));
+        return cluster.withRetries(timeoutMs, () -> attempt(selection, holdMs, new Omissions(false)));
     }
 
-    private Cut attempt(Predicate<TopicImage> selection, AtomicInteger holdMs) {
+    /** Waits a while for everything, and then leaves out what cannot be read. */
+    Cut takeWhatIsReadable(Predicate<TopicImage> selection, int patienceMs) {
+        try {
+            return take(selection, patienceMs);
+        } catch (ProblemException incomplete) {
+            AtomicInteger holdMs = new AtomicInteger(MAX_HOLD_MS);
+            return cluster.withRetries(BackupContext.TIMEOUT_MS, () -> attempt(selection, holdMs, new Omissions(true)));
+        }
+    }
+
+    private Cut attempt(Predicate<TopicImage> selection, AtomicInteger holdMs, Omissions omitted) {
         long timeMs = cluster.wallMs();
         MetadataImage before = cluster.latestImage();
         // programs without transactions keep their positions in compacted topics, which must not be ahead of the others
-        Map<TopicPartition, TopicImage> topics = readablePartitions(BackupContext.topics(before).stream()
-                .filter(selection)
-                .sorted(Comparator.comparing(topic -> !cluster.settings(topic).compact())));
+        Map<TopicPartition, TopicImage> topics = readablePartitions(
+                omitted,
+                BackupContext.topics(before).stream()
+                        .filter(selection)
+                        .sorted(Comparator.comparing(
+                                topic -> !cluster.settings(topic).compact())));
         Map<TopicPartition, TopicImage> keys =
-                readablePartitions(before.topic(IdempotencyConfig.TOPIC).filter(selection).stream());
-        List<SavedProgress> queues = queues(before, topics.keySet());
+                readablePartitions(omitted, before.topic(IdempotencyConfig.TOPIC).filter(selection).stream());
+        List<SavedProgress> queues = queues(before, topics.keySet(), omitted);
         Map<String, List<SavedProgress>> groups = new TreeMap<>();
         List<Part> settledKeys = ends(before, keys);
         List<Part> parts;
         try (HeldSchedules schedules = new HeldSchedules(
                 cluster.queues(), topics.values().stream().map(TopicImage::name).collect(Collectors.toSet()))) {
-            schedules.hold(QueueBackups.in(before));
+            schedules.hold(QueueBackups.in(before).stream()
+                    .filter(queue -> !omitted.queues.containsKey(queue.name()))
+                    .toList());
             parts = readEndsAndOffsets(
-                    before, topics, groups, holdMs.getAndUpdate(ms -> Math.min(MAX_HOLD_MS, 2 * ms)));
+                    before, topics, groups, holdMs.getAndUpdate(ms -> Math.min(MAX_HOLD_MS, 2 * ms)), omitted);
             schedules.release();
             queues = queues.stream().map(schedules::addTo).toList();
         }
         List<Part> begunKeys = ends(before, keys);
         GroupStarts starts = new GroupStarts(cluster, parts);
-        List<List<SavedProgress>> positions =
-                cluster.inParallel(THREADS, groups.entrySet(), group -> starts.addTo(group.getKey(), group.getValue()));
+        List<List<SavedProgress>> positions = omitted.read(
+                        omitted.shared,
+                        Omissions.Shared.GROUPS,
+                        () -> cluster.inParallel(
+                                THREADS, groups.entrySet(), group -> starts.addTo(group.getKey(), group.getValue())))
+                .orElse(List.of());
         MetadataImage after = cluster.latestImage();
         if (!layout(before, selection).equals(layout(after, selection))) {
             throw new ProblemException(
@@ -128,7 +152,8 @@ public record Cuts(BackupContext cluster, MarkerHolds holds) {
                                         .mapToObj(i -> begunKeys.get(i).stableAtEndOf(settledKeys.get(i))))
                         .toList(),
                 positions.stream().flatMap(List::stream).toList(),
-                queues);
+                queues,
+                omitted);
     }
 
     /** @param groups receives the offsets */
@@ -136,28 +161,49 @@ public record Cuts(BackupContext cluster, MarkerHolds holds) {
             MetadataImage before,
             Map<TopicPartition, TopicImage> topics,
             Map<String, List<SavedProgress>> groups,
-            int holdMs) {
-        GroupCalls calls = new GroupCalls(cluster.groups());
-        return holds.readWhileHeld(
-                before,
-                holdMs,
-                () -> readOffsets(
-                        calls.list(new GroupRequest.ListGroups(Set.of(), Set.of())).stream()
-                                .map(GroupResponse.Listed::group)
-                                .toList(),
-                        topics,
-                        groups),
-                changed -> {
-                    readOffsets(changed, topics, groups);
+            int holdMs,
+            Omissions omitted) {
+        Consumer<Supplier<Collection<String>>> readGroups = names -> {
+            var _ = omitted.read(omitted.shared, Omissions.Shared.GROUPS, () -> {
+                readOffsets(names.get(), topics, groups);
+                return groups;
+            });
+        };
+        Set<String> joined = new HashSet<>();
+        Runnable readAllGroups = () -> readGroups.accept(() -> {
+            List<GroupResponse.Listed> all =
+                    new GroupCalls(cluster.groups()).list(new GroupRequest.ListGroups(Set.of(), Set.of()));
+            all.stream().filter(group -> !group.protocolType().isEmpty()).forEach(group -> joined.add(group.group()));
+            return all.stream().map(GroupResponse.Listed::group).toList();
+        });
+        List<Part> ends = omitted.read(
+                        omitted.shared,
+                        Omissions.Shared.TRANSACTIONS,
+                        () -> holds.readWhileHeld(before, holdMs, readAllGroups, changed -> {
+                            readGroups.accept(() -> changed);
+                            return ends(before, topics);
+                        }))
+                .orElseGet(() -> {
+                    readAllGroups.run();
                     return ends(before, topics);
                 });
+        groups.replaceAll((group, offsets) -> offsets.stream()
+                .map(one ->
+                        one.toBuilder().setHadMembers(joined.contains(group)).build())
+                .toList());
+        return ends;
     }
 
-    private Map<TopicPartition, TopicImage> readablePartitions(Stream<TopicImage> topics) {
+    private Map<TopicPartition, TopicImage> readablePartitions(Omissions omitted, Stream<TopicImage> topics) {
         Map<TopicPartition, TopicImage> all = new LinkedHashMap<>();
         topics.forEach(topic ->
                 topic.partitions().forEach(one -> all.put(new TopicPartition(topic.id(), one.partition()), topic)));
-        var _ = cluster.inParallel(THREADS, all.entrySet(), one -> requireKnownEnd(one.getValue(), one.getKey()));
+        var _ = cluster.inParallel(
+                THREADS,
+                all.entrySet(),
+                one -> omitted.read(
+                        omitted.partitions, one.getKey(), () -> requireKnownEnd(one.getValue(), one.getKey())));
+        all.keySet().removeAll(omitted.partitions.keySet());
         return all;
     }
 
@@ -178,8 +224,10 @@ public record Cuts(BackupContext cluster, MarkerHolds holds) {
 
     /** Throws unless the leader knows its high watermark, which a new leader does not at first. */
     private TopicPartition requireKnownEnd(TopicImage topic, TopicPartition id) {
-        int epoch = topic.partitions().get(id.partition()).leaderEpoch();
-        if (cluster.platform().partitions().offsets().offsets(id, epoch)
+        PartitionImage partition = topic.partitions().get(id.partition());
+        if (partition.leader() < 0) {
+            throw unreadable(topic, id, "It has no leader.");
+        } else if (cluster.platform().partitions().offsets().offsets(id, partition.leaderEpoch())
                 instanceof Outcome.Rejected<PartitionOffsets> rejected) {
             throw unreadable(topic, id, rejected.detail());
         }
@@ -248,7 +296,7 @@ public record Cuts(BackupContext cluster, MarkerHolds holds) {
                                 .toList()));
     }
 
-    private List<SavedProgress> queues(ClusterImage image, Set<TopicPartition> selected) {
+    private List<SavedProgress> queues(ClusterImage image, Set<TopicPartition> selected, Omissions omitted) {
         List<Map.Entry<QueueRef, TopicPartition>> all = QueueBackups.in(image).stream()
                 .flatMap(queue -> queue.topics().stream()
                         .flatMap(name -> image.topic(name).stream())
@@ -257,23 +305,29 @@ public record Cuts(BackupContext cluster, MarkerHolds holds) {
                         .filter(selected::contains)
                         .map(id -> Map.entry(queue, id)))
                 .toList();
-        return cluster.inParallel(THREADS, all, one -> {
-            try {
-                QueueStates.Progress saved = cluster.queues().save(one.getKey(), one.getValue());
-                return progress(
-                                one.getKey().name(),
-                                image.topic(one.getValue().topicId()).orElseThrow(),
-                                one.getValue(),
-                                saved.position())
-                        .addAllOpen(saved.open())
-                        .build();
-            } catch (ProblemException e) {
-                // also if it was deleted or changed meanwhile
-                throw new ProblemException(
-                        Fault.COORDINATOR_NOT_AVAILABLE,
-                        "A queue cannot be read: " + e.problem().detail());
-            }
-        });
+        return cluster
+                .inParallel(
+                        THREADS,
+                        all,
+                        one -> omitted.read(
+                                omitted.queues, one.getKey().name(), () -> queue(image, one.getKey(), one.getValue())))
+                .stream()
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    private SavedProgress queue(ClusterImage image, QueueRef queue, TopicPartition id) {
+        try {
+            QueueStates.Progress saved = cluster.queues().save(queue, id);
+            return progress(queue.name(), image.topic(id.topicId()).orElseThrow(), id, saved.position())
+                    .addAllOpen(saved.open())
+                    .build();
+        } catch (ProblemException e) {
+            // also if it was deleted or changed meanwhile
+            throw new ProblemException(
+                    Fault.COORDINATOR_NOT_AVAILABLE,
+                    "A queue cannot be read: " + e.problem().detail());
+        }
     }
 
     public static SavedProgress.Builder progress(String name, TopicImage topic, TopicPartition id, long offset) {

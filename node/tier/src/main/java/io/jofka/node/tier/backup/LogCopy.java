@@ -2,14 +2,13 @@ package io.jofka.node.tier.backup;
 
 import com.google.common.base.Throwables;
 import io.jofka.api.batch.BatchReader;
-import io.jofka.api.batch.BatchSequence;
+import io.jofka.api.batch.BatchRewriter;
 import io.jofka.api.batch.CutReader;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.broker.FetchService;
 import io.jofka.node.broker.FetchService.FetchOutcome;
-import io.jofka.node.records.read.AbortedFilter;
+import io.jofka.node.metadata.PartitionImage;
 import io.jofka.node.rest.ProblemException;
-import io.jofka.node.storage.LogSlice;
 import io.jofka.node.tier.format.Frame;
 import io.jofka.node.tier.format.Manifests;
 import io.jofka.node.tier.proto.Chunk;
@@ -20,10 +19,12 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 /** Saves the records of one partition that neither its tiered objects nor earlier chunks have. Blocks; single use. */
@@ -31,19 +32,29 @@ final class LogCopy {
     private static final int FETCH_BYTES = 1 << 20;
     private static final int TIMEOUT_MS = 60_000;
 
+    /** The partition cannot be read, and waiting has not helped or cannot. */
+    static final class Unreadable extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        private final boolean isDamage;
+
+        Unreadable(String why, boolean isDamage) {
+            super(why, null, false, false);
+            this.isDamage = isDamage;
+        }
+    }
+
     private final BackupContext cluster;
-    private final BackupStore target;
-    private final StorePin pin;
+    private final BackupTarget target;
     private final Cuts.Part part;
     private final SavedLog.Builder saved;
     private final ByteArrayOutputStream buffer = new ByteArrayOutputStream();
     private final CutReader reader = new CutReader(this::read);
-    private final Chunk.Builder currentChunk = Chunk.newBuilder();
+    private Chunk.Builder currentChunk = Chunk.newBuilder();
 
-    LogCopy(BackupContext cluster, BackupStore target, StorePin pin, Cuts.Part part) {
+    LogCopy(BackupContext cluster, BackupTarget target, Cuts.Part part) {
         this.cluster = cluster;
         this.target = target;
-        this.pin = pin;
         this.part = part;
         this.saved = SavedLog.newBuilder()
                 .setTopic(part.topic().name())
@@ -53,31 +64,54 @@ final class LogCopy {
                 .setEndOffset(part.offsets().highWatermark());
     }
 
-    SavedLog withoutRecords() {
-        return saved.setStartOffset(saved.getEndOffset()).build();
+    /** Has only the tiered objects, which cost nothing. */
+    SavedLog withoutChunks(Manifest remote) {
+        long end = addTiered(remote);
+        return saved.hasTiered()
+                ? saved.setStableOffset(end).setEndOffset(end).build()
+                : saved.setStartOffset(saved.getEndOffset()).build();
     }
 
-    SavedLog run(Manifest remote, SavedLog earlier, Predicate<Chunk> isIntact) {
+    /** Returns the first offset that they lack. */
+    private long addTiered(Manifest remote) {
         Manifest tiered = Manifests.startingAt(remote, saved.getStartOffset());
-        long from = saved.getStartOffset();
-        if (tiered.getObjectsCount() > 0) {
-            from = saved.setTiered(tiered)
-                    .getTiered()
-                    .getObjectsList()
-                    .getLast()
-                    .getEndOffset();
-        }
-        List<Chunk> reused = BackupRules.reusable(earlier, from, isIntact);
-        if (!reused.isEmpty() && isStillInLog(reused.getLast())) {
-            saved.addAllChunks(reused);
-            from = reused.getLast().getEndOffset();
-        }
+        return tiered.getObjectsCount() == 0
+                ? saved.getStartOffset()
+                : saved.setTiered(tiered).getTiered().getObjectsList().getLast().getEndOffset();
+    }
+
+    /**
+     * An earlier chunk is used again without reading the log, unless the log may have lost some of its records.
+     *
+     * @param mayHaveLostRecords whether to compare all chunks with the log
+     */
+    SavedLog run(Manifest remote, SavedLog earlier, Predicate<Chunk> isIntact, boolean mayHaveLostRecords) {
+        long first = addTiered(remote);
+        long from = first;
+        List<Chunk> reusable = BackupRules.reusable(earlier, from, isIntact).stream()
+                .takeWhile(chunk -> chunk.getEndOffset() <= saved.getStableOffset())
+                .toList();
+        boolean comparesAll = mayHaveLostRecords || reusable.isEmpty() || !isStillInLog(reusable.getLast());
+        long nowMs = cluster.wallMs();
+        boolean isCompacted = cluster.settings(part.topic()).compact();
+        saved.setComparedMs(
+                comparesAll || earlier.getComparedMs() == 0 ? (isCompacted ? nowMs : 0) : earlier.getComparedMs());
         currentChunk.setBaseOffset(from);
         try {
+            for (Chunk chunk : reusable) {
+                if (comparesAll || chunk.getBaseOffset() < first) {
+                    reader.readStable(from, chunk.getEndOffset(), this::add);
+                    flush(chunk);
+                } else {
+                    saved.addChunks(chunk);
+                    currentChunk.setBaseOffset(chunk.getEndOffset());
+                }
+                from = Math.max(chunk.getEndOffset(), currentChunk.getBaseOffset());
+            }
             reader.readStable(from, saved.getStableOffset(), this::add);
-            flush();
+            flush(Chunk.getDefaultInstance());
             reader.readUnstable(saved.getStableOffset(), saved.getEndOffset(), this::add);
-            flush();
+            flush(Chunk.getDefaultInstance());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -88,14 +122,18 @@ final class LogCopy {
         return reader.hasMissedRecords();
     }
 
-    /** Checks that the chunk's last batch is unchanged: an unclean election or a disk rollback can reuse offsets. */
+    /** An unclean election or a disk rollback can reuse offsets. If the batch is damaged in the log, the chunk is the better copy. */
     private boolean isStillInLog(Chunk chunk) {
-        if (chunk.getEndOffset() > saved.getStableOffset()) {
-            return false;
+        try {
+            Iterator<BatchReader> found =
+                    fetch(chunk.getEndOffset() - 1, false, 1).batches().iterator();
+            return found.hasNext() && Frame.crc(found.next().bytes()) == chunk.getLastBatchCrc();
+        } catch (Unreadable e) {
+            if (!e.isDamage) {
+                throw e;
+            }
+            return true;
         }
-        Iterator<BatchReader> found =
-                fetch(chunk.getEndOffset() - 1, false, 1).batches().iterator();
-        return found.hasNext() && Frame.crc(found.next().bytes()) == chunk.getLastBatchCrc();
     }
 
     private CutReader.Page read(long offset, boolean committed) {
@@ -103,7 +141,7 @@ final class LogCopy {
         if (page.isDeleted()) {
             buffer.reset();
             saved.clearChunks();
-            currentChunk.setBaseOffset(page.nextOffset());
+            currentChunk = Chunk.newBuilder().setBaseOffset(page.nextOffset());
         }
         return page;
     }
@@ -115,71 +153,96 @@ final class LogCopy {
                 maxBytes,
                 0,
                 committed ? FetchService.Isolation.READ_COMMITTED : FetchService.Isolation.READ_UNCOMMITTED);
+        long startNanos = cluster.platform().clock().nanos();
         return cluster.withRetries(TIMEOUT_MS, () -> {
-            pin.renew();
-            if (cluster.currentImage().topic(part.id().topicId()).isEmpty()) {
+            target.pin().renew();
+            Optional<PartitionImage> partition = cluster.currentImage().partition(part.id());
+            if (partition.isEmpty()) {
                 return new CutReader.Page(List.of(), saved.getEndOffset(), true);
+            } else if (partition.get().leader() < 0) {
+                throw new Unreadable("It has no leader.", false);
             }
             return switch (cluster.platform()
                     .partitions()
                     .fetch()
                     .fetchLoaded(request)
                     .getFirst()) {
-                case FetchOutcome.Data data when data.slice().nextOffset() > offset -> page(data, committed);
+                case FetchOutcome.Data data
+                when data.slice().nextOffset() > offset -> BackupContext.page(data, committed);
                 case FetchOutcome.Rejected rejected
                 when rejected.offsets().logStartOffset() > offset ->
                     new CutReader.Page(List.of(), rejected.offsets().logStartOffset(), true);
                 case FetchOutcome.Rejected rejected ->
-                    throw Cuts.unreadable(part.topic(), part.id(), rejected.detail());
-                default ->
-                    throw Cuts.unreadable(part.topic(), part.id(), "It has no records at offset " + offset + ".");
+                    throw failure(rejected.detail(), rejected.fault() == Fault.RECORDS_DAMAGED, startNanos);
+                default -> throw failure("It has no records at offset " + offset + ".", false, startNanos);
             };
         });
     }
 
-    static CutReader.Page page(FetchOutcome.Data data, boolean committed) {
-        try (LogSlice slice = data.slice()) {
-            AbortedFilter aborted = new AbortedFilter(data.aborted());
-            List<BatchReader> batches = new ArrayList<>();
-            for (BatchReader batch : BatchSequence.of(
-                    ByteBuffer.allocate(slice.sizeBytes()).put(slice.toBuffer()).flip(), CutReader.ANY_SIZE)) {
-                if (!committed || !aborted.excludes(batch)) {
-                    batches.add(batch);
-                }
-            }
-            return new CutReader.Page(batches, slice.nextOffset(), false);
-        }
+    private RuntimeException failure(String why, boolean isDamage, long startNanos) {
+        return isDamage
+                        || cluster.platform().clock().nanos() - startNanos
+                                >= TimeUnit.MILLISECONDS.toNanos(BackupTarget.PATIENCE_MS)
+                ? new Unreadable(why, isDamage)
+                : Cuts.unreadable(part.topic(), part.id(), why);
     }
 
-    private void add(BatchReader batch) {
+    private void add(BatchReader stored) {
+        BatchReader batch =
+                stored.header().baseOffset() < saved.getStartOffset() ? withoutDeletedRecords(stored) : stored;
         ByteBuffer bytes = batch.bytes();
-        if (buffer.size() + bytes.remaining() > BackupRules.CHUNK_BYTES) {
-            flush();
+        if (batch.header().recordCount() == 0) {
+            return;
         }
-        buffer.write(bytes.array(), bytes.arrayOffset(), bytes.remaining());
-        currentChunk.setEndOffset(batch.header().nextOffset()).setLastBatchCrc(Frame.crc(bytes));
+        if (buffer.size() + bytes.remaining() > BackupRules.CHUNK_BYTES) {
+            flush(Chunk.getDefaultInstance());
+        }
+        target.observer().accept(batch);
+        long timeMs = batch.header().maxTimestampMs();
+        currentChunk
+                .setOldestMs(buffer.size() == 0 ? timeMs : Math.min(timeMs, currentChunk.getOldestMs()))
+                .setRecords(currentChunk.getRecords() + batch.header().recordCount())
+                .setEndOffset(stored.header().nextOffset())
+                .setLastBatchCrc(Frame.crc(stored.bytes()));
+        buffer.write(bytes.array(), bytes.arrayOffset() + bytes.position(), bytes.remaining());
     }
 
-    private void flush() {
-        if (buffer.size() > 0) {
-            byte[] bytes = buffer.toByteArray();
+    /** The log starts within this batch. */
+    private BatchReader withoutDeletedRecords(BatchReader batch) {
+        ByteBuffer rest = new BatchRewriter(batch.header().compression(), -1, CutReader.ANY_SIZE)
+                .rewrite(batch.bytes(), 0, record -> record.offset() >= saved.getStartOffset(), OptionalLong.empty());
+        return BatchReader.of(ByteBuffer.allocate(rest.remaining()).put(rest).flip(), 0, CutReader.ANY_SIZE);
+    }
+
+    /** @param earlier is used again if it has the same bytes */
+    private void flush(Chunk earlier) {
+        if (buffer.size() == 0) {
+            return;
+        }
+        byte[] bytes = buffer.toByteArray();
+        currentChunk.setBytes(bytes.length).setCrc(Frame.crc(bytes, 0, bytes.length));
+        if (earlier.getBytes() == bytes.length
+                && earlier.getCrc() == currentChunk.getCrc()
+                && earlier.getEndOffset() == currentChunk.getEndOffset()) {
+            saved.addChunks(currentChunk.setRandom(earlier.getRandom()));
+        } else {
             Chunk chunk = currentChunk
                     .setRandom(cluster.platform().node().random().nextLong())
-                    .setBytes(bytes.length)
-                    .setCrc(Frame.crc(bytes, 0, bytes.length))
                     .build();
-            var _ = cluster.withRetries(BackupContext.TIMEOUT_MS, () -> put(chunk, bytes));
-            saved.addChunks(chunk);
-            currentChunk.setBaseOffset(chunk.getEndOffset());
-            buffer.reset();
+            saved.addChunks(cluster.withRetries(BackupTarget.PATIENCE_MS, () -> put(chunk, bytes)));
         }
+        currentChunk = Chunk.newBuilder().setBaseOffset(currentChunk.getEndOffset());
+        buffer.reset();
     }
 
     /** Uploads the chunk. A failure of the store becomes a retriable error, so that it does not end a long backup. */
     private Chunk put(Chunk chunk, byte[] bytes) {
-        pin.renew();
+        target.pin().renew();
         try {
-            target.store().put(target.key(chunk), ObjectStore.Content.of(bytes)).join();
+            target.store()
+                    .store()
+                    .put(target.store().key(chunk), ObjectStore.Content.of(bytes))
+                    .join();
             return chunk;
         } catch (CompletionException e) {
             throw new ProblemException(

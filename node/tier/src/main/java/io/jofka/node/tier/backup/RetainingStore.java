@@ -2,6 +2,7 @@ package io.jofka.node.tier.backup;
 
 import io.jofka.node.metadata.BackupPins;
 import io.jofka.node.metadata.ClusterImage;
+import io.jofka.node.metadata.TierTables;
 import io.jofka.node.tier.format.ObjectKey;
 import io.jofka.node.tier.proto.Backup;
 import io.jofka.node.tier.proto.DataObject;
@@ -10,6 +11,7 @@ import io.jofka.node.tier.store.ObjectStore;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.stream.LongStream;
@@ -59,14 +61,16 @@ public final class RetainingStore extends ForwardingStore {
     }
 
     private void readBackups() {
-        BackupStore backups = new BackupStore(store, cluster.generation());
+        BackupStore backups = new BackupStore(
+                store, TierTables.generation(cluster.currentImage()).orElseThrow());
         List<BackupStore.Listed> all = backups.list();
         List<String> keys = all.stream().map(BackupStore.Listed::key).toList();
-        if (referencedIds != null && keys.equals(backupKeys)) {
-            return;
-        }
-        long[] found = new long[0];
-        for (BackupStore.Listed listed : all) {
+        // only after a deletion must all be read again
+        long[] known = Set.copyOf(keys).containsAll(backupKeys) ? referencedIds : null;
+        Set<String> read = known == null ? Set.of() : Set.copyOf(backupKeys);
+        long[] found = known == null ? new long[0] : known;
+        for (BackupStore.Listed listed :
+                all.stream().filter(one -> !read.contains(one.key())).toList()) {
             Optional<Backup> backup = backups.read(listed);
             if (backup.isEmpty()) {
                 referencedIds = null;

@@ -1,5 +1,6 @@
 package io.jofka.node.tier.backup;
 
+import com.google.common.io.ByteStreams;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.jofka.api.fault.Fault;
@@ -15,10 +16,13 @@ import io.jofka.node.rest.ProblemException;
 import io.jofka.node.security.AccessPolicy;
 import io.jofka.node.tier.proto.Lineage;
 import io.jofka.node.tier.proto.SavedMetadata;
+import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.zip.Deflater;
 import java.util.zip.DeflaterOutputStream;
 import java.util.zip.InflaterInputStream;
 
@@ -31,7 +35,7 @@ public final class SavedImages {
         return SavedMetadata.newBuilder()
                 .setCluster(image.clusterId())
                 .setTopics(BackupContext.topics(image).size())
-                .setRecords(pack(image))
+                .setRecords(packForDeltas(ImageRecords.of(image)))
                 .putAllTopicDefaults(cluster.topicDefaults(image))
                 .setLoginRequired(policy.loginRequired())
                 .setAclsEnforced(policy.enforcement() == AccessPolicy.Enforcement.ENFORCE)
@@ -57,9 +61,20 @@ public final class SavedImages {
     }
 
     public static ByteString pack(MetadataImage image) {
+        return pack(ImageRecords.of(image), Deflater.DEFAULT_COMPRESSION);
+    }
+
+    /** Stored without compression, so that the next manifest shares most bytes. */
+    public static ByteString packForDeltas(List<MetadataRecord> records) {
+        return pack(records, Deflater.NO_COMPRESSION);
+    }
+
+    private static ByteString pack(List<MetadataRecord> records, int level) {
         ByteString.Output packed = ByteString.newOutput();
-        try (DataOutputStream out = new DataOutputStream(new DeflaterOutputStream(packed))) {
-            for (MetadataRecord record : ImageRecords.of(image)) {
+        try (Deflater deflater = new Deflater(level);
+                DataOutputStream out =
+                        new DataOutputStream(new BufferedOutputStream(new DeflaterOutputStream(packed, deflater)))) {
+            for (MetadataRecord record : records) {
                 byte[] bytes = RecordCodec.bytes(record);
                 out.writeInt(bytes.length);
                 out.write(bytes);
@@ -73,14 +88,15 @@ public final class SavedImages {
 
     public static MetadataImage unpack(ByteString packed) {
         ImageReplay replay = new ImageReplay(MetadataImage.empty());
-        try (DataInputStream in = new DataInputStream(new InflaterInputStream(packed.newInput()))) {
+        try (DataInputStream in = new DataInputStream(
+                ByteStreams.limit(new InflaterInputStream(packed.newInput()), BackupStore.MAX_OBJECT_BYTES))) {
             for (int length = in.readInt(); length > 0; length = in.readInt()) {
                 replay.replay(RecordCodec.record(in.readNBytes(length)), 0, 0);
             }
-        } catch (IOException | UnreadableMetadata e) {
+            return replay.image();
+        } catch (IOException | UnreadableMetadata | IllegalStateException e) {
             throw new ProblemException(
                     Fault.PRECONDITION_FAILED, "The metadata of the backup is unreadable: " + e.getMessage());
         }
-        return replay.image();
     }
 }

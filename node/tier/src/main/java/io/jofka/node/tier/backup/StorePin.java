@@ -1,14 +1,20 @@
 package io.jofka.node.tier.backup;
 
+import com.google.common.collect.Sets;
+import com.google.protobuf.ByteString;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.metadata.BackupPins;
 import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.rest.ProblemException;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
 import java.util.function.BooleanSupplier;
 
-/** An exclusive lease for writing a backup and deleting old ones. It also pauses compaction and the deletion of tiered objects. Thread-safe; blocks. */
+/** A lease that pauses compaction while a backup runs. Thread-safe; blocks. */
 final class StorePin implements AutoCloseable {
     static final long LEASE_MS = 120_000;
     private static final long RENEWAL_MS = 20_000;
@@ -16,19 +22,34 @@ final class StorePin implements AutoCloseable {
 
     private final BackupContext cluster;
     private final BooleanSupplier isStopping;
+
+    /** The row; empty if there is nothing to pin. */
+    private final String key;
+
     private final String owner;
     private long renewedMs;
 
-    /** Waits for the end of another backup. */
-    StorePin(BackupContext cluster, BooleanSupplier isStopping) {
+    /** Waits for the end of another backup. Its holder alone writes and deletes backups, and no tiered object is deleted meanwhile. */
+    static StorePin ofStore(BackupContext cluster, BooleanSupplier isStopping) {
+        return new StorePin(cluster, isStopping, BackupPins.STORE, "");
+    }
+
+    /** For a backup that goes elsewhere. */
+    static StorePin ofTopics(BackupContext cluster, BooleanSupplier isStopping, List<UUID> topics) {
+        String key = "folder/" + cluster.platform().node().random().nextUuid();
+        return new StorePin(cluster, isStopping, topics.isEmpty() ? "" : key, " " + topics);
+    }
+
+    private StorePin(BackupContext cluster, BooleanSupplier isStopping, String key, String subject) {
+        this.key = key;
         this.cluster = cluster;
         this.isStopping = isStopping;
         this.owner = cluster.currentImage()
                         .node(cluster.platform().nodeId())
                         .orElseThrow()
                         .incarnation() + " "
-                + cluster.platform().node().random().nextLong();
-        renewedMs = cluster.withRetries(WAIT_MS, () -> write(true));
+                + cluster.platform().node().random().nextLong() + subject;
+        renewedMs = key.isEmpty() ? 0 : cluster.withRetries(WAIT_MS, () -> write(true));
     }
 
     private long write(boolean isFirst) {
@@ -44,26 +65,32 @@ final class StorePin implements AutoCloseable {
                                     && holder.startsWith(node.incarnation().toString()))) {
                 throw new ProblemException(Fault.OVERLOADED, "Another backup is running.");
             }
-            return Map.of(BackupPins.STORE, Optional.of(BackupPins.row(cluster.wallMs() + LEASE_MS, owner)));
+            Map<String, Optional<ByteString>> rows = new HashMap<>();
+            Set<String> live = BackupPins.live(image, cluster.wallMs()).keySet();
+            Sets.difference(image.table(BackupPins.TABLE).rows().keySet(), live)
+                    .forEach(old -> rows.put(old, Optional.empty()));
+            rows.put(key, Optional.of(BackupPins.row(cluster.wallMs() + LEASE_MS, owner)));
+            return rows;
         });
         return cluster.wallMs();
     }
 
     private String holder(ClusterImage image) {
-        return BackupPins.live(image, cluster.wallMs()).getOrDefault(BackupPins.STORE, "");
+        return BackupPins.live(image, cluster.wallMs()).getOrDefault(key, "");
     }
 
     private void requireRunning() {
         if (isStopping.getAsBoolean()) {
-            throw BackupContext.rejection("The node is shutting down.");
+            throw BackupContext.rejection("The node is shutting down, or the client has left.");
         }
     }
 
     /** Throws a problem unless the pin has lasted until now, as far as this node knows. */
     synchronized void renew() {
         requireRunning();
-        if (cluster.wallMs() - renewedMs > RENEWAL_MS
-                || !holder(cluster.currentImage()).equals(owner)) {
+        if (!key.isEmpty()
+                && (cluster.wallMs() - renewedMs > RENEWAL_MS
+                        || !holder(cluster.currentImage()).equals(owner))) {
             renewedMs = write(false);
         }
     }
@@ -76,8 +103,10 @@ final class StorePin implements AutoCloseable {
 
     @Override
     public void close() {
+        if (key.isEmpty()) {
+            return;
+        }
         cluster.updateTable(
-                BackupPins.TABLE,
-                image -> holder(image).equals(owner) ? Map.of(BackupPins.STORE, Optional.empty()) : Map.of());
+                BackupPins.TABLE, image -> holder(image).equals(owner) ? Map.of(key, Optional.empty()) : Map.of());
     }
 }

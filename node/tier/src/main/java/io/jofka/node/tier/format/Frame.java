@@ -33,6 +33,11 @@ public record Frame<M extends MessageLite>(int type, Parser<M> parser) {
         return ByteBuffer.wrap(bytes);
     }
 
+    /** Whether the bytes begin as a frame of this type does. */
+    public boolean isTypeOf(byte[] framed) {
+        return framed.length >= Integer.BYTES && ByteBuffer.wrap(framed).getInt() == type;
+    }
+
     public byte[] encode(M message) {
         return new ChecksumFrame(type, VERSION, ByteBuffer.wrap(message.toByteArray())).encode();
     }

@@ -14,22 +14,38 @@ import io.jofka.node.tier.backup.BackupContext;
 import io.jofka.node.tier.proto.SavedLog;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 
 /** Appends the records that a partition of a restore still lacks. Blocks, and throws problems. */
-record LogRestore(BackupContext cluster, RestorePlan plan, TopicPlan topic, SavedLog log) {
+record LogRestore(BackupContext cluster, SourceBackup source, TopicPlan topic, SavedLog log) {
     private static final int BATCH_BYTES = 512 << 10;
     private static final int TIMEOUT_MS = 60_000;
 
-    /** @param progress gets the size of each object */
-    SavedLog run(long producer, LongConsumer progress) {
+    /**
+     * @param progress gets the size of each object
+     * @param damaged gets the objects that cannot be read
+     */
+    SavedLog run(long producer, LongConsumer progress, Consumer<SourceBackup.BackupObject> damaged) {
         PartitionOffsets before = cluster.withRetries(TIMEOUT_MS, this::settledOffsets);
         BatchAppender appender = new BatchAppender(
                 (batch, _) -> cluster.withRetries(TIMEOUT_MS, () -> append(batch)),
                 name(),
                 producer,
-                BATCH_BYTES,
+                // later copies of a batch, as by compaction, must fit the final limit
+                Math.min(
+                        BATCH_BYTES,
+                        cluster.platform()
+                                .metadata()
+                                .configs()
+                                .settings(cluster.currentImage(), topic.configs())
+                                .maxMessageBytes()),
                 before.highWatermark());
+        if (topic.target().action() == TopicPlan.Action.FILL
+                && !new ExistingLog(cluster, id()).isBeginningOf(source, log)) {
+            throw BackupContext.rejection(
+                    "A client has written to " + name() + " meanwhile. Stop it, and delete the topic.");
+        }
         if (before.logStartOffset() < log.getStartOffset()) {
             skipTo(appender, log.getStartOffset());
             var _ = cluster.withRetries(
@@ -43,13 +59,13 @@ record LogRestore(BackupContext cluster, RestorePlan plan, TopicPlan topic, Save
             throw BackupContext.rejection(
                     "Restored records of " + name() + " were deleted. Delete the topic, so that it is restored anew.");
         }
-        for (SourceBackup.BackupObject piece : plan.source.pieces(log)) {
-            if (piece.endOffset() > appender.next()) {
-                plan.read(piece, batch -> add(appender, batch));
+        for (SourceBackup.BackupObject piece : source.pieces(log)) {
+            if (piece.endOffset() > appender.next() && !source.read(piece, batch -> add(appender, batch))) {
+                damaged.accept(piece);
             }
             progress.accept(piece.bytes());
         }
-        skipTo(appender, plan.nextOffset(topic, log));
+        skipTo(appender, topic.nextOffset(log));
         return log;
     }
 

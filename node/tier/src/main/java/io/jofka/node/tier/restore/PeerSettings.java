@@ -27,13 +27,17 @@ record PeerSettings(int node, AccessPolicy policy, Map<String, String> topicDefa
                         (_, _) -> CompletableFuture.completedFuture(own(cluster).encode()));
     }
 
-    /** Fetches the settings of all nodes. Blocks, and throws a problem if one does not answer. */
-    static List<PeerSettings> collect(BackupContext cluster) {
+    /**
+     * Fetches the settings of the nodes. Blocks, and throws a problem if one does not answer.
+     *
+     * @param needsAll otherwise it leaves out those that are offline
+     */
+    static List<PeerSettings> collect(BackupContext cluster, boolean needsAll) {
         PeerSettings own = own(cluster);
         return Stream.concat(
                         Stream.of(own),
                         cluster.platform().nodeIds().stream()
-                                .filter(node -> node != own.node())
+                                .filter(node -> node != own.node() && (needsAll || isOnline(cluster, node)))
                                 .map(node -> ask(cluster, node)))
                 .toList();
     }
@@ -45,14 +49,17 @@ record PeerSettings(int node, AccessPolicy policy, Map<String, String> topicDefa
                 cluster.topicDefaults(cluster.platform().images().current()));
     }
 
-    /** A node that has just come online may not serve the call yet. */
-    private static PeerSettings ask(BackupContext cluster, int node) {
-        boolean isOnline = cluster.currentImage()
+    private static boolean isOnline(BackupContext cluster, int node) {
+        return cluster.currentImage()
                 .node(node)
                 .filter(found -> !found.fenced())
                 .isPresent();
+    }
+
+    /** A node that has just come online may not serve the call yet. */
+    private static PeerSettings ask(BackupContext cluster, int node) {
         try {
-            return cluster.withRetries(isOnline ? 2 * WAIT_MS : 0, () -> call(cluster, node));
+            return cluster.withRetries(isOnline(cluster, node) ? 2 * WAIT_MS : 0, () -> call(cluster, node));
         } catch (ProblemException e) {
             throw BackupContext.rejection("Node " + node
                     + " does not answer, so its settings cannot be checked. Start it, and repeat the restore.");

@@ -12,6 +12,7 @@ import io.jofka.node.security.AccessPolicy;
 import io.jofka.node.security.AccessPolicy.Enforcement;
 import io.jofka.node.security.ModeChange;
 import io.jofka.node.tier.backup.BackupContext;
+import io.jofka.node.tier.backup.SavedImages;
 import io.jofka.node.tier.proto.Lineage.Stage;
 import io.jofka.node.tier.proto.SavedMetadata;
 import io.jofka.node.tier.proto.SavedProgress;
@@ -20,43 +21,67 @@ import java.util.List;
 import java.util.Map;
 
 /** What stops a restore before it has changed anything, and what its operator should know about access. Throws problems. */
-record RestoreChecks(RestorePlan plan, List<PeerSettings> nodes) {
-    void reportAccess() {
-        SavedMetadata before = plan.source.backup().getMetadata();
+record RestoreChecks(RestoreInput input, List<PeerSettings> nodes) {
+    void requireSuitableCluster() {
+        RestoreRequest request = input.request();
+        if (request.isCluster() && input.backup().getIsPartial()) {
+            throw BackupContext.rejection(
+                    "The folder lacks settings that a whole cluster needs. Restore its topics with --topic '*'"
+                            + (input.backup().getLacksAccess() ? "." : ", and its users with --access."));
+        } else if (!request.isCluster() && SavedImages.isHalfRestored(input.ownImage())) {
+            throw BackupContext.rejection("The restore of the whole cluster is unfinished. Repeat it with --cluster.");
+        } else if (request.restoresTopics() && input.configs().isRecovering(input.ownImage())) {
+            throw BackupContext.rejection(
+                    "The cluster is in recovery mode, in which new topics skip offsets. Finish the recovery first.");
+        }
+        // whoever has a folder can read its records anyway
+        if (request.isCluster() || (request.restoresTopics() && !input.isFolder())) {
+            requireProtection();
+        }
+        if (request.isCluster() && input.stage() != Stage.RESTORED) {
+            requireUnused(input.stage());
+        }
+    }
+
+    void reportAccess(List<String> notes) {
+        SavedMetadata before = input.backup().getMetadata();
         nodes.stream()
                 .map(PeerSettings::policy)
                 .flatMap(policy ->
                         RestoredAccess.superUserNotes(before.getSuperUsersList(), policy.superUsers()).stream())
                 .distinct()
-                .forEach(plan.notes::add);
+                .forEach(notes::add);
         nodes.stream()
                 .map(PeerSettings::policy)
                 .flatMap(policy ->
                         addedProtection(
-                                before, plan.sourceImage.nodeConfigs(""), policy, plan.targetImage.nodeConfigs(""))
+                                before,
+                                input.savedImage().nodeConfigs(""),
+                                policy,
+                                input.ownImage().nodeConfigs(""))
                                 .stream())
                 .distinct()
                 .forEach(added ->
-                        plan.notes.add("Clients may lose access: unlike the lost cluster, this one " + added + "."));
+                        notes.add("Clients may lose access: unlike the lost cluster, this one " + added + "."));
     }
 
     /** The settings of the nodes are not restored, and forgetting them must not open the records to everyone. */
-    void requireProtection() {
+    private void requireProtection() {
         nodes.forEach(peer -> {
             List<String> missing = missingProtection(
-                    plan.source.backup().getMetadata(),
-                    plan.sourceImage.nodeConfigs(""),
+                    input.backup().getMetadata(),
+                    input.savedImage().nodeConfigs(""),
                     peer.policy(),
-                    plan.targetImage.nodeConfigs(""));
+                    input.ownImage().nodeConfigs(""));
             if (!missing.isEmpty()) {
                 throw BackupContext.rejection("Node " + peer.node() + " would protect the records less than generation "
-                        + plan.source.directory().generation() + " did. Start all nodes with "
+                        + input.source().directory().generation() + " did. Start all nodes with "
                         + String.join(" and ", missing) + ".");
             }
         });
         if (!ModeChange.isAllowed(
                 CallerAccess.current().isSuperUser(),
-                plan.sourceImage.nodeConfigs("").keySet())) {
+                input.savedImage().nodeConfigs("").keySet())) {
             throw new ProblemException(
                     Fault.FORBIDDEN, "The backup has a security mode. " + ModeChange.REJECTION + ".");
         }
@@ -126,16 +151,17 @@ record RestoreChecks(RestorePlan plan, List<PeerSettings> nodes) {
     }
 
     /** Ids of producers and schemas that this cluster has assigned would mean something else in the restored records. */
-    void requireUnused(Stage stage) {
+    private void requireUnused(Stage stage) {
         Map<String, ByteString> schemas =
-                plan.sourceImage.table(FeatureTable.SCHEMAS).rows();
-        boolean hasSchemas = plan.targetImage.table(FeatureTable.SCHEMAS).rows().entrySet().stream()
+                input.savedImage().table(FeatureTable.SCHEMAS).rows();
+        boolean hasSchemas = input.ownImage().table(FeatureTable.SCHEMAS).rows().entrySet().stream()
                 .anyMatch(row -> !row.getValue().equals(schemas.get(row.getKey())));
-        if ((stage != Stage.TOPICS && hasSchemas) || (stage == Stage.NONE && plan.targetImage.nextProducerId() > 0)) {
+        if ((stage != Stage.TOPICS && hasSchemas)
+                || (stage == Stage.NONE && input.ownImage().nextProducerId() > 0)) {
             throw BackupContext.rejection(
                     "Clients have used this cluster, which has assigned ids to producers or schemas. Start its nodes with empty data folders, and keep clients away until it is restored.");
         }
-        List<TopicImage> topics = BackupContext.topics(plan.targetImage);
+        List<TopicImage> topics = BackupContext.topics(input.ownImage());
         if (stage == Stage.NONE && !topics.isEmpty()) {
             throw BackupContext.rejection("Restoring everything needs an empty cluster, but this one has the topic "
                     + topics.getFirst().name() + ". For single topics, add --topic.");

@@ -3,177 +3,189 @@ package io.jofka.node.tier.restore;
 import static io.jofka.node.rest.ProblemException.valueOrThrow;
 
 import com.google.common.base.Throwables;
+import io.jofka.api.batch.BatchReader;
+import io.jofka.api.batch.LogRecord;
 import io.jofka.api.fault.Fault;
 import io.jofka.api.model.RestoreReport;
-import io.jofka.api.model.RestoredPartition;
+import io.jofka.api.model.SavedSchedules;
+import io.jofka.node.controller.TopicAdmin;
 import io.jofka.node.metadata.MetadataRecord;
 import io.jofka.node.metadata.TierTables;
 import io.jofka.node.metadata.codec.RecordCodec;
-import io.jofka.node.rest.CallerAccess;
 import io.jofka.node.rest.ProblemException;
+import io.jofka.node.tier.backup.BackupContents;
 import io.jofka.node.tier.backup.BackupContext;
-import io.jofka.node.tier.backup.BackupStore;
 import io.jofka.node.tier.backup.Backups;
-import io.jofka.node.tier.backup.SavedImages;
-import io.jofka.node.tier.proto.Lineage;
 import io.jofka.node.tier.proto.Lineage.Stage;
+import io.jofka.node.tier.proto.SavedLog;
 import io.jofka.node.tier.store.ObjectStore;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletionException;
-import java.util.stream.Collectors;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** One attempt to carry out a plan. It continues where an earlier one has stopped. Blocks, and throws problems. */
 final class RestoreRun {
     /** The row with the restored share of the records. */
     static final String PERCENT = "percent";
 
+    static final int THREADS = 4;
     private static final int STEP_BYTES = 1 << 20;
-    private static final int THREADS = 4;
-    private static final int MAX_LISTED_DAMAGE = 5;
+    private static final int KEYS_AT_ONCE = 10_000;
 
-    private final BackupContext cluster;
-    private final ObjectStore store;
     private final RestorePlan plan;
-    private final Stage stage;
+    private final RestoreInput input;
+    private final BackupContext cluster;
+    private final ObjectStore tierStore;
+    private final BiConsumer<String, SavedSchedules> schedules;
+    private final List<String> notes = new ArrayList<>();
+    private final Set<String> damage = ConcurrentHashMap.newKeySet();
     private long revision;
     private long restoredBytes;
     private long percent;
 
-    /** @param store of this cluster */
-    RestoreRun(BackupContext cluster, ObjectStore store, RestorePlan plan) {
-        this.cluster = cluster;
-        this.store = store;
+    /** @param schedules adds schedules to a queue with the rights of the caller */
+    RestoreRun(RestorePlan plan, ObjectStore tierStore, BiConsumer<String, SavedSchedules> schedules) {
         this.plan = plan;
-        this.stage = SavedImages.lineage(plan.targetImage).getStage();
-        this.revision = plan.targetImage.table(TierTables.RESTORE).revision();
+        this.input = plan.input();
+        this.cluster = input.cluster();
+        this.tierStore = tierStore;
+        this.schedules = schedules;
+        this.revision = input.ownImage().table(TierTables.RESTORE).revision();
     }
 
-    RestoreReport run(boolean isDryRun) {
-        RestoreChecks checks = new RestoreChecks(plan, PeerSettings.collect(cluster));
-        checks.requireProtection();
-        boolean wasRestored = plan.isFullRestore() && stage == Stage.RESTORED;
-        if (plan.isFullRestore() && !wasRestored) {
-            checks.requireUnused(stage);
-        }
-        plan.findTopics(checks.nodes());
-        ProgressRestore progress = new ProgressRestore(cluster, plan);
-        if (wasRestored && !plan.unfinishedTopics().isEmpty()) {
-            throw BackupContext.rejection("This cluster was restored before. To restore a topic again, add --topic.");
-        } else if (!plan.isFullRestore() && plan.unfinishedTopics().isEmpty()) {
-            throw BackupContext.rejection(
-                    "These topics were restored from this backup before. To restore one again, delete it, or add --as.");
-        } else if (wasRestored) {
-            plan.notes.add("This backup was restored before; nothing has changed now.");
-            return report(progress);
-        }
-        progress.check();
-        List<List<MetadataRecord>> settings = plan.isFullRestore() ? settings(checks) : List.of(plan.schemas());
-        if (plan.unfinishedTopics().stream().anyMatch(TopicPlan::isTiered)) {
-            plan.notes.add(
-                    "Tiered records are copied in the background. Keep the source until 'jofka tier adopt' says that it is not needed.");
-        }
-        if (!isDryRun && !plan.damage.isEmpty() && !Boolean.TRUE.equals(plan.spec.acceptLoss())) {
-            throw BackupContext.rejection("The backup is damaged. "
-                    + plan.damage.stream().limit(MAX_LISTED_DAMAGE).collect(Collectors.joining(" "))
-                    + " A dry run lists everything. Choose another with --at, or restore the rest with --accept-loss.");
-        }
-        if (!isDryRun) {
-            apply(settings, progress);
-        }
-        return report(progress);
-    }
-
-    private List<List<MetadataRecord>> settings(RestoreChecks checks) {
-        RestoredAccess access = new RestoredAccess(
-                plan.sourceImage.access(),
-                plan.targetImage.access(),
-                RestoreChecks.wasEnforced(plan.source.backup().getMetadata(), plan.sourceImage.nodeConfigs("")),
-                CallerAccess.current().caller().login().principal().toString());
-        plan.notes.addAll(access.notes(stage != Stage.TOPICS));
-        checks.reportAccess();
-        List<MetadataRecord> settings = plan.settings();
-        List<List<MetadataRecord>> steps = new ArrayList<>();
-        if (stage == Stage.NONE) {
-            steps.add(List.of(plan.producerIds(), lineage(Stage.SETTINGS)));
-        }
-        if (stage != Stage.TOPICS) {
-            steps.addAll(access.stepsWithSettings(settings));
-            steps.add(List.of(lineage(Stage.TOPICS)));
-        }
-        return steps;
-    }
-
-    private MetadataRecord lineage(Stage next) {
-        String generation = plan.source.directory().generation();
-        Lineage lineage = SavedImages.lineage(plan.sourceImage).toBuilder()
-                .setStage(next)
-                .setSource(generation)
-                .putAncestors(generation, plan.source.listed().timeMs())
-                .setFingerprint(plan.source.listed().key())
-                .build();
-        return TopicPlan.row(TierTables.RESTORE, "lineage", Optional.of(lineage.toByteString()));
-    }
-
-    private void apply(List<List<MetadataRecord>> settings, ProgressRestore progress) {
-        var _ = valueOrThrow(cluster.platform()
-                .metadata()
-                .cluster()
-                .raiseLevel(plan.sourceImage.metadataLevel(), BackupContext.TIMEOUT_MS)
-                .join()
-                .outcomes()
-                .getFirst());
+    RestoreReport run() {
+        int level =
+                Math.max(MetadataRecord.Feature.TABLES_LEVEL, input.savedImage().metadataLevel());
+        RestoreInput.requireAccepted(
+                "The metadata level",
+                cluster.platform().metadata().cluster().raiseLevel(level, BackupContext.TIMEOUT_MS));
         try {
-            commit(settings);
-            if (!plan.isFullRestore() && plan.spec.newName() == null) {
-                commit(List.of(cluster.producerIdReservation(plan.sourceImage.nextProducerId())));
-            }
-            commit(progress.pauses());
-            long producer = valueOrThrow(cluster.platform().producerIds().next().join());
-            commit(plan.unfinishedTopics().stream()
-                    .map(topic -> begin(topic, producer))
-                    .toList());
-            List<LogRestore> logs = plan.unfinishedTopics().stream()
-                    .flatMap(topic -> topic.logs().stream().map(log -> new LogRestore(cluster, plan, topic, log)))
-                    .toList();
-            long totalBytes =
-                    logs.stream().mapToLong(one -> BackupStore.bytes(one.log())).sum();
-            var _ = cluster.inParallel(THREADS, logs, one -> one.run(producer, bytes -> advance(bytes, totalBytes)));
-            commit(progress.restoreKeys(revision));
-            progress.run();
-            commit(plan.unfinishedTopics().stream().map(TopicPlan::completion).toList());
-            commit(progress.resumptions());
-            MetadataRecord backupIsDue = TopicPlan.row(Backups.TABLE, Backups.FINISHED, Optional.empty());
-            commit(List.of(
-                    plan.isFullRestore() ? List.of(lineage(Stage.RESTORED), backupIsDue) : List.of(backupIsDue)));
+            apply();
         } catch (ProblemException | CompletionException e) {
-            // the next attempt cannot tell which users and ACLs were replaced
             String why = e instanceof ProblemException known
                     ? known.problem().detail()
                     : "The store failed: " + Throwables.getRootCause(e).getMessage() + ".";
+            // the next attempt cannot tell which users and ACLs were replaced
             throw new ProblemException(
                     Fault.OUTCOME_UNKNOWN,
-                    why + " The restore is unfinished; repeat it to continue. " + String.join(" ", plan.notes));
+                    why + " The restore is unfinished; repeat it to continue."
+                            + (input.request().isCluster()
+                                    ? " " + String.join(" ", plan.findings().notes())
+                                    : ""));
         }
+        return plan.report(notes, damage);
     }
 
-    private List<MetadataRecord> begin(TopicPlan topic, long producer) {
-        List<MetadataRecord> records = new ArrayList<>(List.of(topic.reservation(producer), percent()));
-        if (plan.targetImage.topic(topic.id()).isEmpty()) {
-            records.addAll(topic.creation(
-                    plan,
-                    (key, bytes) ->
-                            store.put(key, ObjectStore.Content.of(bytes)).join()));
+    private void apply() {
+        List<TopicPlan> topics = plan.writtenTopics();
+        List<QueuePlan> queues = plan.readers().queues();
+        commit(plan.settings());
+        if (plan.keys().isPresent() && !input.request().isCluster()) {
+            commit(List.of(cluster.producerIdReservation(input.savedImage().nextProducerId())));
         }
-        return records;
+        commit(queues.stream().map(QueuePlan::pause).toList());
+        if (!topics.isEmpty()) {
+            restoreRecords(topics);
+        }
+        plan.keys().filter(_ -> !input.backup().getLacksKeys()).ifPresent(keys -> restoreKeys(keys, topics));
+        commit(topics.stream().map(topic -> List.of(topic.types())).toList());
+        plan.readers().groups().forEach(group -> group.apply(input));
+        queues.forEach(queue -> notes.addAll(queue.apply(input, schedules)));
+        commit(Stream.concat(
+                        queues.stream().map(QueuePlan::completion),
+                        topics.stream().map(TopicPlan::completion))
+                .toList());
+        MetadataRecord backupIsDue = RestoreInput.row(Backups.TABLE, Backups.FINISHED, Optional.empty());
+        commit(List.of(
+                input.request().isCluster()
+                        ? List.of(ClusterSettings.lineage(input, Stage.RESTORED), backupIsDue)
+                        : List.of(backupIsDue)));
+        plan.readers().access().apply(cluster.platform());
+    }
+
+    private void restoreRecords(List<TopicPlan> topics) {
+        // only the controller's own way of changing configurations starts the tiering of an existing topic
+        topics.stream()
+                .filter(topic -> topic.target().action() == TopicPlan.Action.FILL && topic.isTiered())
+                .forEach(topic -> input.configure(TopicAdmin.Resource.TOPIC, topic.name(), topic.configs(), false));
+        long producer = valueOrThrow(cluster.platform().producerIds().next().join());
+        commit(Stream.concat(
+                        Stream.of(List.of(percent())),
+                        topics.stream()
+                                .map(topic -> topic.beginning(
+                                        plan,
+                                        producer,
+                                        (key, bytes) -> tierStore
+                                                .put(key, ObjectStore.Content.of(bytes))
+                                                .join())))
+                .toList());
+        List<LogRestore> logs = topics.stream()
+                .flatMap(topic -> topic.logs().stream().map(log -> new LogRestore(cluster, input.source(), topic, log)))
+                .toList();
+        long totalBytes =
+                logs.stream().mapToLong(one -> BackupContents.bytes(one.log())).sum();
+        var _ = cluster.inParallel(
+                THREADS, logs, one -> one.run(producer, bytes -> advance(bytes, totalBytes), this::onDamage));
+    }
+
+    private void onDamage(SourceBackup.BackupObject piece) {
+        if (!input.request().acceptsLoss()) {
+            throw BackupContext.rejection(piece.damage() + " Repair the "
+                    + input.source().source().noun() + ", or restore the rest with --accept-loss.");
+        }
+        damage.add(piece.damage());
+    }
+
+    /** Restores the idempotency keys, and links the restored topics to them. */
+    private void restoreKeys(List<SavedLog> keys, List<TopicPlan> topics) {
+        long restore = revision;
+        var _ = cluster.inParallel(THREADS / 2, keys, log -> {
+            List<LogRecord> records = new ArrayList<>();
+            Consumer<BatchReader> add = batch -> {
+                batch.forEach(records::add);
+                if (records.size() >= KEYS_AT_ONCE) {
+                    cluster.keys().restore(List.copyOf(records), log.getStableOffset(), restore);
+                    records.clear();
+                }
+            };
+            input.source().pieces(log).stream()
+                    .filter(piece -> !input.source().read(piece, add))
+                    .forEach(this::onDamage);
+            if (!records.isEmpty()) {
+                cluster.keys().restore(records, log.getStableOffset(), restore);
+            }
+            return log;
+        });
+        commit(topics.stream()
+                .map(topic -> List.<MetadataRecord>of(new MetadataRecord.TableChange(
+                        TierTables.RESTORE,
+                        0,
+                        TierTables.lineageRow(
+                                topic.id(),
+                                TierTables.lineage(
+                                        input.savedImage(), topic.saved().id()),
+                                restore))))
+                .toList());
+    }
+
+    /** A sentence about something that the restore can do without. Rethrows problems that may pass. */
+    static String omission(String what, ProblemException cause) {
+        if (cause.problem().fault().retriable() || cause.problem().fault() == Fault.OUTCOME_UNKNOWN) {
+            throw cause;
+        }
+        return what + ": " + cause.problem().detail();
     }
 
     private synchronized void advance(long bytes, long totalBytes) {
         restoredBytes += bytes;
-        long now = Math.min(100, 100 * restoredBytes / totalBytes);
+        long now = Math.min(100, 100 * restoredBytes / Math.max(1, totalBytes));
         if (now > percent) {
             percent = now;
             commit(List.of(List.of(percent())));
@@ -181,30 +193,7 @@ final class RestoreRun {
     }
 
     private MetadataRecord percent() {
-        return TopicPlan.row(TierTables.RESTORE, PERCENT, BackupContext.rowValue(Long.toString(percent)));
-    }
-
-    private RestoreReport report(ProgressRestore progress) {
-        Instant time = Instant.ofEpochMilli(plan.source.listed().timeMs());
-        return new RestoreReport(
-                plan.source.directory().generation(),
-                time,
-                time,
-                plan.isFullRestore() ? plan.sourceImage.users().names().size() : 0,
-                progress.groupCount(),
-                plan.topics.values().stream()
-                        .flatMap(topic -> topic.logs().stream()
-                                .map(log -> new RestoredPartition(
-                                        topic.name(),
-                                        log.getPartition(),
-                                        topic.isTiered(),
-                                        log.getStartOffset(),
-                                        log.getEndOffset(),
-                                        log.getEndOffset(),
-                                        0)))
-                        .toList(),
-                plan.damage.stream().distinct().sorted().toList(),
-                plan.notes);
+        return RestoreInput.row(TierTables.RESTORE, PERCENT, BackupContext.rowValue(Long.toString(percent)));
     }
 
     /** Commits the records in steps of limited size, without splitting an inner list. */

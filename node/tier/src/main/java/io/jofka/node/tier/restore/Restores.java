@@ -3,62 +3,46 @@ package io.jofka.node.tier.restore;
 import io.jofka.api.batch.BatchHeader;
 import io.jofka.api.fault.Fault;
 import io.jofka.api.model.BackupChoice;
-import io.jofka.api.model.BackupInfo;
-import io.jofka.api.model.BackupRestoreSpec;
 import io.jofka.api.model.BackupStatus;
 import io.jofka.api.model.RestoreReport;
-import io.jofka.api.model.TierGeneration;
+import io.jofka.api.model.SavedSchedules;
 import io.jofka.node.broker.ProduceOutcome;
 import io.jofka.node.common.TopicPartition;
-import io.jofka.node.common.Wildcards;
 import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.MetadataImage;
 import io.jofka.node.metadata.TierTables;
-import io.jofka.node.metadata.config.NodeConfigKeys;
+import io.jofka.node.rest.CallerAccess;
 import io.jofka.node.rest.ProblemException;
-import io.jofka.node.rest.body.BodyFields;
+import io.jofka.node.security.AccessPolicy;
 import io.jofka.node.tier.backup.BackupContext;
 import io.jofka.node.tier.backup.BackupStore;
 import io.jofka.node.tier.backup.Backups;
 import io.jofka.node.tier.backup.SavedImages;
-import io.jofka.node.tier.proto.Backup;
 import io.jofka.node.tier.proto.Lineage;
-import io.jofka.node.tier.proto.SavedLog;
-import io.jofka.node.tier.proto.SavedMetadata;
-import io.jofka.node.tier.store.LeasedStore;
 import io.jofka.node.tier.store.ObjectStore;
-import io.jofka.node.tier.store.VerifiedReads;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
-import java.time.Instant;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
-import java.util.UUID;
-import java.util.function.Function;
-import java.util.function.Predicate;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
-/** Lists, verifies and restores the backups in the stores of this node. Thread-safe; blocks, and throws problems. */
+/** Restores backups from the stores of this node and from folders of clients. Thread-safe; blocks, and throws problems. */
 public final class Restores {
-    private static final int THREADS = 4;
-    private static final int MAX_PATTERNS = 1_000;
+    private static final int MAX_LISTED_DAMAGE = 5;
     private static final int ADOPT_MS = 25_000;
 
     private final BackupContext cluster;
-    private final LeasedStore store;
-    private final RestoreSources sources;
+    private final BackupCatalog catalog;
+    private final ObjectStore tierStore;
+    private final BiConsumer<String, SavedSchedules> schedules;
 
-    /** @param store of this cluster */
-    public Restores(BackupContext cluster, LeasedStore store, RestoreSources sources) {
-        this.cluster = cluster;
-        this.store = store;
-        this.sources = sources;
+    /** @param schedules adds schedules to a queue with the rights of the caller */
+    public Restores(BackupCatalog catalog, ObjectStore tierStore, BiConsumer<String, SavedSchedules> schedules) {
+        this.cluster = catalog.cluster();
+        this.catalog = catalog;
+        this.tierStore = tierStore;
+        this.schedules = schedules;
         PeerSettings.serve(cluster);
     }
 
@@ -82,217 +66,93 @@ public final class Restores {
         return new BackupStatus(
                 backups.last().orElse(null),
                 backups.intervalMs(),
-                store.problem().or(backups::problem).orElse(null),
-                (int) unfinishedOrigins(image).count(),
+                backups.problem().orElse(null),
+                (int) BackupContext.unfinishedRestores(image).count(),
                 BackupContext.rowText(image, TierTables.RESTORE, RestoreRun.PERCENT)
                         .map(Integer::valueOf)
                         .orElse(0),
                 image.table(BackupContext.SOURCES).rows().size());
     }
 
-    /** For each topic whose restore is unfinished, the key of its backup and its name there. */
-    private static Stream<String[]> unfinishedOrigins(ClusterImage image) {
-        return image.table(TierTables.RESTORING).rows().keySet().stream()
-                .filter(id -> image.topic(UUID.fromString(id)).isPresent())
-                .flatMap(id -> BackupContext.rowText(image, TierTables.RESTORE, RestorePlan.ORIGIN + id).stream())
-                .map(origin -> origin.split(" ", 2));
+    /** From a store. */
+    public RestoreReport restore(RestoreRequest request) {
+        return restore(catalog.sources().at(request.choice().url()), request);
     }
 
-    public boolean hasStore() {
-        return !sources.stores().isEmpty();
-    }
-
-    private String ownGeneration() {
-        return TierTables.generation(cluster.currentImage()).orElse("");
-    }
-
-    public List<BackupInfo> list(@Nullable String url) {
-        return sources.generations(sources.url(url)).stream()
-                .flatMap(directory -> cluster
-                        .inParallel(
-                                THREADS,
-                                RestoreSources.backups(directory),
-                                listed -> RestoreSources.read(directory, listed)
-                                        .map(backup -> directory.info(listed, backup, List.of()))
-                                        .orElseGet(() -> directory.info(
-                                                listed,
-                                                Backup.getDefaultInstance(),
-                                                List.of(RestoreSources.damagedManifest(listed)))))
-                        .stream())
-                .sorted(Comparator.comparing(BackupInfo::createdAt).reversed())
-                .toList();
-    }
-
-    public List<TierGeneration> generations() {
-        ClusterImage image = cluster.currentImage();
-        String ofAncestors = SavedImages.isHalfRestored(image)
-                ? "restoring"
-                : image.table(BackupContext.SOURCES).rows().isEmpty() ? "adopted" : "restored";
-        return sources.stores().keySet().stream()
-                .limit(1)
-                .flatMap(url -> sources.generations(url).stream()
-                        .flatMap(directory -> RestoreSources.newest(url, directory, _ -> true, _ -> true).stream()))
-                .map(found -> {
-                    String name = found.directory().generation();
-                    SavedMetadata saved = found.backup().getMetadata();
-                    String role = name.equals(ownGeneration())
-                            ? "own"
-                            : SavedImages.lineage(image).containsAncestors(name) ? ofAncestors : "other";
-                    return new TierGeneration(
-                            name,
-                            role,
-                            Instant.ofEpochMilli(found.listed().timeMs()),
-                            saved.getCluster(),
-                            saved.getTopics(),
-                            List.copyOf(saved.getAncestorsList()));
-                })
-                .sorted(Comparator.comparing(TierGeneration::savedAt).reversed())
-                .toList();
-    }
-
-    /** For the cluster's own backups, it stores the result. The next backup then saves damaged records anew. */
-    public BackupInfo verify(BackupChoice choice) {
-        SourceBackup source = sources.choose(choice, ownGeneration(), true, _ -> true);
-        List<SourceBackup.BackupObject> pieces = BackupStore.allLogs(source.backup())
-                .flatMap(log -> source.pieces(log).stream())
-                .toList();
-        List<SourceBackup.BackupObject> damaged = cluster
-                .inParallel(THREADS, pieces, piece -> Optional.of(piece).filter(_ -> !source.read(piece, _ -> {})))
-                .stream()
-                .flatMap(Optional::stream)
-                .toList();
-        BackupStore.Listed listed = source.listed();
-        if (source.directory().generation().equals(ownGeneration())
-                && source.url().equals(sources.url(null))
-                && store.isReady()) {
-            Set<String> marked = new VerifiedReads(store)
-                    .sizes(source.directory().chunkDirectory())
-                    .keySet();
-            damaged.forEach(piece -> mark(source.damageMarker(piece)));
-            pieces.stream()
-                    .filter(piece -> marked.contains(source.damageMarker(piece)) && !damaged.contains(piece))
-                    .forEach(repaired ->
-                            store.delete(source.damageMarker(repaired)).join());
-            mark(listed.key() + (damaged.isEmpty() ? BackupStore.VERIFIED : BackupStore.DAMAGED));
-            store.delete(listed.key() + (damaged.isEmpty() ? BackupStore.DAMAGED : BackupStore.VERIFIED))
-                    .join();
+    public synchronized RestoreReport restore(BackupSource source, RestoreRequest request) {
+        if (!source.isFolder() || request.isCluster()) {
+            requireSuperUser();
         }
-        var verified =
-                new BackupStore.Listed(listed.key(), listed.timeMs(), listed.isScheduled(), listed.bytes(), "verified");
-        return source.directory()
-                .info(
-                        verified,
-                        source.backup(),
-                        damaged.stream().map(SourceBackup.BackupObject::damage).toList());
-    }
-
-    private void mark(String key) {
-        store.put(
-                        key,
-                        ObjectStore.Content.of(Instant.ofEpochMilli(cluster.wallMs())
-                                .toString()
-                                .getBytes(StandardCharsets.UTF_8)))
-                .join();
-    }
-
-    public synchronized RestoreReport restore(BackupRestoreSpec spec, boolean isDryRun) {
         MetadataImage own = cluster.latestImage();
-        SourceBackup source = source(
-                own,
-                Objects.requireNonNullElse(spec.backup(), new BackupChoice(null, null, null)),
-                BodyFields.list("topics", spec.topics(), MAX_PATTERNS));
-        RestorePlan plan = new RestorePlan(
+        SourceBackup chosen = choose(source, request, own);
+        RestoreInput input = new RestoreInput(
                 cluster,
-                own,
-                source,
-                spec,
-                Objects.requireNonNullElseGet(
-                        spec.offsetGap(), () -> spec.newName() == null ? defaultGap(source, spec) : 0L));
-        generations().stream()
-                .filter(other -> other.role().equals("other")
-                        && other.ancestors().contains(source.directory().generation()))
-                .forEach(other ->
-                        plan.notes.add("Generation " + other.id() + " was restored from this one, and last saved at "
-                                + other.savedAt() + ". Its records and changes are not included."));
-        return new RestoreRun(cluster, store, plan).run(isDryRun);
+                request,
+                chosen,
+                SavedImages.unpack(chosen.backup().getMetadata().getRecords()),
+                own);
+        RestorePlan plan = RestorePlan.of(input);
+        List<String> damage = plan.findings().damage();
+        if (request.isDryRun() || (request.isCluster() && input.stage() == Lineage.Stage.RESTORED)) {
+            return plan.report(List.of(), List.of());
+        } else if (!damage.isEmpty() && !request.acceptsLoss()) {
+            throw BackupContext.rejection(
+                    "The backup is damaged. "
+                            + damage.stream().limit(MAX_LISTED_DAMAGE).collect(Collectors.joining(" "))
+                            + " A dry run lists everything. Choose another backup or other topics, or restore the rest with --accept-loss.");
+        }
+        return new RestoreRun(plan, tierStore, schedules).run();
     }
 
-    /** The configured offset gap, enlarged to skip offsets that other restores and recoveries have used since. */
-    private long defaultGap(SourceBackup source, BackupRestoreSpec spec) {
-        long size = Long.parseLong(
-                cluster.platform().metadata().configs().nodeValue(cluster.currentImage(), NodeConfigKeys.RECOVERY_GAP));
-        List<String> patterns = Objects.requireNonNullElse(spec.topics(), List.of());
-        Function<SavedLog, String> name = log -> log.getTopic() + "-" + log.getPartition();
-        Map<String, Long> ends = source.backup().getLogsList().stream()
-                .filter(log -> patterns.isEmpty() || Wildcards.matches(patterns, log.getTopic()))
-                .collect(Collectors.toMap(name, SavedLog::getEndOffset));
-        String generation = source.directory().generation();
-        long ahead = sources.generations(source.url()).stream()
-                .flatMap(directory -> RestoreSources.newest(
-                        source.url(),
-                        directory,
-                        listed -> listed.timeMs() > source.listed().timeMs(),
-                        backup -> backup.getLogsList().stream().map(name).anyMatch(ends::containsKey))
-                        .stream())
-                .filter(later -> later.directory().generation().equals(generation)
-                        || later.backup().getMetadata().getAncestorsList().contains(generation))
-                .flatMap(later -> later.backup().getLogsList().stream())
-                .mapToLong(log -> log.getEndOffset() - ends.getOrDefault(name.apply(log), log.getEndOffset()))
-                .reduce(aheadInDeletedTopics(source, ends), Math::max);
-        return size == 0 ? 0 : size * (1 + (ahead + size / 2) / size);
-    }
-
-    private long aheadInDeletedTopics(SourceBackup source, Map<String, Long> ends) {
-        MetadataImage lost = SavedImages.unpack(source.backup().getMetadata().getRecords());
-        Map<String, Long> used = TierTables.endsOfDeletedGaps(cluster.currentImage());
-        return lost.topics().stream()
-                .mapToLong(topic -> used.getOrDefault(TierTables.firstId(lost, topic.id()), 0L)
-                        - ends.getOrDefault(topic.name() + "-0", Long.MAX_VALUE))
-                .reduce(0, Math::max);
+    /** A store has password hashes, and may have the records of another cluster. */
+    public static void requireSuperUser() {
+        CallerAccess caller = CallerAccess.current();
+        if (caller.enforcement() != AccessPolicy.Enforcement.NONE && !caller.isSuperUser()) {
+            throw new ProblemException(
+                    Fault.FORBIDDEN, "Only a super user can restore from a store, or restore a whole cluster.");
+        }
     }
 
     /** A repeated restore continues with the backup of its first attempt. */
-    private SourceBackup source(MetadataImage own, BackupChoice choice, List<String> patterns) {
+    private SourceBackup choose(BackupSource source, RestoreRequest request, MetadataImage own) {
+        BackupChoice choice = request.choice();
+        BackupChooser chooser = catalog.chooser(source, choice);
+        Supplier<SourceBackup> chosen = () -> request.isCluster() ? chooser.ofCluster(false) : chooser.of(request);
         Lineage lineage = SavedImages.lineage(own);
-        if (!patterns.isEmpty() && SavedImages.isHalfRestored(own)) {
-            throw BackupContext.rejection("The restore of the whole cluster is unfinished. Repeat it without --topic.");
-        }
-        Optional<String> begun = patterns.isEmpty()
+        Optional<String> begun = request.isCluster()
                 ? Optional.of(lineage.getFingerprint()).filter(_ -> lineage.getStage() != Lineage.Stage.NONE)
-                : unfinishedOrigins(own)
-                        .filter(origin -> Wildcards.matches(patterns, origin[1]))
-                        .map(origin -> origin[0])
+                : BackupContext.unfinishedRestores(own)
+                        .filter(origin -> request.restoresTopics()
+                                && request.matches(origin.savedName())
+                                && request.topicName(origin.savedName()).equals(origin.name()))
+                        .map(BackupContext.Origin::backup)
                         .findFirst();
-        Predicate<Backup> hasTopics = backup -> patterns.stream()
-                .allMatch(pattern -> backup.getLogsList().stream()
-                        .anyMatch(log -> Wildcards.matches(List.of(pattern), log.getTopic())));
         if (begun.isEmpty()) {
-            SourceBackup chosen = sources.choose(choice, ownGeneration(), !patterns.isEmpty(), hasTopics);
-            return patterns.isEmpty() ? chosen : new TopicBackupChoice(chosen, patterns).checked(choice.at() != null);
+            return chosen.get();
         }
         String key = begun.get();
-        String url = sources.url(choice.url());
         String generation = key.split("/", 2)[0];
-        return RestoreSources.newest(
-                        url,
-                        new BackupStore(sources.store(url), generation),
+        String at = choice.at();
+        return source.newest(
+                        new BackupStore(source.store(), generation),
                         listed -> listed.key().equals(key),
-                        hasTopics)
+                        _ -> true)
                 .filter(_ -> choice.generation() == null || generation.equals(choice.generation()))
-                .filter(_ -> choice.at() == null
-                        || sources.choose(new BackupChoice(url, generation, choice.at()), "", true, hasTopics)
-                                .listed()
-                                .key()
-                                .equals(key))
+                .filter(_ -> at == null
+                        || BackupChooser.isTimeAgo(at)
+                        || chosen.get().listed().key().equals(key))
                 .orElseThrow(() -> BackupContext.rejection(
                         "An earlier restore has used the backup " + key + ", which is gone or is not the chosen one. "
-                                + (patterns.isEmpty()
+                                + (request.isCluster()
                                         ? "Another backup needs a new cluster."
                                         : "To use another, delete the unfinished topics.")));
     }
 
     /** Waits a while for the tiered objects to be copied. */
     public boolean requireSourceUnneeded() {
+        if (!catalog.sources().stores().isEmpty()) {
+            requireSuperUser();
+        }
         if (SavedImages.isHalfRestored(cluster.latestImage())
                 || cluster.currentImage().table(TierTables.RESTORE).revision() == 0) {
             throw BackupContext.rejection("This cluster has not finished a restore from a store.");

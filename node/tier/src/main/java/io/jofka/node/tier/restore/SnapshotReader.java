@@ -5,6 +5,7 @@ import io.jofka.node.metadata.MetadataImage;
 import io.jofka.node.metadata.TierTables;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.queues.coordinator.QueueBackups;
+import io.jofka.node.tier.backup.BackupContents;
 import io.jofka.node.tier.backup.BackupContext;
 import io.jofka.node.tier.backup.Cuts;
 import io.jofka.node.tier.backup.SavedImages;
@@ -71,7 +72,7 @@ final class SnapshotReader {
                                                     queue.definition().getId(), SavedPositions.getDefaultInstance()))));
                         },
                         () -> damage.add("The offsets of groups and queues are missing."));
-        return backup.addAllDamage(damage).build();
+        return BackupContents.indexed(backup.addAllDamage(damage).build(), image);
     }
 
     /** Partitions may have been added after the snapshot. */

@@ -1,11 +1,16 @@
 package io.jofka.node.tier.restore;
 
+import io.jofka.api.batch.BadBatch;
+import io.jofka.api.batch.BatchFields;
 import io.jofka.api.batch.BatchReader;
 import io.jofka.api.batch.BatchSequence;
 import io.jofka.api.batch.CutReader;
+import io.jofka.api.batch.InflationLimits;
+import io.jofka.api.fault.Fault;
 import io.jofka.node.records.read.AbortedFilter;
 import io.jofka.node.storage.Log.AbortedTransaction;
 import io.jofka.node.tier.backup.BackupStore;
+import io.jofka.node.tier.backup.VerifiedObjects;
 import io.jofka.node.tier.format.Frame;
 import io.jofka.node.tier.format.ObjectKey;
 import io.jofka.node.tier.proto.Backup;
@@ -13,22 +18,28 @@ import io.jofka.node.tier.proto.DataObject;
 import io.jofka.node.tier.proto.SavedLog;
 import io.jofka.node.tier.proto.Trailer;
 import io.jofka.node.tier.store.VerifiedReads;
-import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A backup that is being read. Thread-safe; blocks. */
-record SourceBackup(String url, BackupStore directory, BackupStore.Listed listed, Backup backup) {
-    private static final int REQUEST_BYTES = 4 << 20;
+record SourceBackup(BackupSource source, BackupStore directory, BackupStore.Listed listed, Backup backup) {
+    private static final int WINDOW_BYTES = 4 << 20;
 
-    /** @param object null for a chunk */
+    /** No node has checked the batches of a folder. */
+    private static final InflationLimits OF_FOLDER =
+            new InflationLimits(BackupStore.MAX_OBJECT_BYTES, Integer.MAX_VALUE);
+
+    /**
+     * A tiered object, a chunk, or the file of a converted folder.
+     *
+     * @param object null unless it is tiered
+     */
     record BackupObject(
             SavedLog log,
             String key,
@@ -45,6 +56,10 @@ record SourceBackup(String url, BackupStore directory, BackupStore.Listed listed
 
     /** The objects of a partition, in the order of their offsets. */
     List<BackupObject> pieces(SavedLog log) {
+        if (!log.getFile().isEmpty()) {
+            return List.of(new BackupObject(
+                    log, log.getFile(), log.getStartOffset(), log.getEndOffset(), log.getFileSize(), 0, null));
+        }
         return Stream.concat(
                         log.getTiered().getObjectsList().stream()
                                 .map(object -> new BackupObject(
@@ -52,7 +67,7 @@ record SourceBackup(String url, BackupStore directory, BackupStore.Listed listed
                                         ObjectKey.of(log.getTiered(), object),
                                         object.getBaseOffset(),
                                         object.getEndOffset(),
-                                        size(object),
+                                        VerifiedObjects.size(object),
                                         0,
                                         object)),
                         log.getChunksList().stream()
@@ -67,10 +82,6 @@ record SourceBackup(String url, BackupStore directory, BackupStore.Listed listed
                 .toList();
     }
 
-    static long size(DataObject object) {
-        return (long) object.getBatchBytes() + object.getTrailerBytes() + Integer.BYTES;
-    }
-
     String damageMarker(BackupObject piece) {
         DataObject object = piece.object();
         return object == null ? piece.key() + BackupStore.DAMAGED : directory.damageMarker(object.getRandom());
@@ -79,14 +90,15 @@ record SourceBackup(String url, BackupStore directory, BackupStore.Listed listed
     /** @param readsAll otherwise it reads only the objects that the listings lack, or show with another size or as damaged */
     List<BackupObject> missing(List<SavedLog> logs, boolean readsAll) {
         VerifiedReads store = new VerifiedReads(directory.store());
-        Map<String, Long> sizes = store.sizes(directory.chunkDirectory());
+        Map<String, Long> sizes = store.sizes(source.isFolder() ? "" : directory.chunkDirectory());
         logs.forEach(log -> log.getTiered().getFoldersList().forEach(tiered -> sizes.putAll(store.sizes(tiered))));
+        Predicate<BackupObject> isSuspect = piece -> readsAll
+                || sizes.getOrDefault(piece.key(), -1L) != piece.bytes()
+                || sizes.containsKey(damageMarker(piece));
         return logs.stream()
                 .flatMap(log -> pieces(log).stream())
-                .filter(piece -> readsAll
-                        || sizes.getOrDefault(piece.key(), -1L) != piece.bytes()
-                        || sizes.containsKey(damageMarker(piece)))
-                .filter(piece -> !read(piece, _ -> {}))
+                .filter(piece ->
+                        source.isKnownDamaged().test(piece.key()) || (isSuspect.test(piece) && !read(piece, _ -> {})))
                 .toList();
     }
 
@@ -94,7 +106,14 @@ record SourceBackup(String url, BackupStore directory, BackupStore.Listed listed
     boolean read(BackupObject piece, Consumer<BatchReader> sink) {
         VerifiedReads store = new VerifiedReads(directory.store());
         DataObject object = piece.object();
-        if (object == null) {
+        try {
+            if (object != null) {
+                return VerifiedObjects.trailer(store, piece.key(), object)
+                        .map(trailer -> readTiered(store, piece, trailer, sink))
+                        .orElse(false);
+            } else if (!piece.log().getFile().isEmpty()) {
+                return readFile(store, piece, sink);
+            }
             Optional<ByteBuffer> bytes = store.read(
                             piece.key(),
                             0,
@@ -102,70 +121,66 @@ record SourceBackup(String url, BackupStore directory, BackupStore.Listed listed
                             read -> Frame.verified(piece.key(), read, piece.crc()),
                             _ -> {})
                     .join();
-            bytes.ifPresent(
-                    batches -> BatchSequence.of(batches, CutReader.ANY_SIZE).forEach(sink));
+            bytes.ifPresent(batches -> pass(piece, batches, sink));
             return bytes.isPresent();
+        } catch (BadBatch damaged) {
+            return false;
         }
-        return trailer(store, piece.key(), object)
-                .map(trailer -> {
-                    AbortedFilter aborted = new AbortedFilter(trailer.getAbortedList().stream()
-                            .map(range -> new AbortedTransaction(
-                                    range.getProducerId(), range.getFirstOffset(), range.getLastOffset(), -1))
-                            .toList());
-                    return readBlocks(
-                            store,
-                            piece.key(),
-                            trailer,
-                            bytes -> BatchSequence.of(bytes, CutReader.ANY_SIZE).forEach(batch -> {
-                                if (!aborted.excludes(batch) && !batch.header().isControl()) {
-                                    sink.accept(batch);
-                                }
-                            }));
-                })
-                .orElse(false);
     }
 
-    static Optional<Trailer> trailer(VerifiedReads store, String key, DataObject object) {
-        return store.read(
-                        key,
-                        object.getBatchBytes(),
-                        object.getTrailerBytes(),
-                        bytes -> Frame.TRAILER.decode(key, bytes, object.getTrailerCrc()),
-                        _ -> {})
-                .join();
+    private boolean readTiered(VerifiedReads store, BackupObject piece, Trailer trailer, Consumer<BatchReader> sink) {
+        AbortedFilter aborted = new AbortedFilter(trailer.getAbortedList().stream()
+                .map(range -> new AbortedTransaction(
+                        range.getProducerId(), range.getFirstOffset(), range.getLastOffset(), -1))
+                .toList());
+        return VerifiedObjects.readBlocks(
+                store,
+                piece.key(),
+                trailer,
+                bytes -> BatchSequence.of(bytes, limits()).forEach(batch -> {
+                    if (!aborted.excludes(batch) && !batch.header().isControl()) {
+                        sink.accept(batch);
+                    }
+                }));
     }
 
-    /** Passes on verified blocks, several at a time. Returns whether all are intact. */
-    static boolean readBlocks(VerifiedReads store, String key, Trailer trailer, Consumer<ByteBuffer> sink) {
-        return trailer.getBlocksList().stream()
-                .collect(Collectors.groupingBy(
-                        block -> block.getPosition() / REQUEST_BYTES, TreeMap::new, Collectors.toList()))
-                .values()
-                .stream()
-                .allMatch(blocks -> {
-                    int from = blocks.getFirst().getPosition();
-                    int length =
-                            blocks.getLast().getPosition() + blocks.getLast().getBytes() - from;
-                    Optional<ByteBuffer> read = store.read(
-                                    key,
-                                    from,
-                                    length,
-                                    bytes -> {
-                                        if (bytes.length != length
-                                                || blocks.stream()
-                                                        .anyMatch(block -> Frame.crc(
-                                                                        bytes,
-                                                                        block.getPosition() - from,
-                                                                        block.getBytes())
-                                                                != block.getCrc())) {
-                                            throw new IOException("Object " + key + " is damaged");
-                                        }
-                                        return ByteBuffer.wrap(bytes);
-                                    },
-                                    _ -> {})
-                            .join();
-                    read.ifPresent(sink);
-                    return read.isPresent();
-                });
+    /** Reads windows of whole batches. */
+    private boolean readFile(VerifiedReads store, BackupObject piece, Consumer<BatchReader> sink) {
+        long from = 0;
+        int length = WINDOW_BYTES;
+        do {
+            ByteBuffer window = store.read(piece.key(), from, length, ByteBuffer::wrap, _ -> {})
+                    .join()
+                    .orElse(ByteBuffer.allocate(0));
+            int whole = 0;
+            int size = BatchFields.sizeAt(window, 0);
+            while (size > 0 && size <= window.limit() - whole) {
+                whole += size;
+                size = BatchFields.sizeAt(window, whole);
+            }
+            if (whole == 0 && size <= length) {
+                return false;
+            }
+            pass(piece, window.limit(whole), sink);
+            from += whole;
+            length = Math.max(WINDOW_BYTES, size);
+        } while (from < piece.bytes());
+        return true;
+    }
+
+    private void pass(BackupObject piece, ByteBuffer batches, Consumer<BatchReader> sink) {
+        for (BatchReader batch : BatchSequence.of(batches, limits())) {
+            if (source.isFolder()
+                    && (!BatchFields.crcMatches(batch.bytes().slice(), 0)
+                            || batch.header().nextOffset() > piece.log().getEndOffset())) {
+                throw new BadBatch(Fault.CORRUPT_BATCH, "The batch is damaged.");
+            } else if (!batch.header().isControl()) {
+                sink.accept(batch);
+            }
+        }
+    }
+
+    private InflationLimits limits() {
+        return source.isFolder() ? OF_FOLDER : CutReader.ANY_SIZE;
     }
 }

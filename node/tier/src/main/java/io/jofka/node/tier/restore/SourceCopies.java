@@ -8,6 +8,7 @@ import io.jofka.node.metadata.RemoteLog;
 import io.jofka.node.metadata.TierTables;
 import io.jofka.node.tier.backup.BackupContext;
 import io.jofka.node.tier.backup.Backups;
+import io.jofka.node.tier.backup.VerifiedObjects;
 import io.jofka.node.tier.format.Frame;
 import io.jofka.node.tier.format.Manifests;
 import io.jofka.node.tier.format.ObjectKey;
@@ -16,6 +17,7 @@ import io.jofka.node.tier.proto.Manifest;
 import io.jofka.node.tier.proto.Trailer;
 import io.jofka.node.tier.store.ForwardingStore;
 import io.jofka.node.tier.store.ObjectStore;
+import io.jofka.node.tier.store.ObjectStore.Content;
 import io.jofka.node.tier.store.VerifiedReads;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -64,7 +66,7 @@ public final class SourceCopies extends ForwardingStore {
         CompletableFuture<byte[]> read = store.get(key, from, length);
         for (String directory : row.stream().skip(1).toList()) {
             read = read.exceptionallyCompose(failure -> Throwables.getRootCause(failure) instanceof NoSuchFileException
-                    ? sources.store(row.getFirst()).get(directory + key.substring(name), from, length)
+                    ? sources.at(row.getFirst()).store().get(directory + key.substring(name), from, length)
                     : CompletableFuture.failedFuture(failure));
         }
         return read;
@@ -91,7 +93,7 @@ public final class SourceCopies extends ForwardingStore {
             Map<String, Long> sizes = new VerifiedReads(store).sizes(directory);
             List<Boolean> copied = cluster.inParallel(THREADS, manifest.getObjectsList(), object -> {
                 String key = ObjectKey.of(manifest, object);
-                return sizes.getOrDefault(key, -1L) == SourceBackup.size(object) || copy(key, object);
+                return sizes.getOrDefault(key, -1L) == VerifiedObjects.size(object) || copy(key, object);
             });
             if (copied.contains(false)) {
                 damaged.add(
@@ -112,15 +114,15 @@ public final class SourceCopies extends ForwardingStore {
     private boolean copy(String key, DataObject object) {
         VerifiedReads reads = new VerifiedReads(this);
         MessageDigest md5 = Content.digest();
-        Trailer trailer = SourceBackup.trailer(reads, key, object).orElse(null);
-        if (trailer == null || !SourceBackup.readBlocks(reads, key, trailer, md5::update)) {
+        Trailer trailer = VerifiedObjects.trailer(reads, key, object).orElse(null);
+        if (trailer == null || !VerifiedObjects.readBlocks(reads, key, trailer, md5::update)) {
             return false;
         }
         md5.update(Frame.TRAILER.encode(trailer));
         md5.update(ByteBuffer.allocate(Integer.BYTES)
                 .putInt(object.getTrailerBytes())
                 .array());
-        long size = SourceBackup.size(object);
+        long size = VerifiedObjects.size(object);
         ObjectStore.Source parts = () -> new SequenceInputStream(Iterators.asEnumeration(
                 LongStream.iterate(0, from -> from < size, from -> from + REQUEST_BYTES)
                         .mapToObj(from -> new ByteArrayInputStream(

@@ -12,6 +12,8 @@ import io.jofka.node.metadata.FeatureTable;
 import io.jofka.node.metadata.MetadataLevel;
 import io.jofka.node.metadata.MetadataRecord;
 import io.jofka.node.metadata.TierTables;
+import io.jofka.node.tier.store.ObjectStore.Content;
+import io.jofka.node.tier.store.ObjectStore.Entry;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.NoSuchFileException;
@@ -33,13 +35,14 @@ import java.util.function.ToLongBiFunction;
  */
 public final class CheckedStore implements ObjectStore {
     private static final System.Logger LOGGER = System.getLogger(CheckedStore.class.getName());
-    private static final String MARKER_ROW = "marker";
     private static final String OUTDATED_ROWS = "outdated/";
     private static final int COMMIT_MS = 10_000;
     private static final long RECHECK_NANOS = TimeUnit.SECONDS.toNanos(30);
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     private final ObjectStore store;
+    private final StoreIdentity identity;
+    private final String markerRow;
     private final boolean mounted;
     private final NodeContext node;
     private final MetadataImages images;
@@ -54,16 +57,17 @@ public final class CheckedStore implements ObjectStore {
 
     private long checkedAt;
 
-    /** @param mounted whether an empty folder can take the store's place at any time, so that each call must be confirmed */
     public CheckedStore(
             ObjectStore store,
-            boolean mounted,
+            StoreIdentity identity,
             NodeContext node,
             MetadataImages images,
             TableAdmin tables,
             ToLongBiFunction<ObjectStore, String> storedRevision) {
         this.store = store;
-        this.mounted = mounted;
+        this.identity = identity;
+        this.markerRow = "marker" + identity.markerSuffix();
+        this.mounted = identity.isMounted();
         this.node = node;
         this.images = images;
         this.tables = tables;
@@ -81,7 +85,33 @@ public final class CheckedStore implements ObjectStore {
 
     /** Commits the generation unless there is one. Blocks, but does not use the store. */
     public String generation() throws IOException, InterruptedException {
-        return commitOnce(TierTables.GENERATION, node.random().nextUuid().toString());
+        return commitOnce(
+                TierTables.GENERATION,
+                StoreIdentity.anyGeneration(images.current())
+                        .orElseGet(() -> node.random().nextUuid().toString()));
+    }
+
+    /** The name of the cluster's folder in this store, once a node has committed it. */
+    public Optional<String> knownGeneration() {
+        return row(TierTables.GENERATION);
+    }
+
+    /** Whether it is the right store, even if it cannot be written to now. */
+    boolean isVerified() {
+        return verified;
+    }
+
+    /** The keys of its rows that have this prefix, without it. */
+    List<String> keys(String prefix) {
+        return images
+                .current()
+                .table(identity.table())
+                .rows()
+                .subMap(prefix, prefix + Character.MAX_VALUE)
+                .keySet()
+                .stream()
+                .map(key -> key.substring(prefix.length()))
+                .toList();
     }
 
     /** Checks the store if that is due. Blocks; called by one thread. */
@@ -91,7 +121,7 @@ public final class CheckedStore implements ObjectStore {
             return;
         }
         try {
-            if (row(MARKER_ROW).isPresent()) {
+            if (row(markerRow).isPresent()) {
                 readMarker().join();
                 if (!verified) {
                     requireCurrentMetadata(generation());
@@ -101,14 +131,17 @@ public final class CheckedStore implements ObjectStore {
                 verify(generation());
             }
             if (!isReady()) {
-                report(System.Logger.Level.INFO, "tier.available", "can use the object store");
+                report(System.Logger.Level.INFO, "tier.available", "can use the " + identity.noun());
             }
             verified = true;
             problem = Optional.empty();
         } catch (IOException | InterruptedException | CompletionException e) {
             String reason = String.valueOf(Throwables.getRootCause(e).getMessage());
             if (problem.isEmpty()) {
-                report(System.Logger.Level.WARNING, "tier.unavailable", "cannot use the object store: " + reason);
+                report(
+                        System.Logger.Level.WARNING,
+                        "tier.unavailable",
+                        "cannot use the " + identity.noun() + ": " + reason);
             }
             needsProbe.set(true);
             problem = Optional.of(reason);
@@ -129,7 +162,7 @@ public final class CheckedStore implements ObjectStore {
         if (isBehind(stored) && !images.catchUp(COMMIT_MS)) {
             throw new IOException("The metadata of this node is out of date");
         }
-        for (String revision : TierTables.keys(images.current(), OUTDATED_ROWS)) {
+        for (String revision : keys(OUTDATED_ROWS)) {
             requireLossAccepted(generation, revision);
         }
         if (isBehind(stored)) {
@@ -167,33 +200,35 @@ public final class CheckedStore implements ObjectStore {
             throw new IOException("The store returned other bytes than were written to " + probe
                     + ". It must keep objects unchanged and support range requests");
         }
-        String own = generation + "/marker-" + node.nodeId();
-        if (row(MARKER_ROW).isEmpty()) {
+        String own = generation + "/marker-" + node.nodeId() + identity.markerSuffix();
+        if (row(markerRow).isEmpty()) {
             store.put(own, Content.of(generation.getBytes(StandardCharsets.UTF_8)))
                     .join();
         }
-        if (!commitOnce(MARKER_ROW, own).equals(own)) {
+        if (!commitOnce(markerRow, own).equals(own)) {
             store.delete(own).join();
         }
         readMarker().join();
     }
 
     private CompletableFuture<byte[]> readMarker() {
-        String marker = row(MARKER_ROW).orElseThrow();
+        String marker = row(markerRow).orElseThrow();
         return store.get(marker, 0, 1).exceptionallyCompose(failure -> {
             if (!(Throwables.getRootCause(failure) instanceof NoSuchFileException)) {
                 return CompletableFuture.failedFuture(failure);
             }
             verified = false;
             return CompletableFuture.failedFuture(new IOException("The store does not have the cluster's marker "
-                    + marker + ". All nodes need the same store in jofka.tier.url"
-                    + (mounted ? ", and a folder must be mounted and shared" : " and jofka.tier.endpoint")));
+                    + marker + ". All nodes need the same store in " + identity.settings() + "url"
+                    + (mounted
+                            ? ", and a folder must be mounted and shared"
+                            : " and " + identity.settings() + "endpoint")));
         });
     }
 
     private Optional<String> row(String key) {
         return Optional.ofNullable(
-                        images.current().table(TierTables.STATE).rows().get(key))
+                        images.current().table(identity.table()).rows().get(key))
                 .map(ByteString::toStringUtf8);
     }
 
@@ -201,7 +236,7 @@ public final class CheckedStore implements ObjectStore {
     String commitOnce(String key, String value) throws IOException, InterruptedException {
         while (true) {
             ClusterImage image = images.current();
-            FeatureTable table = image.table(TierTables.STATE);
+            FeatureTable table = image.table(identity.table());
             if (table.rows().containsKey(key)) {
                 return row(key).orElseThrow();
             }
@@ -211,7 +246,7 @@ public final class CheckedStore implements ObjectStore {
                 throw new IOException(obstacle.get());
             }
             var response = tables.change(
-                            TierTables.STATE,
+                            identity.table(),
                             table.revision(),
                             Map.of(key, Optional.of(ByteString.copyFromUtf8(value))),
                             COMMIT_MS)
@@ -258,7 +293,7 @@ public final class CheckedStore implements ObjectStore {
 
     /** Every object is missing in a folder that was just unmounted. */
     private CompletableFuture<byte[]> confirmFailure(Throwable failure) {
-        return mounted && row(MARKER_ROW).isPresent()
+        return mounted && row(markerRow).isPresent()
                 ? readMarker().thenCompose(_ -> CompletableFuture.failedFuture(failure))
                 : CompletableFuture.failedFuture(failure);
     }

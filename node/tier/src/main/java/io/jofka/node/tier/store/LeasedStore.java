@@ -2,8 +2,7 @@ package io.jofka.node.tier.store;
 
 import com.google.common.base.Throwables;
 import io.jofka.node.common.NodeContext;
-import io.jofka.node.controller.MetadataImages;
-import io.jofka.node.metadata.TierTables;
+import io.jofka.node.tier.store.ObjectStore.Content;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
@@ -12,8 +11,10 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A store that only one process of each node can change. That process keeps rewriting a lease object. Another one takes the
- * lease over when it has not changed for three periods; if it does change, that process belongs to a copy of the cluster.
+ * A store that only one process of each node can change, which a lease object names. Another process writes a new text to a
+ * challenge object, and takes the lease over unless the lease changes within three periods. If it does, that process belongs to a
+ * copy of the cluster. The holder reads both objects once a period, and writes only to answer a challenge, so that neither a
+ * full store nor one that keeps every version of an object ends its lease.
  */
 public final class LeasedStore extends ForwardingStore {
     private static final System.Logger LOG = System.getLogger(LeasedStore.class.getName());
@@ -23,7 +24,6 @@ public final class LeasedStore extends ForwardingStore {
 
     private final CheckedStore store;
     private final NodeContext node;
-    private final MetadataImages images;
     private final long periodNanos;
     private final String owner;
     private volatile CompletableFuture<Boolean> permission = new CompletableFuture<>();
@@ -33,11 +33,10 @@ public final class LeasedStore extends ForwardingStore {
     private long seenNanos;
     private int seenVersions;
 
-    public LeasedStore(CheckedStore store, NodeContext node, MetadataImages images, long periodMs) {
+    public LeasedStore(CheckedStore store, NodeContext node, long periodMs) {
         super(store);
         this.store = store;
         this.node = node;
-        this.images = images;
         this.periodNanos = TimeUnit.MILLISECONDS.toNanos(periodMs);
         this.owner = node.random().nextUuid().toString();
     }
@@ -46,11 +45,16 @@ public final class LeasedStore extends ForwardingStore {
         return store.isReady() && isHeld() && problem.isEmpty();
     }
 
+    public Optional<String> generation() {
+        return store.knownGeneration();
+    }
+
     public Optional<String> problem() {
         return store.problem().or(() -> problem);
     }
 
-    private boolean isHeld() {
+    /** Whether this node may delete objects, as it may in a full store. */
+    public boolean isHeld() {
         return permission.getNow(false);
     }
 
@@ -61,7 +65,7 @@ public final class LeasedStore extends ForwardingStore {
             return;
         }
         try {
-            if (store.isReady()) {
+            if (isHeld() ? store.isVerified() : store.isReady()) {
                 requireNotClone();
                 renewOrWatch(nowNanos);
                 problem = Optional.empty();
@@ -81,12 +85,14 @@ public final class LeasedStore extends ForwardingStore {
     }
 
     private void renewOrWatch(long nowNanos) throws IOException, InterruptedException {
-        String found = read(key()).orElse(owner);
+        Optional<String> lease = read(key());
+        String found = lease.orElse(owner);
         if (!found.startsWith(owner)) {
             if (permission.isDone()) {
                 permission = new CompletableFuture<>();
             }
             if (!found.equals(seen)) {
+                write(challengeKey(), owner + " " + nowNanos);
                 seen = found;
                 seenNanos = node.clock().nanos();
                 // one change may be the last request of a process that was killed
@@ -100,8 +106,16 @@ public final class LeasedStore extends ForwardingStore {
                 return;
             }
         }
-        store.put(key(), Content.of((owner + " " + nowNanos).getBytes(StandardCharsets.UTF_8)))
-                .join();
+        Optional<String> challenge = read(challengeKey());
+        if (challenge.isEmpty()) {
+            // each read of a missing object would make the store write a probe
+            write(challengeKey(), owner);
+        }
+        String answer = owner + " " + challenge.orElse(owner);
+        if (!lease.equals(Optional.of(answer))) {
+            write(key(), answer);
+        }
+        seen = "";
         seenVersions = 0;
         renewedNanos = nowNanos;
         setWritable(true);
@@ -114,7 +128,7 @@ public final class LeasedStore extends ForwardingStore {
 
     /** Throws if the metadata marks this cluster as a clone, which must not take over while the original restarts. */
     private void requireNotClone() throws IOException {
-        for (String finding : TierTables.keys(images.current(), COPY_ROWS)) {
+        for (String finding : store.keys(COPY_ROWS)) {
             String consent = directory() + "accept-loss-" + finding;
             if (!new VerifiedReads(store).sizes(directory()).containsKey(consent)) {
                 setWritable(false);
@@ -132,12 +146,20 @@ public final class LeasedStore extends ForwardingStore {
                 .join();
     }
 
+    private void write(String key, String text) {
+        store.put(key, Content.of(text.getBytes(StandardCharsets.UTF_8))).join();
+    }
+
     private String directory() {
-        return TierTables.generation(images.current()).orElseThrow() + "/cluster/";
+        return generation().orElseThrow() + "/cluster/";
     }
 
     private String key() {
         return directory() + "writer-" + node.nodeId();
+    }
+
+    private String challengeKey() {
+        return directory() + "challenge-" + node.nodeId();
     }
 
     /** Deletes the lease, so that the next start need not wait for it to expire. Call it after the last {@link #check}. */

@@ -2,8 +2,8 @@ package io.jofka.node.tier.backup;
 
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.contains;
-import static org.hamcrest.Matchers.hasItem;
 import static org.hamcrest.Matchers.hasSize;
+import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.lessThan;
 
 import io.jofka.node.tier.proto.Chunk;
@@ -17,17 +17,25 @@ class BackupRulesTest {
     private static final long DAY_MS = 1_440 * MINUTE_MS;
 
     @Test
-    void scheduledBackupsThinOutAndRequestedOnesStay() {
+    void everyTimeWithinThePeriodKeepsItsBackup() {
         List<BackupStore.Listed> kept = new ArrayList<>();
-        long requestedMs = 4 * DAY_MS + 35 * MINUTE_MS;
         for (long nowMs = 0; nowMs <= 10 * DAY_MS; nowMs += 5 * MINUTE_MS) {
-            kept.addFirst(new BackupStore.Listed("", nowMs, nowMs != requestedMs, 1, "complete"));
-            kept.removeAll(BackupRules.expired(kept, nowMs, 7 * DAY_MS));
+            kept.addFirst(new BackupStore.Listed("", nowMs, true, 1, "complete"));
+            kept.removeAll(BackupRules.expired(kept, nowMs + MINUTE_MS - 7 * DAY_MS, _ -> true)
+                    .toList());
         }
 
-        assertThat(kept, hasSize(13 + 23 + 6 + 1));
-        assertThat(kept.stream().map(BackupStore.Listed::timeMs).toList(), hasItem(requestedMs));
-        assertThat(BackupRules.expired(kept, 100 * DAY_MS, 7 * DAY_MS), hasSize(kept.size() - 2));
+        assertThat(kept, hasSize(7 * 288 + 1));
+        assertThat(kept.getLast().timeMs(), is(3 * DAY_MS));
+        assertThat(
+                "the last one stays for good",
+                BackupRules.expired(kept, 100 * DAY_MS, _ -> true).toList(),
+                is(kept.subList(1, kept.size())));
+        assertThat(
+                "a damaged one stands for no other",
+                BackupRules.expired(kept, 100 * DAY_MS, one -> !one.equals(kept.getFirst()))
+                        .toList(),
+                is(kept.subList(2, kept.size())));
     }
 
     @Test

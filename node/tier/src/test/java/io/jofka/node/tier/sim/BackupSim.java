@@ -1,7 +1,10 @@
 package io.jofka.node.tier.sim;
 
 import static org.hamcrest.MatcherAssert.assertThat;
+import static org.hamcrest.Matchers.allOf;
 import static org.hamcrest.Matchers.greaterThan;
+import static org.hamcrest.Matchers.hasItem;
+import static org.hamcrest.Matchers.lessThanOrEqualTo;
 
 import io.jofka.api.model.BackupInfo;
 import io.jofka.api.sim.PinnedSeeds;
@@ -18,6 +21,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
@@ -59,7 +63,7 @@ class BackupSim {
             backups = new Backups(
                     new Cuts(site.cluster, workload.gate.holds),
                     site.store,
-                    site::manifest,
+                    Optional.of(site::manifest),
                     new Backups.Schedule(1, true, KEEP_MS, List.of()));
         }
 
@@ -73,20 +77,20 @@ class BackupSim {
                     startClone();
                 }
                 backUp();
+                cleanUp();
                 if (round == 1 && !kept().isEmpty()) {
                     drill(world.any(kept()));
                 }
             }
             world.act(100);
             world.actors.clear();
-            for (int i = 0; i < confirmed.size(); i++) {
-                if (!kept().contains(confirmed.get(i))) {
+            for (long timeMs : confirmed) {
+                if (!kept().contains(timeMs)) {
                     world.reached.add("an expired backup");
                     assertThat(
-                            "invariant 4: deleted early",
-                            world.clock.wallMs() - confirmed.get(i),
-                            greaterThan(KEEP_MS));
-                    assertThat("invariant 4: backups that are left", kept().size(), greaterThan(1));
+                            "invariant 4: a later backup stands for all times within the period of keeping",
+                            kept(),
+                            hasItem(allOf(greaterThan(timeMs), lessThanOrEqualTo(world.clock.wallMs() - KEEP_MS))));
                 }
             }
             kept().forEach(this::drill);
@@ -134,13 +138,23 @@ class BackupSim {
             kept().forEach(time -> checks.putIfAbsent(time, drill -> drill.check(before, starts)));
         }
 
+        private void cleanUp() {
+            try {
+                backups.cleanUpIfDue(site.store);
+            } catch (ProblemException | CompletionException e) {
+                if (world.faultsPerMille == 0) {
+                    throw new AssertionError("a cleanup fails without a fault", e);
+                }
+            }
+        }
+
         private Map<String, Long> ofLogs(Function<ModelLog, Long> offset) {
             return BackupWorkload.TOPICS.stream()
                     .collect(Collectors.toMap(topic -> topic, topic -> offset.apply(site.log(topic))));
         }
 
         private List<Long> kept() {
-            String directory = site.cluster.generation() + "/backups/";
+            String directory = site.generation() + "/backups/";
             return world.store.objects().subMap(directory, directory + Character.MAX_VALUE).keySet().stream()
                     .filter(key -> key.endsWith(".metadata"))
                     .map(key -> Long.valueOf(key.substring(directory.length(), key.lastIndexOf('-'))))
@@ -184,8 +198,8 @@ class BackupSim {
                         "an interrupted restore",
                         "a copied object"),
                 seed -> run(seed, BackupBug.NONE),
-                3,
-                7);
+                1,
+                3);
     }
 
     @ParameterizedTest

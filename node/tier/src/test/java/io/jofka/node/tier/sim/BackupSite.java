@@ -33,9 +33,13 @@ import io.jofka.node.tier.backup.BackupContext;
 import io.jofka.node.tier.format.Frame;
 import io.jofka.node.tier.format.Manifests;
 import io.jofka.node.tier.proto.Manifest;
+import io.jofka.node.tier.restore.BackupCatalog;
+import io.jofka.node.tier.restore.RestoreSources;
 import io.jofka.node.tier.store.CheckedStore;
 import io.jofka.node.tier.store.LeasedStore;
 import io.jofka.node.tier.store.ObjectStore;
+import io.jofka.node.tier.store.OwnStore;
+import io.jofka.node.tier.store.StoreIdentity;
 import io.jofka.node.tier.store.VerifiedReads;
 import java.util.HashMap;
 import java.util.List;
@@ -105,13 +109,21 @@ final class BackupSite implements MetadataImages, Network {
         this.cluster = new BackupContext(platform, progress.groups(), progress, progress, 1);
         this.checked = new CheckedStore(
                 bucket,
-                false,
+                StoreIdentity.ofTiering(false),
                 node,
                 this,
                 (table, revision, rows, _) ->
                         response(metadata.run(new MetadataCommand.ChangeTable(table, revision, rows))),
                 (_, _) -> 0);
-        this.store = new LeasedStore(checked, node, this, LEASE_PERIOD_MS);
+        this.store = new LeasedStore(checked, node, LEASE_PERIOD_MS);
+    }
+
+    String generation() {
+        return store.generation().orElseThrow();
+    }
+
+    BackupCatalog catalog(RestoreSources sources) {
+        return new BackupCatalog(cluster, new OwnStore("s3://bucket", store, checked, store), sources);
     }
 
     void connectToStore() {

@@ -22,6 +22,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -122,7 +123,12 @@ final class ModelLog {
         if (offset < start) {
             return new FetchService.FetchOutcome.Rejected(Fault.OFFSET_OUT_OF_RANGE, "deleted", offsets());
         }
-        long next = Math.max(offset, Math.min(offset + maxOffsets, isCommitted ? stable() : end));
+        long limit = Math.max(offset, Math.min(offset + maxOffsets, isCommitted ? stable() : end));
+        // a page ends with a whole batch
+        long next = Optional.ofNullable(batches.ceilingEntry(limit))
+                .filter(batch -> BatchHeader.read(batch.getValue(), 0).baseOffset() < limit)
+                .map(batch -> batch.getKey() + 1)
+                .orElse(limit);
         return new FetchService.FetchOutcome.Data(
                 LogSlice.of(bytes(offset, next), offset, next), offsets(), abortedIn(offset, next));
     }

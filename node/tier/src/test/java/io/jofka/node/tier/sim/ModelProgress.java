@@ -24,8 +24,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 /** The groups, the one queue and the restored idempotency keys of a cluster. All groups read the same partition. */
@@ -58,8 +58,8 @@ final class ModelProgress implements QueueStates, BackupContext.IdempotencyKeys 
                 Map.of(
                         "list",
                                 _ -> call(() -> new GroupResponse.Listing(offsets.keySet().stream()
-                                        .map(name ->
-                                                new GroupResponse.Listed(name, GroupType.CLASSIC, GroupState.EMPTY, ""))
+                                        .map(name -> new GroupResponse.Listed(
+                                                name, GroupType.CLASSIC, GroupState.EMPTY, "consumer"))
                                         .toList())),
                         "ask", arguments -> call(() -> response(arguments[0]))));
     }
@@ -105,7 +105,7 @@ final class ModelProgress implements QueueStates, BackupContext.IdempotencyKeys 
             QueueRef saved,
             List<String> topics,
             List<QueueStates.Progress> progress,
-            ToLongFunction<String> savedUntilMs) {
+            Function<String, Optional<Long>> savedUntilMs) {
         for (QueueStates.Progress one : progress) {
             nextJob = one.position();
             openJobs.clear();

@@ -21,12 +21,14 @@ import io.jofka.node.tier.format.Frame;
 import io.jofka.node.tier.format.ObjectKey;
 import io.jofka.node.tier.proto.DataObject;
 import io.jofka.node.tier.proto.Trailer;
+import io.jofka.node.tier.restore.RestoreRequest;
 import io.jofka.node.tier.restore.RestoreSources;
 import io.jofka.node.tier.restore.Restores;
 import io.jofka.node.tier.restore.SourceCopies;
 import io.jofka.node.tier.store.ForwardingStore;
 import io.jofka.node.tier.store.ObjectStore;
 import io.jofka.node.tier.store.VerifiedReads;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -77,7 +79,7 @@ final class RestoreDrill {
     }
 
     private String outsideOfSource(String key) {
-        if (key.startsWith(old.cluster.generation())) {
+        if (key.startsWith(old.generation())) {
             changedInSource.add(key);
         }
         return key;
@@ -89,15 +91,18 @@ final class RestoreDrill {
             site.connectToStore();
         }
         RestoreSources sources = new RestoreSources(new LinkedHashMap<>(Map.of("s3://bucket", bucket)));
-        Restores restores = new Restores(site.cluster, site.store, sources);
-        BackupChoice choice = new BackupChoice(null, old.cluster.generation(), time.toString());
+        Restores restores = new Restores(site.catalog(sources), site.store, (_, _) -> {});
+        BackupChoice choice = new BackupChoice(null, old.generation(), time.toString());
         if (world.bug == BackupBug.RESTORE_MARKS_ITS_SOURCE) {
             verifyAsOwn(sources, choice);
         }
-        repeat(() -> assertThat("invariant 4: damage", restores.verify(choice).damage(), empty()));
+        repeat(() -> assertThat(
+                "invariant 4: damage", site.catalog(sources).verify(choice).damage(), empty()));
         var spec = new BackupRestoreSpec(
                 choice, null, null, null, null, world.bug == BackupBug.NO_GAP ? Long.valueOf(0L) : null, null, null);
-        repeat(() -> restores.restore(spec, false).partitions().forEach(one -> ends.put(one.topic(), one.endOffset())));
+        repeat(() -> restores.restore(RestoreRequest.of(spec, false))
+                .partitions()
+                .forEach(one -> ends.put(one.topic(), one.endOffset())));
         repeat(() -> new SourceCopies(site.store, site.cluster, sources).copyAll(site::manifest));
         world.leases.remove(site.store);
         assertThat("invariant 5: changed in the source", changedInSource, empty());
@@ -107,9 +112,9 @@ final class RestoreDrill {
     private void verifyAsOwn(RestoreSources sources, BackupChoice choice) {
         BackupSite confused = new BackupSite(world, bucket);
         confused.metadata.nodes(1);
-        confused.setRow(TierTables.STATE, TierTables.GENERATION, ByteString.copyFromUtf8(old.cluster.generation()));
+        confused.setRow(TierTables.STATE, TierTables.GENERATION, ByteString.copyFromUtf8(old.generation()));
         confused.connectToStore();
-        repeat(() -> new Restores(confused.cluster, confused.store, sources).verify(choice));
+        repeat(() -> confused.catalog(sources).verify(choice));
     }
 
     /** Without faults, the last attempt must succeed. */
@@ -121,7 +126,7 @@ final class RestoreDrill {
                 command.run();
                 world.faultsPerMille = faults;
                 return;
-            } catch (ProblemException | CompletionException e) {
+            } catch (ProblemException | CompletionException | UncheckedIOException e) {
                 assertThat("invariant 4: " + e, attempt, lessThanOrEqualTo(FAULTY_ATTEMPTS));
                 if (SavedImages.isHalfRestored(site.current())) {
                     world.reached.add("an interrupted restore");

@@ -68,7 +68,7 @@ final class CheckedStoreTest implements MetadataImages, TableAdmin {
     private CheckedStore node(int id, ObjectStore store) {
         return new CheckedStore(
                 store,
-                true,
+                StoreIdentity.ofTiering(true),
                 new NodeContext(
                         id,
                         clock,

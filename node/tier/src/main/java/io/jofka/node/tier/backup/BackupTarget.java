@@ -1,0 +1,26 @@
+package io.jofka.node.tier.backup;
+
+import io.jofka.api.batch.BatchReader;
+import io.jofka.node.metadata.RemoteLog;
+import io.jofka.node.tier.proto.Manifest;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/**
+ * Where a backup goes, and how.
+ *
+ * @param tiered reads the manifests of tiered partitions; empty if their objects are in another store, so that their records are copied
+ * @param compareMs how often the chunks of a compacted partition are compared with its log
+ * @param observer gets each batch that is copied, on any thread
+ */
+record BackupTarget(
+        BackupStore store,
+        StorePin pin,
+        Optional<Function<RemoteLog, CompletableFuture<Manifest>>> tiered,
+        long compareMs,
+        Consumer<BatchReader> observer) {
+    /** How long a backup waits for a partition, a coordinator or the store. It then goes on without the first two. */
+    static final int PATIENCE_MS = 15_000;
+}

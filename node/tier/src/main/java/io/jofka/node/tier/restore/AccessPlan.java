@@ -1,0 +1,100 @@
+package io.jofka.node.tier.restore;
+
+import com.google.common.collect.Lists;
+import com.google.common.collect.Maps;
+import io.jofka.api.fault.Fault;
+import io.jofka.node.access.AccessTables;
+import io.jofka.node.access.AclOperation;
+import io.jofka.node.access.AclRule;
+import io.jofka.node.access.Permission;
+import io.jofka.node.access.Resource;
+import io.jofka.node.access.ResourceType;
+import io.jofka.node.controller.AccessAdmin;
+import io.jofka.node.metadata.MetadataCommand.QuotaChange;
+import io.jofka.node.metadata.MetadataCommand.UserChange;
+import io.jofka.node.metadata.MetadataImage;
+import io.jofka.node.rest.CallerAccess;
+import io.jofka.node.rest.ProblemException;
+import io.jofka.node.server.Platform;
+import io.jofka.node.tier.backup.BackupContents;
+import io.jofka.node.tier.backup.BackupContext;
+import java.util.Comparator;
+import java.util.List;
+import java.util.OptionalDouble;
+import java.util.TreeMap;
+
+/** The users, ACLs and quotas of a backup that this cluster lacks. What it has stays as it is. */
+record AccessPlan(List<UserChange> users, List<AclRule> acls, List<QuotaChange> quotas) {
+    private static final int ITEMS_AT_ONCE = 500;
+
+    /** Changes nothing, and throws a problem for whatever would stop the restore. */
+    static AccessPlan of(RestoreInput input, List<String> notes) {
+        RestoreRequest request = input.request();
+        AccessPlan missing =
+                missing(input.savedImage().access(), input.ownImage().access());
+        if (!request.hasAccess()) {
+            if (request.isForAllTopics() && !request.isCopy() && input.backup().getAccessItems() > 0) {
+                notes.add("The backup also has "
+                        + missing(
+                                        input.savedImage().access(),
+                                        MetadataImage.empty().access())
+                                .summary() + ". To restore them, add --access.");
+            }
+            return new AccessPlan(List.of(), List.of(), List.of());
+        } else if (input.backup().getLacksAccess()) {
+            throw BackupContext.rejection("The backup has no users, ACLs and quotas. Leave out --access.");
+        }
+        CallerAccess caller = CallerAccess.current();
+        caller.require(AclOperation.ALTER, ResourceType.CLUSTER, Resource.CLUSTER.name());
+        if (!missing.quotas().isEmpty()) {
+            caller.require(AclOperation.ALTER_CONFIGS, ResourceType.CLUSTER, Resource.CLUSTER.name());
+        }
+        if (!missing.users().stream().map(UserChange::user).allMatch(caller::mayChangeUser)) {
+            throw new ProblemException(Fault.FORBIDDEN, "Only a super user can restore super users.");
+        }
+        notes.add((request.isDryRun() ? "Would add " : "Added ") + missing.summary() + ".");
+        return missing;
+    }
+
+    private static AccessPlan missing(AccessTables saved, AccessTables own) {
+        return new AccessPlan(
+                saved.users().names().stream()
+                        .filter(user -> !own.users().names().contains(user))
+                        .map(user -> new UserChange(
+                                user,
+                                List.copyOf(saved.users().credentials(user).values()),
+                                List.of()))
+                        .toList(),
+                // with the rules that allow before those that deny, a user could have too many rights meanwhile
+                BackupContents.acls(saved).stream()
+                        .filter(acl -> !own.acls().contains(acl))
+                        .sorted(Comparator.comparing(acl -> acl.permission() != Permission.DENY))
+                        .toList(),
+                saved.quotas().entities().stream()
+                        .filter(entity -> !own.quotas().entities().contains(entity))
+                        .map(entity -> new QuotaChange(
+                                entity,
+                                new TreeMap<>(
+                                        Maps.transformValues(saved.quotas().of(entity), OptionalDouble::of))))
+                        .toList());
+    }
+
+    private String summary() {
+        return BackupChooser.count(users.size(), "user") + ", " + BackupChooser.count(acls.size(), "ACL") + " and "
+                + BackupChooser.count(quotas.size(), "quota");
+    }
+
+    /** ACLs come last, since they may take rights from the caller. */
+    void apply(Platform platform) {
+        AccessAdmin admin = platform.metadata().access();
+        Lists.partition(users, ITEMS_AT_ONCE)
+                .forEach(some -> RestoreInput.requireAccepted(
+                        "Users", platform.security().users().alter(some, BackupContext.TIMEOUT_MS)));
+        Lists.partition(quotas, ITEMS_AT_ONCE)
+                .forEach(some -> RestoreInput.requireAccepted(
+                        "Quotas", admin.alterQuotas(some, false, BackupContext.TIMEOUT_MS)));
+        Lists.partition(acls, ITEMS_AT_ONCE)
+                .forEach(
+                        some -> RestoreInput.requireAccepted("ACLs", admin.createAcls(some, BackupContext.TIMEOUT_MS)));
+    }
+}

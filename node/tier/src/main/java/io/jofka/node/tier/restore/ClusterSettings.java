@@ -1,0 +1,129 @@
+package io.jofka.node.tier.restore;
+
+import io.jofka.node.access.AclRule;
+import io.jofka.node.access.Permission;
+import io.jofka.node.metadata.BalanceState;
+import io.jofka.node.metadata.FeatureTable;
+import io.jofka.node.metadata.ImageRecords;
+import io.jofka.node.metadata.MetadataImage;
+import io.jofka.node.metadata.MetadataRecord;
+import io.jofka.node.metadata.NamedConfigs;
+import io.jofka.node.metadata.RecoveryMargins;
+import io.jofka.node.metadata.TierTables;
+import io.jofka.node.metadata.config.NodeConfigKeys;
+import io.jofka.node.registry.machine.RecoveredIds;
+import io.jofka.node.rest.CallerAccess;
+import io.jofka.node.tier.backup.BackupStore;
+import io.jofka.node.tier.backup.SavedImages;
+import io.jofka.node.tier.proto.Lineage;
+import io.jofka.node.tier.proto.Lineage.Stage;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Plans the metadata that a whole cluster gets before its topics. Pure.
+ *
+ * @param notes receives sentences for the operator
+ */
+record ClusterSettings(RestoreChecks checks, List<String> notes) {
+    /** No inner list may be split. */
+    List<List<MetadataRecord>> steps() {
+        RestoreInput input = checks.input();
+        MetadataImage saved = input.savedImage();
+        RestoredAccess access = new RestoredAccess(
+                saved.access(),
+                input.ownImage().access(),
+                RestoreChecks.wasEnforced(input.backup().getMetadata(), saved.nodeConfigs("")),
+                CallerAccess.current().caller().login().principal().toString());
+        notes.addAll(access.notes(input.stage() != Stage.TOPICS));
+        checks.reportAccess(notes);
+        noteOmissions(input);
+        List<List<MetadataRecord>> steps = new ArrayList<>();
+        if (input.stage() == Stage.NONE) {
+            // the block starts at zero, so the controller rejects it once this cluster has assigned an id
+            steps.add(List.of(
+                    new MetadataRecord.ProducerIdBlock(-1, 0, saved.nextProducerId() + RecoveryMargins.PRODUCER_IDS),
+                    lineage(input, Stage.SETTINGS)));
+        }
+        if (input.stage() != Stage.TOPICS) {
+            steps.addAll(access.stepsWithSettings(settings(saved, input.ownImage())));
+            steps.add(Stream.concat(
+                            RecoveredIds.skipIdsRecord(saved, 1).stream(), Stream.of(lineage(input, Stage.TOPICS)))
+                    .toList());
+        }
+        return steps;
+    }
+
+    static MetadataRecord lineage(RestoreInput input, Stage next) {
+        String generation = input.source().directory().generation();
+        Lineage lineage = SavedImages.lineage(input.savedImage()).toBuilder()
+                .setStage(next)
+                .setSource(generation)
+                .putAncestors(generation, input.source().listed().timeMs())
+                .setFingerprint(input.source().listed().key())
+                .build();
+        return RestoreInput.row(TierTables.RESTORE, "lineage", Optional.of(lineage.toByteString()));
+    }
+
+    private void noteOmissions(RestoreInput input) {
+        MetadataImage saved = input.savedImage();
+        saved.allNodeConfigs().keySet().stream()
+                .filter(key -> isTiedToNodes(key) && !key.startsWith(BalanceState.NAME))
+                .forEach(key -> notes.add(
+                        "The settings of " + NamedConfigs.owner(key) + " are not restored: the nodes are new."));
+        saved.topics().stream()
+                .filter(topic -> !BalanceState.pins(saved, topic.id()).isEmpty())
+                .forEach(topic ->
+                        notes.add("The pins of topic " + topic.name() + " are not restored: the nodes are new."));
+        BackupSource source = input.source().source();
+        for (BackupStore directory : source.generations()) {
+            source.newest(directory, _ -> true, _ -> true)
+                    .filter(other -> other.backup()
+                            .getMetadata()
+                            .getAncestorsList()
+                            .contains(input.source().directory().generation()))
+                    .ifPresent(other -> notes.add(
+                            "Generation " + directory.generation() + " was restored from this one, and last saved at "
+                                    + other.listed().time() + ". Its records and changes are not included."));
+        }
+    }
+
+    /** Settings, schemas, ACLs and quotas. Denials come first, so that no step grants too much. */
+    private static List<MetadataRecord> settings(MetadataImage saved, MetadataImage own) {
+        return ImageRecords.of(saved).stream()
+                .filter(record -> switch (record) {
+                    case MetadataRecord.NodeConfig config -> !isTiedToNodes(config.node());
+                    case MetadataRecord.UserSeed _ -> own.users().seed().isEmpty();
+                    case MetadataRecord.Acl _ -> true;
+                    case MetadataRecord.Quota quota ->
+                        !own.access().quotas().of(quota.entity()).containsKey(quota.key());
+                    case MetadataRecord.TableChange change -> change.table().equals(FeatureTable.SCHEMAS);
+                    default -> false;
+                })
+                .map(record ->
+                        record instanceof MetadataRecord.NodeConfig config ? withoutOwnKeys(config, own) : record)
+                .sorted(Comparator.comparing(record ->
+                        !(record instanceof MetadataRecord.Acl(AclRule acl) && acl.permission() == Permission.DENY)))
+                .toList();
+    }
+
+    /** What is set in this cluster stays, such as its security mode. */
+    private static MetadataRecord withoutOwnKeys(MetadataRecord.NodeConfig config, MetadataImage own) {
+        Map<String, Optional<String>> entries = new HashMap<>(config.entries());
+        entries.remove(NodeConfigKeys.RECOVERY_MODE);
+        entries.keySet().removeAll(own.nodeConfigs(config.node()).keySet());
+        return new MetadataRecord.NodeConfig(config.node(), entries);
+    }
+
+    /** The settings of one node, and the pins of a topic. */
+    private static boolean isTiedToNodes(String configKey) {
+        return !configKey.isEmpty()
+                && !configKey.equals(BalanceState.NAME)
+                && NamedConfigs.of(configKey).isEmpty();
+    }
+}

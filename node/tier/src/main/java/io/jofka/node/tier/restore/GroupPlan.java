@@ -1,0 +1,148 @@
+package io.jofka.node.tier.restore;
+
+import com.google.common.collect.Maps;
+import io.jofka.api.model.BackupGroup;
+import io.jofka.node.access.AclOperation;
+import io.jofka.node.access.ResourceType;
+import io.jofka.node.common.TopicPartition;
+import io.jofka.node.controller.TopicAdmin;
+import io.jofka.node.groups.message.GroupRequest;
+import io.jofka.node.groups.message.GroupResponse;
+import io.jofka.node.groups.message.GroupState;
+import io.jofka.node.groups.rest.GroupCalls;
+import io.jofka.node.metadata.NamedConfigs;
+import io.jofka.node.metadata.OffsetGaps;
+import io.jofka.node.metadata.config.StartKeys;
+import io.jofka.node.queues.coordinator.QueueBackups;
+import io.jofka.node.queues.coordinator.QueueRef;
+import io.jofka.node.rest.CallerAccess;
+import io.jofka.node.rest.ProblemException;
+import io.jofka.node.tier.backup.BackupContext;
+import io.jofka.node.tier.backup.ClientRestores;
+import io.jofka.node.tier.proto.SavedLog;
+import io.jofka.node.tier.proto.SavedProgress;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The offsets and settings that a restore gives to a group.
+ *
+ * @param changed those of the positions that are committed
+ * @param configs the settings that it lacks
+ */
+record GroupPlan(String name, List<Position> positions, List<Position> changed, Map<String, String> configs) {
+    /** Changes nothing. Blocks, and throws a problem for whatever would stop the restore. */
+    static List<GroupPlan> of(
+            RestoreInput input, List<TopicPlan> topics, List<GroupResponse.Listed> ownGroups, List<String> notes) {
+        RestoreRequest request = input.request();
+        Stream<SavedProgress> selected = input.backup().getGroupsList().stream()
+                .filter(one -> request.kind() == RestoreRequest.Kind.GROUP
+                        ? request.matches(one.getName())
+                        : request.restoresTopics() && request.hasGroups());
+        Map<String, GroupResponse.Listed> own = Maps.uniqueIndex(ownGroups, GroupResponse.Listed::group);
+        Set<String> queues =
+                QueueBackups.in(input.ownImage()).stream().map(QueueRef::name).collect(Collectors.toSet());
+        List<GroupPlan> groups = new ArrayList<>();
+        Position.byName(selected, topics).forEach((savedName, positions) -> {
+            String name = request.prefix() + savedName;
+            CallerAccess.current().require(AclOperation.READ, ResourceType.GROUP, name);
+            if (queues.contains(name)) {
+                throw BackupContext.rejection(
+                        "Group " + name + " has the name of a queue. Delete that, or add --no-groups.");
+            }
+            // a consumer that came too early to a restored topic may have skipped records
+            Set<TopicPartition> kept =
+                    own.containsKey(name) && request.restoresTopics() ? committed(input.cluster(), name) : Set.of();
+            List<Position> changed = positions.stream()
+                    .filter(one -> one.topic().isWritten() || !kept.contains(one.partition()))
+                    .toList();
+            changed.forEach(one -> CallerAccess.current()
+                    .require(AclOperation.READ, ResourceType.TOPIC, one.topic().name()));
+            if (!changed.isEmpty()
+                    && Optional.ofNullable(own.get(name))
+                            .filter(group -> group.state() != GroupState.EMPTY)
+                            .isPresent()) {
+                throw BackupContext.rejection("Group " + name + " has members, so its offsets cannot be set. Stop them"
+                        + (request.restoresTopics() ? ", or add --no-groups." : ", and repeat the restore."));
+            }
+            RestoreChecks.requireMetadataFits(
+                    changed.stream().map(Position::saved).toList(),
+                    input.configs().startNumber(StartKeys.OFFSET_METADATA));
+            groups.add(new GroupPlan(
+                    name, positions, changed, request.isCluster() ? Map.of() : configs(input, savedName, name, notes)));
+        });
+        return List.copyOf(groups);
+    }
+
+    private static Set<TopicPartition> committed(BackupContext cluster, String group) {
+        return new GroupCalls(cluster.groups())
+                .ask(new GroupRequest.FetchOffsets(group, Optional.empty(), -1, Optional.empty())).positions().stream()
+                        .map(one -> one.offset().partition())
+                        .collect(Collectors.toSet());
+    }
+
+    private static Map<String, String> configs(RestoreInput input, String savedName, String name, List<String> notes) {
+        Map<String, String> own = input.ownImage().nodeConfigs(NamedConfigs.GROUP.key(name));
+        Map<String, String> missing = Map.copyOf(Maps.filterKeys(
+                input.savedImage().nodeConfigs(NamedConfigs.GROUP.key(savedName)),
+                key -> ClientRestores.isGroupSetting(key) && !own.containsKey(key)));
+        try {
+            if (!missing.isEmpty()) {
+                CallerAccess.current().require(AclOperation.ALTER_CONFIGS, ResourceType.GROUP, name);
+                input.configure(TopicAdmin.Resource.GROUP, name, missing, true);
+            }
+            return missing;
+        } catch (ProblemException e) {
+            notes.add(RestoreRun.omission("The settings of group " + name + " are not restored", e));
+            return Map.of();
+        }
+    }
+
+    BackupGroup content() {
+        return new BackupGroup(name, positions.stream().map(Position::address).toList(), configs);
+    }
+
+    /** Call it when the topics have their records. */
+    void apply(RestoreInput input) {
+        input.cluster()
+                .commit(
+                        name,
+                        changed.stream()
+                                .map(one -> new GroupRequest.NewOffset(
+                                        one.partition(),
+                                        offset(input, one),
+                                        OptionalInt.empty(),
+                                        one.saved().getMetadata()))
+                                .toList());
+        input.configure(TopicAdmin.Resource.GROUP, name, configs, false);
+    }
+
+    /** A group that had read everything continues behind the gap, since Kafka's tools would count that as lag. */
+    private static long offset(RestoreInput input, Position position) {
+        long offset = position.offset();
+        SavedLog saved = position.log();
+        if (input.request().isCluster() && !position.saved().getHadMembers()) {
+            // a program that only stores its offsets here may compare them with its own, as a drill does
+            return offset;
+        } else if (position.topic().isWritten()) {
+            // markers and aborted records may follow it; tiered objects are not fetched to find that out
+            boolean mayBeAtEnd = input.source().pieces(saved).stream()
+                    .noneMatch(
+                            piece -> piece.object() == null ? piece.baseOffset() > offset : piece.endOffset() > offset);
+            return mayBeAtEnd
+                            && !new ExistingLog(input.cluster(), position.partition())
+                                    .hasRecords(offset, saved.getEndOffset())
+                    ? position.topic().nextOffset(saved)
+                    : offset;
+        }
+        ExistingLog log = new ExistingLog(input.cluster(), position.partition());
+        return Math.clamp(
+                OffsetGaps.shift(input.ownImage(), position.partition(), offset, 1) - 1, log.start(), log.end());
+    }
+}
