@@ -56,13 +56,13 @@ public final class BackupStore {
     /** @param head without its delta */
     public record Stored(BackupHead head, Backup backup) {}
 
-    private record Base(Chunk chunk, ByteString bytes) {}
+    private record CachedManifest(Chunk chunk, ByteString bytes) {}
 
     private final ObjectStore store;
     private final String generation;
 
     /** Backups that follow each other share it. */
-    private volatile Base lastBase = new Base(Chunk.getDefaultInstance(), ByteString.EMPTY);
+    private volatile CachedManifest lastBase = new CachedManifest(Chunk.getDefaultInstance(), ByteString.EMPTY);
 
     public BackupStore(ObjectStore store, String generation) {
         this.store = store;
@@ -137,7 +137,7 @@ public final class BackupStore {
     }
 
     private Optional<ByteString> base(Chunk chunk) {
-        Base known = lastBase;
+        CachedManifest known = lastBase;
         if (chunk.getBytes() == 0 || known.chunk().equals(chunk)) {
             return Optional.of(chunk.getBytes() == 0 ? ByteString.EMPTY : known.bytes());
         }
@@ -145,7 +145,7 @@ public final class BackupStore {
                 key(chunk),
                 chunk.getBytes(),
                 bytes -> inflate(ByteString.copyFrom(Frame.verified(key(chunk), bytes, chunk.getCrc()))));
-        found.ifPresent(bytes -> lastBase = new Base(chunk, bytes));
+        found.ifPresent(bytes -> lastBase = new CachedManifest(chunk, bytes));
         return found;
     }
 
