@@ -154,7 +154,11 @@ class OptionsIT {
                 .replace("@", name)
                 .replace("FILE", "DIR/input")
                 .strip());
-        String effects = result.effects() + String.join("\n", proxy.take()) + "\n"
+        // the calls of a transfer carry the objects of a folder, whose names are random
+        List<String> requests = proxy.take().stream()
+                .filter(request -> !request.contains("/backups/transfers/"))
+                .toList();
+        String effects = result.effects() + String.join("\n", requests) + "\n"
                 + (usual.check().isEmpty()
                         ? ""
                         : run(usual.check().replace("@", name)).effects());
@@ -163,10 +167,10 @@ class OptionsIT {
         return new Seen(result.exit(), lasting(effects.replace(name, "@")));
     }
 
-    /** Without times, ids, measured figures, the progress of a check in the background, and the order of lines. */
+    /** Without times, ids, measured figures, the growing gap of repeated restores, the progress of a check in the background, and the order of lines. */
     private static String lasting(String text) {
         return text.replaceAll(
-                        "(?m)^(<= |p50 |\\d{4}-).*\\R|[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}|\\d{4}-\\d\\d-\\d\\dT[0-9:.]+Z|\\d{13}| in [0-9.]+ .*|(?i)(index\"?|epoch|timeoutMs|after)[ :=]+\\d{2,}|(coordinator|oldest seconds) +\\d+|password +\\S+",
+                        "(?m)^(<= |p50 |\\d{4}-).*\\R|[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}|\\d{4}-\\d\\d-\\d\\dT[0-9:.]+Z|\\d{13}| in [0-9.]+ .*|(?i)(index\"?|epoch|timeoutMs|after)[ :=]+\\d{2,}|(coordinator|oldest seconds) +\\d+|password +\\S+|(?<=New records start )[0-9,]+",
                         "")
                 .replaceAll("STATE +(?=OFFSETS)|(checking|no damage found) +(?=- )", "")
                 .lines()
