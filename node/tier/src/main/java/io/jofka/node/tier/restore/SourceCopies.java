@@ -65,11 +65,20 @@ public final class SourceCopies extends ForwardingStore {
                         .toList();
         CompletableFuture<byte[]> read = store.get(key, from, length);
         for (String directory : row.stream().skip(1).toList()) {
-            read = read.exceptionallyCompose(failure -> Throwables.getRootCause(failure) instanceof NoSuchFileException
-                    ? sources.at(row.getFirst()).store().get(directory + key.substring(name), from, length)
-                    : CompletableFuture.failedFuture(failure));
+            for (ObjectStore source : sources.candidates(row.getFirst())) {
+                read = read.exceptionallyCompose(
+                        failure -> Throwables.getRootCause(failure) instanceof NoSuchFileException
+                                ? source.get(directory + key.substring(name), from, length)
+                                : CompletableFuture.failedFuture(failure));
+            }
         }
-        return read;
+        return row.isEmpty()
+                ? read
+                : read.exceptionallyCompose(failure -> {
+                    // a node that lacks the source must say so, instead of reporting a lost object
+                    var _ = sources.at(row.getFirst());
+                    return CompletableFuture.failedFuture(failure);
+                });
     }
 
     /** Copies the objects of all such partitions. One that fails does not hold up the others. Blocks. */
