@@ -67,6 +67,9 @@ public final class Model {
 
     public void restoreTopic(TopicFacts topic) {
         topics.put(topic.name(), topic);
+        queues.replaceAll((name, queue) -> queue.topicName().equals(topic.name())
+                ? new QueueFacts(name, topic.name(), Optional.of(topic))
+                : queue);
         noteChange();
     }
 

@@ -204,7 +204,8 @@ public record BackupContext(
         }
     }
 
-    private boolean pause() {
+    /** Waits a moment, or for newer metadata. Returns false if it was interrupted. */
+    boolean pause() {
         try {
             var _ = platform.images().await(currentImage().index() + 1, PAUSE_MS);
             return true;

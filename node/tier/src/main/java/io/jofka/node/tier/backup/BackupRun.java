@@ -70,6 +70,9 @@ final class BackupRun {
             }
             if (attempt == ATTEMPTS || overtaken.isEmpty()) {
                 return new Result(cut.timeMs(), cut.image(), manifest(cut, logs, selection, exclusion));
+            } else if (attempt > 1) {
+                // a leader rejects reads of deleted records a moment before it reports its new start
+                boolean _ = cluster.pause();
             }
         }
     }

@@ -198,8 +198,8 @@ class BackupSim {
                         "an interrupted restore",
                         "a copied object"),
                 seed -> run(seed, BackupBug.NONE),
-                1,
-                3);
+                3,
+                5);
     }
 
     @ParameterizedTest
