@@ -92,7 +92,6 @@ public final class BackupBench {
         }
     }
 
-    /** Measures the first backups of idle partitions. The others of the week have no topics, since a list reads only summaries. */
     private void idleWeek() {
         Path objects = Path.of(System.getProperty("java.io.tmpdir"), "jofka-s3-" + UUID.randomUUID());
         try (S3Server store = S3Server.minio(objects);
@@ -101,17 +100,8 @@ public final class BackupBench {
             BackupAdmin backups = client.admin().backups();
             node.api().createTopic("idle", IDLE_PARTITIONS, Map.of());
             TypedLoad.produce(node, IDLE_PARTITIONS, i -> new ProducerRecord<>("idle", i, null, new byte[100]));
-            backups.create();
-            long first = bytes(objects);
-            IntStream.range(0, ROUNDS).forEach(_ -> backups.create());
-            figures.add(
-                    "jofka",
-                    "size_of_a_week",
-                    kind,
-                    (first + (bytes(objects) - first) * (double) BACKUPS_OF_A_WEEK / ROUNDS) / 1e6,
-                    "MB");
-            node.api().delete("/topics/idle").orFail();
-            IntStream.range(1 + ROUNDS, BACKUPS_OF_A_WEEK).forEach(_ -> backups.create());
+            IntStream.range(0, BACKUPS_OF_A_WEEK).forEach(_ -> backups.create());
+            figures.add("jofka", "size_of_a_week", kind, bytes(objects) / 1e6, "MB");
             long began = System.nanoTime();
             int listed = backups.list(null).size();
             figures.add("jofka", "list", listed + " backups", (System.nanoTime() - began) / 1e9, "s");
