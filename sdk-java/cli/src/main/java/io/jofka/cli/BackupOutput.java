@@ -134,11 +134,7 @@ record BackupOutput(Main main) {
             readers(content);
         }
         if (!all.isEmpty()) {
-            out.printMessage("Records and changes after that time are not restored."
-                    + (all.stream().anyMatch(RestoredPartition::tiered)
-                            ? " For those that tiering has uploaded, add --topic NAME --as OTHER --later-records --generation "
-                                    + report.generation() + " --at " + report.metadataSavedAt() + "."
-                            : ""));
+            out.printMessage("Records and changes after that time are not restored.");
         }
         sentences(report.damage(), report.notes()).forEach(out::printMessage);
     }

@@ -144,6 +144,7 @@ class RestoreOptionsIT {
         aDeletedTopicComesBackWithItsReaders();
         aWholeClusterComesBack();
         damageStopsOnlyItsTopic();
+        aQueueDoesNotComeBackWithoutItsJobs();
 
         String help = cli("restore --help").ok();
         String common = cli("topic list --help").ok();
@@ -205,16 +206,30 @@ class RestoreOptionsIT {
         run(
                 "group reset audit --topic orders --to latest",
                 "group reset billing --topic orders --to latest",
+                "group reset audit --topic jobs --to latest",
                 "queue delete mail",
                 "acl delete ann read topic orders");
 
-        restore("--group audit").ok();
-        assertThat(List.of(offset("audit"), offset("billing")), contains(1L, 4L));
+        assertThat(restore("--group audit").ok(), containsString("had no offset in jobs-0 at the backup"));
+        assertThat(get("/groups/audit/offsets").findValuesAsText("offset"), contains("0", "1"));
+        assertThat(offset("billing"), is(4L));
+        node.api().delete("/groups/audit/offsets?topics=jobs").orFail();
         assertThat(restore("--queue mail").ok(), containsString("is paused until"));
         assertThat(get("/queues/mail").path("paused").asBoolean(), is(true));
         assertThat(restore("--access").ok(), containsString("Added 0 users, 1 ACL"));
         assertThat(cli("acl list").ok(), containsString("ann"));
         assertThat("the topic is not touched", end("orders"), is(4L));
+    }
+
+    private static void aQueueDoesNotComeBackWithoutItsJobs() {
+        run("queue delete mail");
+        node.api()
+                .post("/topics/jobs/partitions/0/truncate", "{\"beforeOffset\":2}")
+                .orFail();
+
+        assertThat(restore("--queue mail").failed(1), containsString("the records before offset 2 have been deleted"));
+        assertThat(node.api().get("/queues/mail").status(), is(404));
+        assertThat(restore("--queue mail --accept-loss").ok(), containsString("needs jobs-0 from offset 1"));
     }
 
     private static void aDeletedTopicComesBackWithItsReaders() {

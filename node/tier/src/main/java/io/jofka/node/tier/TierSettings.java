@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -179,7 +180,7 @@ public record TierSettings(
     public static TierSettings of(Settings settings) {
         return new TierSettings(
                 settings.text(URL),
-                store(settings),
+                store(settings, UnaryOperator.identity()),
                 settings.number(INTERVAL),
                 settings.number(CACHE),
                 settings.number(UPLOAD_RATE),
@@ -223,13 +224,12 @@ public record TierSettings(
         if (replaced.containsKey(ACCESS_KEY)) {
             replaced.putAll(Map.of(CREDENTIALS, "keys", SESSION_TOKEN, ""));
         }
+        UnaryOperator<String> settingNames =
+                text -> text.replaceAll("jofka\\.tier\\.(url|endpoint|region|access-key|secret-key)", prefix + "$1");
         try {
-            return store(settings.withOverrides(replaced));
+            return store(settings.withOverrides(replaced), settingNames);
         } catch (Settings.BadSettings e) {
-            throw new Settings.BadSettings(e.faults().stream()
-                    .map(fault -> fault.replaceAll(
-                            "jofka\\.tier\\.(url|endpoint|region|access-key|secret-key)", prefix + "$1"))
-                    .toList());
+            throw new Settings.BadSettings(e.faults().stream().map(settingNames).toList());
         }
     }
 
@@ -267,7 +267,7 @@ public record TierSettings(
         return url.startsWith("file:");
     }
 
-    private static Supplier<BlockingStore> store(Settings settings) {
+    private static Supplier<BlockingStore> store(Settings settings, UnaryOperator<String> settingNames) {
         String url = settings.text(URL);
         if (url.isEmpty()) {
             return () -> {
@@ -281,7 +281,7 @@ public record TierSettings(
             return () -> new DirectoryStore(directory);
         }
         Bucket bucket = bucket(settings);
-        return () -> new S3Store(bucket, IDLE_TIMEOUT);
+        return () -> new S3Store(bucket, IDLE_TIMEOUT, settingNames);
     }
 
     private static Path directory(String url) {

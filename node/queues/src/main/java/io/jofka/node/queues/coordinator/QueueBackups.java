@@ -142,6 +142,14 @@ public record QueueBackups(QueueAdmin admin) implements QueueStates {
         return saved.build();
     }
 
+    /** The first offset that a saved queue still needs. */
+    public static long firstNeeded(long position, List<ByteString> pages) {
+        return pages.stream()
+                .flatMap(page -> QueueKind.parse(OpenPage.parser(), page.toByteArray()).getRunsList().stream())
+                .mapToLong(run -> run.getRange().getFirst())
+                .reduce(position, Math::min);
+    }
+
     public static ByteString withoutReasons(ByteString page) {
         OpenPage.Builder changed = QueueKind.parse(OpenPage.parser(), page.toByteArray()).toBuilder();
         changed.getRunsBuilderList().forEach(run -> run.getRangeBuilder().clearReason());

@@ -35,11 +35,7 @@ record ClusterSettings(RestoreChecks checks, List<String> notes) {
     List<List<MetadataRecord>> steps() {
         RestoreInput input = checks.input();
         MetadataImage saved = input.savedImage();
-        RestoredAccess access = new RestoredAccess(
-                saved.access(),
-                input.ownImage().access(),
-                RestoreChecks.wasEnforced(input.backup().getMetadata(), saved.nodeConfigs("")),
-                CallerAccess.current().caller().login().principal().toString());
+        RestoredAccess access = access(input);
         notes.addAll(access.notes(input.stage() != Stage.TOPICS));
         checks.reportAccess(notes);
         noteOmissions(input);
@@ -57,6 +53,20 @@ record ClusterSettings(RestoreChecks checks, List<String> notes) {
                     .toList());
         }
         return steps;
+    }
+
+    /** The steps that follow the topics and their readers. */
+    static List<List<MetadataRecord>> admission(RestoreInput input) {
+        return access(input).admission(input.stage() != Stage.TOPICS);
+    }
+
+    private static RestoredAccess access(RestoreInput input) {
+        return new RestoredAccess(
+                input.savedImage().access(),
+                input.ownImage().access(),
+                RestoreChecks.wasEnforced(
+                        input.backup().getMetadata(), input.savedImage().nodeConfigs("")),
+                CallerAccess.current().caller().login().principal().toString());
     }
 
     static MetadataRecord lineage(RestoreInput input, Stage next) {
@@ -93,13 +103,13 @@ record ClusterSettings(RestoreChecks checks, List<String> notes) {
         }
     }
 
-    /** Settings, schemas, ACLs and quotas. Denials come first, so that no step grants too much. */
+    /** Settings, schemas, quotas and the ACLs that deny. Those come first, so that no step grants too much. */
     private static List<MetadataRecord> settings(MetadataImage saved, MetadataImage own) {
         return ImageRecords.of(saved).stream()
                 .filter(record -> switch (record) {
                     case MetadataRecord.NodeConfig config -> !isTiedToNodes(config.node());
                     case MetadataRecord.UserSeed _ -> own.users().seed().isEmpty();
-                    case MetadataRecord.Acl _ -> true;
+                    case MetadataRecord.Acl(AclRule acl) -> acl.permission() == Permission.DENY;
                     case MetadataRecord.Quota quota ->
                         !own.access().quotas().of(quota.entity()).containsKey(quota.key());
                     case MetadataRecord.TableChange change -> change.table().equals(FeatureTable.SCHEMAS);
@@ -107,8 +117,7 @@ record ClusterSettings(RestoreChecks checks, List<String> notes) {
                 })
                 .map(record ->
                         record instanceof MetadataRecord.NodeConfig config ? withoutOwnKeys(config, own) : record)
-                .sorted(Comparator.comparing(record ->
-                        !(record instanceof MetadataRecord.Acl(AclRule acl) && acl.permission() == Permission.DENY)))
+                .sorted(Comparator.comparing(record -> !(record instanceof MetadataRecord.Acl)))
                 .toList();
     }
 

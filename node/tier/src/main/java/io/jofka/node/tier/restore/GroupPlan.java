@@ -22,6 +22,7 @@ import io.jofka.node.tier.backup.ClientRestores;
 import io.jofka.node.tier.proto.SavedLog;
 import io.jofka.node.tier.proto.SavedProgress;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,9 +35,15 @@ import java.util.stream.Stream;
  * The offsets and settings that a restore gives to a group.
  *
  * @param changed those of the positions that are committed
+ * @param restarted partitions in which it has an offset now, but had none at the backup
  * @param configs the settings that it lacks
  */
-record GroupPlan(String name, List<Position> positions, List<Position> changed, Map<String, String> configs) {
+record GroupPlan(
+        String name,
+        List<Position> positions,
+        List<Position> changed,
+        List<TopicPartition> restarted,
+        Map<String, String> configs) {
     /** Changes nothing. Blocks, and throws a problem for whatever would stop the restore. */
     static List<GroupPlan> of(
             RestoreInput input, List<TopicPlan> topics, List<GroupResponse.Listed> ownGroups, List<String> notes) {
@@ -74,10 +81,40 @@ record GroupPlan(String name, List<Position> positions, List<Position> changed, 
             RestoreChecks.requireMetadataFits(
                     changed.stream().map(Position::saved).toList(),
                     input.configs().startNumber(StartKeys.OFFSET_METADATA));
+            List<TopicPartition> restarted = own.containsKey(name) && !request.restoresTopics()
+                    ? restarted(input, name, positions, notes)
+                    : List.of();
             groups.add(new GroupPlan(
-                    name, positions, changed, request.isCluster() ? Map.of() : configs(input, savedName, name, notes)));
+                    name,
+                    positions,
+                    changed,
+                    restarted,
+                    request.isCluster() ? Map.of() : configs(input, savedName, name, notes)));
         });
         return List.copyOf(groups);
+    }
+
+    /** A consumer commits only where it has read, so its later offsets in other partitions would skip what it is meant to repeat. */
+    private static List<TopicPartition> restarted(
+            RestoreInput input, String group, List<Position> saved, List<String> notes) {
+        Set<TopicPartition> later = new HashSet<>(committed(input.cluster(), group));
+        for (Position one : saved) {
+            later.remove(one.partition());
+            long start = new ExistingLog(input.cluster(), one.partition()).start();
+            if (OffsetGaps.used(input.ownImage(), one.partition(), one.offset(), start) > 0) {
+                notes.add("Group " + group + " continues at offset " + start + " of "
+                        + one.topic().name() + "-" + one.partition().partition()
+                        + ", because the earlier records have been deleted.");
+            }
+        }
+        List<TopicPartition> restarted = new ArrayList<>();
+        later.forEach(partition -> input.ownImage().topic(partition.topicId()).ifPresent(topic -> {
+            CallerAccess.current().require(AclOperation.READ, ResourceType.TOPIC, topic.name());
+            restarted.add(partition);
+            notes.add("Group " + group + " had no offset in " + topic.name() + "-" + partition.partition()
+                    + " at the backup, so it starts at the first record there.");
+        }));
+        return restarted;
     }
 
     private static Set<TopicPartition> committed(BackupContext cluster, String group) {
@@ -119,6 +156,13 @@ record GroupPlan(String name, List<Position> positions, List<Position> changed, 
                                         offset(input, one),
                                         OptionalInt.empty(),
                                         one.saved().getMetadata()))
+                                .toList());
+        input.cluster()
+                .commit(
+                        name,
+                        restarted.stream()
+                                .map(one -> new GroupRequest.NewOffset(
+                                        one, new ExistingLog(input.cluster(), one).start(), OptionalInt.empty(), ""))
                                 .toList());
         input.configure(TopicAdmin.Resource.GROUP, name, configs, false);
     }

@@ -6,6 +6,7 @@ import io.jofka.node.access.ResourceType;
 import io.jofka.node.controller.TopicAdmin;
 import io.jofka.node.groups.message.GroupResponse;
 import io.jofka.node.metadata.NamedConfigs;
+import io.jofka.node.metadata.OffsetGaps;
 import io.jofka.node.metadata.TierTables;
 import io.jofka.node.metadata.config.QueueConfigs;
 import io.jofka.node.queues.coordinator.QueueAdmin;
@@ -130,6 +131,7 @@ record QueuePlanner(
         } else if (existing.isEmpty()) {
             requireFreeName(name);
         }
+        all.stream().filter(_ -> request.kind() == RestoreRequest.Kind.QUEUE).forEach(one -> requireJobs(name, one));
         // only a store is trusted with the rights under which webhooks and schedules run, and a copy must call no
         // webhook
         boolean isTrusted = !input.isFolder() && !request.isCopy();
@@ -154,6 +156,25 @@ record QueuePlanner(
                 resumes,
                 schedules.untilMs(),
                 isTrusted ? List.of() : schedules.imports()));
+    }
+
+    /** Only the queue may have kept retention from its old jobs. */
+    private void requireJobs(String queue, Position position) {
+        long needed =
+                QueueBackups.firstNeeded(position.offset(), position.saved().getOpenList());
+        long start = new ExistingLog(input.cluster(), position.partition()).start();
+        String topic = position.topic().name();
+        if (OffsetGaps.used(input.ownImage(), position.partition(), needed, start) > 0) {
+            String loss = "Queue " + queue + " needs " + topic + "-"
+                    + position.partition().partition() + " from offset " + needed + ", but the records before offset "
+                    + start + " have been deleted.";
+            if (needed < position.log().getEndOffset() && !input.request().acceptsLoss()) {
+                throw BackupContext.rejection(loss
+                        + " The backup has those of its time: restore them with their queue under other names, with --topic "
+                        + topic + " --prefix TEXT. To do without them, add --accept-loss.");
+            }
+            notes.add(loss);
+        }
     }
 
     private void requireFreeName(String name) {

@@ -95,7 +95,7 @@ record RestorePlan(
                 keys,
                 readers,
                 new Findings(
-                        List.copyOf(notes),
+                        notes.stream().distinct().toList(),
                         damage.stream().distinct().sorted().toList(),
                         missing.stream().map(SourceBackup.BackupObject::key).collect(Collectors.toUnmodifiableSet())));
     }

@@ -77,7 +77,8 @@ final class RestoreRun {
                     Fault.OUTCOME_UNKNOWN,
                     why + " The restore is unfinished; repeat it to continue."
                             + (input.request().isCluster()
-                                    ? " " + String.join(" ", plan.findings().notes())
+                                    ? " When it has finished: "
+                                            + String.join(" ", plan.findings().notes())
                                     : ""));
         }
         return plan.report(notes, damage);
@@ -102,6 +103,9 @@ final class RestoreRun {
                         queues.stream().map(QueuePlan::completion),
                         topics.stream().map(TopicPlan::completion))
                 .toList());
+        if (input.request().isCluster()) {
+            commit(ClusterSettings.admission(input));
+        }
         MetadataRecord backupIsDue = RestoreInput.row(Backups.TABLE, Backups.FINISHED, Optional.empty());
         commit(List.of(
                 input.request().isCluster()

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * @param caller the principal that keeps its password, so that it can finish the restore
  */
 record RestoredAccess(AccessTables lost, AccessTables own, boolean enforced, String caller) {
-    /** Revoked passwords go before the settings grant rights, and the old ones return when all ACLs are in place. */
+    /** Revoked passwords go before the settings. */
     List<List<MetadataRecord>> stepsWithSettings(List<MetadataRecord> settings) {
         List<String> users = differingUsers().filter(this::isReplaced).toList();
         List<List<MetadataRecord>> units = new ArrayList<>();
@@ -28,10 +28,29 @@ record RestoredAccess(AccessTables lost, AccessTables own, boolean enforced, Str
                 .toList()));
         settings.forEach(record -> units.add(List.of(record)));
         addedAcls().filter(this::isDeleted).forEach(acl -> units.add(List.of(new MetadataRecord.RemoveAcl(acl))));
-        users.forEach(user -> units.add(lost.users().credentials(user).values().stream()
-                .<MetadataRecord>map(credential -> new MetadataRecord.UserCredential(user, credential))
-                .toList()));
         return units;
+    }
+
+    /**
+     * What lets clients in. It comes last, so that none reads a topic before its group has its offsets.
+     *
+     * @param pending false if an earlier attempt has removed the revoked passwords
+     */
+    List<List<MetadataRecord>> admission(boolean pending) {
+        return Stream.concat(
+                        lost.acls().find(AclFilter.ALL).stream()
+                                .filter(acl -> acl.permission() == Permission.ALLOW
+                                        && !own.acls().contains(acl))
+                                .map(acl -> List.<MetadataRecord>of(new MetadataRecord.Acl(acl))),
+                        differingUsers()
+                                .filter(user -> isReplaced(user)
+                                        && (pending || !own.users().names().contains(user)))
+                                .map(user -> lost.users().credentials(user).values().stream()
+                                        .<MetadataRecord>map(
+                                                credential -> new MetadataRecord.UserCredential(user, credential))
+                                        .toList()))
+                .filter(unit -> !unit.isEmpty())
+                .toList();
     }
 
     /** @param pending false if an earlier attempt has made the changes, so that all differences stay */

@@ -97,6 +97,15 @@ final class TopicPlanner {
             }
             if (topic.isTiered()
                     && !input.isFolder()
+                    && !input.backup().getCopiesTieredRecords()
+                    && !request.isForLaterRecords()) {
+                notes.add(
+                        "For the later records that tiering has uploaded, use --topic NAME --as OTHER --later-records --generation "
+                                + input.source().directory().generation() + " --at "
+                                + input.source().listed().time() + ".");
+            }
+            if (topic.isTiered()
+                    && !input.isFolder()
                     && topic.logs().stream().anyMatch(log -> log.getTiered().getObjectsCount() > 0)) {
                 notes.add(
                         "Tiered records are copied in the background. Keep the source until 'jofka tier adopt' says that it is not needed.");

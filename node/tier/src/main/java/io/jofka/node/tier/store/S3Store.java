@@ -22,6 +22,7 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
@@ -53,6 +54,7 @@ public final class S3Store implements BlockingStore {
 
     private final Bucket bucket;
     private final Duration idleTimeout;
+    private final UnaryOperator<String> settingNames;
     private final int page;
     private final S3Client client;
 
@@ -60,11 +62,13 @@ public final class S3Store implements BlockingStore {
     private final AtomicReference<List<Bucket.Keys>> usedKeys = new AtomicReference<>(List.of());
 
     /** @param idleTimeout how long a connection may make no progress */
-    public S3Store(Bucket bucket, Duration idleTimeout) {
-        this(bucket, idleTimeout, PAGE);
+    /** @param settingNames turns the settings of tiering in an advice into those of this store */
+    public S3Store(Bucket bucket, Duration idleTimeout, UnaryOperator<String> settingNames) {
+        this(bucket, idleTimeout, settingNames, PAGE);
     }
 
-    S3Store(Bucket bucket, Duration idleTimeout, int page) {
+    S3Store(Bucket bucket, Duration idleTimeout, UnaryOperator<String> settingNames, int page) {
+        this.settingNames = settingNames;
         this.page = page;
         this.bucket = bucket;
         this.idleTimeout = idleTimeout;
@@ -271,8 +275,9 @@ public final class S3Store implements BlockingStore {
                     || root instanceof SocketTimeoutException
                     || root instanceof UnknownHostException
                     || root instanceof SSLException;
-            throw new IOException("A request to " + bucket + " failed: " + reason
-                    + (unreachable ? ". Check that the store is running, and jofka.tier.endpoint" : ""));
+            throw new IOException("A request to " + bucket + " failed: "
+                    + settingNames.apply(reason
+                            + (unreachable ? ". Check that the store is running, and jofka.tier.endpoint" : "")));
         }
     }
 

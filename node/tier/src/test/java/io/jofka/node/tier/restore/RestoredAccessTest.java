@@ -17,6 +17,7 @@ import io.jofka.node.access.ScramMechanism;
 import io.jofka.node.access.UserTable;
 import io.jofka.node.metadata.MetadataRecord;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class RestoredAccessTest {
@@ -43,14 +44,23 @@ class RestoredAccessTest {
     void aRevokedPasswordNeverHasRestoredRightsAndOnlyAddedDenialsStay() {
         var access = new RestoredAccess(lost, with(own, acl("*", Permission.DENY)), true, "User:admin");
         assertThat(
-                access.stepsWithSettings(List.of(new MetadataRecord.Acl(ANN))).stream()
+                Stream.concat(access.stepsWithSettings(List.of()).stream(), access.admission(true).stream())
                         .flatMap(List::stream)
                         .toList(),
                 contains(
                         new MetadataRecord.RemoveUserCredential("ann", MECHANISM),
-                        new MetadataRecord.Acl(ANN),
                         new MetadataRecord.RemoveAcl(BOB),
+                        new MetadataRecord.Acl(ANN),
                         new MetadataRecord.UserCredential("ann", VALID)));
+    }
+
+    @Test
+    void aRepeatedRestoreAdmitsTheUsersThatTheFirstAttemptHasRemoved() {
+        assertThat(
+                new RestoredAccess(lost, AccessTables.EMPTY, true, "User:admin").admission(false),
+                is(List.of(
+                        List.of(new MetadataRecord.Acl(ANN)),
+                        List.of(new MetadataRecord.UserCredential("ann", VALID)))));
     }
 
     @Test

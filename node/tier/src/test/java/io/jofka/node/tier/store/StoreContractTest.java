@@ -32,6 +32,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -79,6 +80,7 @@ final class StoreContractTest {
                         TestBuckets.DIRECT,
                         TestBuckets.DEFAULT_STORAGE),
                 Duration.ofMinutes(1),
+                UnaryOperator.identity(),
                 PAGE);
     }
 

@@ -37,6 +37,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.UnaryOperator;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
@@ -46,7 +47,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** Stores that hang or answer nonsense. */
 final class StoreFaultsTest {
     private static S3Store s3(int port, Duration silence) {
-        return new S3Store(TestBuckets.at("http://127.0.0.1:" + port, TestBuckets.DIRECT), silence);
+        return new S3Store(
+                TestBuckets.at("http://127.0.0.1:" + port, TestBuckets.DIRECT), silence, UnaryOperator.identity());
     }
 
     private static String failureOfRead(int status, String body, int missingBytes) throws IOException {
@@ -113,7 +115,9 @@ final class StoreFaultsTest {
     private static String readOverTls(String address, Optional<TrustManager> trust) {
         Bucket bucket = TestBuckets.at("https://" + address, new Bucket.Connection(true, Optional.empty(), trust));
         try {
-            return new String(new S3Store(bucket, Duration.ofMinutes(1)).get("a", 0, 1), StandardCharsets.UTF_8);
+            return new String(
+                    new S3Store(bucket, Duration.ofMinutes(1), UnaryOperator.identity()).get("a", 0, 1),
+                    StandardCharsets.UTF_8);
         } catch (IOException e) {
             return e.toString();
         }
