@@ -61,8 +61,10 @@ public final class S3Store implements BlockingStore {
     /** The current keys and those before them, which a running request may still use. */
     private final AtomicReference<List<Bucket.Keys>> usedKeys = new AtomicReference<>(List.of());
 
-    /** @param idleTimeout how long a connection may make no progress */
-    /** @param settingNames turns the settings of tiering in an advice into those of this store */
+    /**
+     * @param idleTimeout how long a connection may make no progress
+     * @param settingNames turns the settings of tiering in an advice into those of this store
+     */
     public S3Store(Bucket bucket, Duration idleTimeout, UnaryOperator<String> settingNames) {
         this(bucket, idleTimeout, settingNames, PAGE);
     }
