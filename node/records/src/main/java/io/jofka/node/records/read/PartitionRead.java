@@ -11,13 +11,13 @@ import io.jofka.node.common.TopicPartition;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.rest.Parameters;
 import io.jofka.node.rest.Problem;
-import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.data.exchange.AdmissionLimit;
 import io.jofka.node.rest.data.exchange.DataContext;
 import io.jofka.node.rest.data.exchange.MediaTypes;
 import io.jofka.node.rest.data.json.JsonOut;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Serves {@code GET /topics/{t}/partitions/{p}/records}: a page of one partition, from an offset or a time.
@@ -58,15 +58,18 @@ record PartitionRead(
 
     private void read(
             String topic, TopicPartition partition, Parameters params, ReadOptions options, JsonPageResponse answer) {
-        long start = new StartOffsetFinder(context, log, partition, options.isolation())
-                .find(OffsetSpec.of(params, context.clock().wallMs()), offsets);
-        Position position = new Position(topic, partition, start);
-        PageReader.Page page = pages.read(List.of(position), options, answer);
-        Rejected rejected = position.rejected();
-        if (rejected != null && page.records() == 0) {
-            throw new ProblemException(problem(rejected));
-        }
-        write(answer.members(), position);
+        OffsetSpec spec = OffsetSpec.of(params, context.clock().wallMs());
+        long found = new StartOffsetFinder(context, log, partition, options.isolation()).find(spec, offsets);
+        StartOffsetFinder.readFrom(spec, found, start -> {
+            Position position = new Position(topic, partition, start);
+            PageReader.Page page = pages.read(List.of(position), options, answer);
+            Optional<Rejected> rejected =
+                    Optional.ofNullable(position.rejected()).filter(_ -> page.records() == 0);
+            if (rejected.isEmpty()) {
+                write(answer.members(), position);
+            }
+            return rejected;
+        });
     }
 
     private static void write(JsonOut out, Position position) {

@@ -1,6 +1,7 @@
 package io.jofka.node.records.read;
 
 import io.jofka.api.batch.LogRecord;
+import io.jofka.api.fault.Fault;
 import io.jofka.node.broker.FetchService;
 import io.jofka.node.broker.FetchService.FetchOutcome;
 import io.jofka.node.broker.FetchService.FetchPosition;
@@ -14,6 +15,8 @@ import io.jofka.node.rest.data.exchange.AdmissionLimit;
 import io.jofka.node.rest.data.exchange.DataContext;
 import io.jofka.node.storage.LogSlice;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.LongFunction;
 
 /**
  * Finds the offset at which a read of one partition starts. The last K records are counted, since transaction markers,
@@ -61,6 +64,27 @@ public final class StartOffsetFinder {
         return Math.max(first, start - missing);
     }
 
+    /**
+     * Reads from the offset that was found for a request. If retention has deleted that meanwhile, it reads from the start of the log, unless
+     * the client has named the offset. Throws a problem for any other rejection.
+     */
+    static void readFrom(OffsetSpec spec, long found, LongFunction<Optional<FetchOutcome.Rejected>> read) {
+        long start = found;
+        for (Optional<FetchOutcome.Rejected> rejected = read.apply(start);
+                rejected.isPresent();
+                rejected = read.apply(start)) {
+            if (spec instanceof OffsetSpec.At || !isDeleted(start, rejected.get())) {
+                throw new ProblemException(PartitionRead.problem(rejected.get()));
+            }
+            start = rejected.get().offsets().logStartOffset();
+        }
+    }
+
+    private static boolean isDeleted(long offset, FetchOutcome.Rejected rejected) {
+        return rejected.fault() == Fault.OFFSET_OUT_OF_RANGE
+                && offset < rejected.offsets().logStartOffset();
+    }
+
     /** The number of visible records between two offsets, or any number above the limit. */
     private long count(long from, long to, long limit) {
         Position position = new Position("", partition, from);
@@ -95,6 +119,8 @@ public final class StartOffsetFinder {
                 List.of(new FetchPosition(partition, offset, FETCH_BYTES)), 0, FETCH_BYTES, 0, isolation);
         return switch (log.fetchLoaded(request).getFirst()) {
             case FetchOutcome.Data data -> data;
+            case FetchOutcome.Rejected rejected
+            when isDeleted(offset, rejected) -> fetch(rejected.offsets().logStartOffset());
             case FetchOutcome.Rejected rejected -> throw new ProblemException(PartitionRead.problem(rejected));
             case FetchOutcome.Diverged diverged ->
                 throw new IllegalStateException("no leader epoch was sent, yet " + diverged);

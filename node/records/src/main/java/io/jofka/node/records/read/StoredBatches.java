@@ -17,7 +17,6 @@ import io.jofka.node.broker.PartitionOffsets;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.rest.CallerAccess;
 import io.jofka.node.rest.Parameters;
-import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.data.exchange.AdmissionLimit;
 import io.jofka.node.rest.data.exchange.DataContext;
 import io.jofka.node.rest.data.exchange.MediaTypes;
@@ -26,6 +25,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Serves {@code GET .../partitions/{p}/batches}: complete record batches as stored. The first batch may start before
@@ -49,27 +49,39 @@ record StoredBatches(DataContext context, FetchService log, OffsetService offset
         AdmissionLimit limit = context.admission().reads(waitMs);
         limit.acquire(1);
         try {
-            long start = new StartOffsetFinder(context, log, partition, isolation)
-                    .find(OffsetSpec.of(params, context.clock().wallMs()), offsets);
-            FetchPosition position = new FetchPosition(partition, start, maxBytes);
-            FetchRequest requested =
-                    new FetchRequest(List.of(position), waitMs > 0 ? 1 : 0, maxBytes, waitMs, isolation);
-            switch (log.fetchLoaded(requested).getFirst()) {
-                case FetchOutcome.Data data -> {
-                    try (LogSlice slice = data.slice()) {
-                        CallerAccess.current().requireValid();
-                        send(response, slice, data.offsets());
-                        context.metrics().read(0, slice.sizeBytes());
-                        CallerAccess.current().recordUsage(QuotaKey.CONSUMER_BYTE_RATE, slice.sizeBytes());
-                    }
-                }
-                case FetchOutcome.Rejected rejected -> throw new ProblemException(PartitionRead.problem(rejected));
-                case FetchOutcome.Diverged diverged ->
-                    throw new IllegalStateException("no leader epoch was sent, yet " + diverged);
-            }
+            OffsetSpec spec = OffsetSpec.of(params, context.clock().wallMs());
+            long found = new StartOffsetFinder(context, log, partition, isolation).find(spec, offsets);
+            StartOffsetFinder.readFrom(
+                    spec,
+                    found,
+                    start -> fetchAndSend(
+                            new FetchRequest(
+                                    List.of(new FetchPosition(partition, start, maxBytes)),
+                                    waitMs > 0 ? 1 : 0,
+                                    maxBytes,
+                                    waitMs,
+                                    isolation),
+                            response));
         } finally {
             limit.release(1);
         }
+    }
+
+    private Optional<FetchOutcome.Rejected> fetchAndSend(FetchRequest requested, ServerResponse response) {
+        return switch (log.fetchLoaded(requested).getFirst()) {
+            case FetchOutcome.Data data -> {
+                try (LogSlice slice = data.slice()) {
+                    CallerAccess.current().requireValid();
+                    send(response, slice, data.offsets());
+                    context.metrics().read(0, slice.sizeBytes());
+                    CallerAccess.current().recordUsage(QuotaKey.CONSUMER_BYTE_RATE, slice.sizeBytes());
+                }
+                yield Optional.empty();
+            }
+            case FetchOutcome.Rejected rejected -> Optional.of(rejected);
+            case FetchOutcome.Diverged diverged ->
+                throw new IllegalStateException("no leader epoch was sent, yet " + diverged);
+        };
     }
 
     private static void send(ServerResponse response, LogSlice slice, PartitionOffsets now) {
