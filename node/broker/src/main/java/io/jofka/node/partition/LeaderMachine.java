@@ -471,6 +471,7 @@ public final class LeaderMachine<T> {
         if (offset > logStart) {
             Invariant.check(offset <= highWatermark, "start %s above high watermark %s", offset, highWatermark);
             logStart = offset;
+            lastStable = Math.max(lastStable, offset);
             effects.add(new LeaderEffect.OffsetsChanged<>());
         }
     }

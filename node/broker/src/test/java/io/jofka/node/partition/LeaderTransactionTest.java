@@ -263,6 +263,7 @@ class LeaderTransactionTest {
         begin("a", 1, 0, 1);
         leader.append("plain", Headers.plain(4), Ack.ALL);
         leader.step(new LeaderEvent.StartMoved<>(3));
+        assertThat(leader.machine.lastStableOffset(), is(3L));
         leader.append("more", Headers.plain(1), Ack.ALL);
         assertThat(leader.machine.lastStableOffset(), is(3L));
     }
