@@ -195,7 +195,7 @@ class TypedCommandsIT {
     }
 
     @Test
-    void deadLettersAreDecodedAndSavedWithTheSubjectOfTheirOrigin() throws IOException {
+    void deadLettersAreDecodedAndSavedWithTheSubjectOfTheirOrigin() {
         typed("alike", 1);
         int id = typed("origin", 1);
         node.api().createTopic("dead", 1, Map.of());
@@ -203,7 +203,12 @@ class TypedCommandsIT {
                 .ok();
         assertThat(cli.run("consume dead -e").ok(), is(orders(0, 1)));
         cli.run("backup DIR/dead --topic dead").ok();
-        assertThat(Files.readString(cli.folder().resolve("dead/schemas.json")), containsString("origin-value"));
+        try (TestNode other = TestNode.start(NodeOptions.fresh("dead-letters"))) {
+            EmbeddedCli restored = new EmbeddedCli(other.rest(), cli.folder());
+            restored.run("restore DIR/dead").ok();
+            assertThat(restored.run("schema list").ok(), containsString("origin-value"));
+            assertThat(restored.run("consume dead -e").ok(), is(orders(0, 1)));
+        }
     }
 
     @Test

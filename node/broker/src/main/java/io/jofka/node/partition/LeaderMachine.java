@@ -56,12 +56,6 @@ public final class LeaderMachine<T> {
     /** @param producers the state as of {@code start.end()}; owned by the machine from now on */
     public LeaderMachine(
             int self, LeaderStart start, LeaderRules rules, ProducerState producers, CommittedReplicas replicas) {
-        Invariant.check(
-                start.logStart() <= start.end()
-                        && start.flushed() <= start.end()
-                        && start.highWatermark() <= start.end(),
-                "inconsistent initial state of a leader: %s",
-                start);
         this.epoch = start.epoch();
         this.isCopy = CopyEpochs.isCopy(epoch);
         this.replicas = new InSyncReplicas(self, replicas, start.undecidedIsr());

@@ -1,5 +1,6 @@
 package io.jofka.node.partition;
 
+import io.jofka.node.common.Invariant;
 import java.util.List;
 import java.util.Set;
 
@@ -17,4 +18,14 @@ public record LeaderStart(
         long flushed,
         long highWatermark,
         Set<Integer> undecidedIsr,
-        List<EndedTransaction> ended) {}
+        List<EndedTransaction> ended) {
+    public LeaderStart {
+        Invariant.check(
+                logStart <= end && flushed <= end && highWatermark <= end,
+                "inconsistent initial state of a leader: start %s, flushed %s, high watermark %s, end %s",
+                logStart,
+                flushed,
+                highWatermark,
+                end);
+    }
+}
