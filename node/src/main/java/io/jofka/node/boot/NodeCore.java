@@ -460,7 +460,8 @@ final class NodeCore implements AutoCloseable {
         health.markClosing();
         int self = settings.integer("server.node-id");
         live.events().publish("node.stopping", "Node " + self + " is stopping", Map.of("node", self));
-        if (handOver && !alone && registered) {
+        // the only node of a cluster keeps its partitions, which its last backup reads
+        if (handOver && registered && platform.nodeIds().size() > 1) {
             stop.step("leadership", () -> Handover.run(self, metadata, broker, settings));
         }
         stop.step("demo loads", demo::close);
