@@ -171,7 +171,12 @@ final class PageReader {
     private long scan(Position position, FetchOutcome.Data data, String group, BatchScanner scanner) {
         position.offsets(data.offsets());
         LogSlice slice = data.slice();
-        if (slice.isEmpty() || scanner.isFull()) {
+        if (slice.isEmpty()) {
+            // the leader passes deleted offsets that never had records
+            position.moveTo(Math.max(
+                    position.next(), Math.min(slice.nextOffset(), data.offsets().logStartOffset())));
+            return 0;
+        } else if (scanner.isFull()) {
             return 0;
         }
         int size = slice.sizeBytes();
