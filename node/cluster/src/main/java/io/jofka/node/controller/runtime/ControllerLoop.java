@@ -120,6 +120,10 @@ final class ControllerLoop implements MetadataLog.Listener {
         return leader;
     }
 
+    List<Integer> voters() {
+        return log.voters();
+    }
+
     int term() {
         return term;
     }

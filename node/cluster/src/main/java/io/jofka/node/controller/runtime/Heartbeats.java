@@ -1,6 +1,5 @@
 package io.jofka.node.controller.runtime;
 
-import com.google.protobuf.InvalidProtocolBufferException;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.common.Clock;
 import io.jofka.node.common.Network;
@@ -27,6 +26,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -170,18 +170,22 @@ final class Heartbeats {
             received(self, incarnation, applied, ready.getAsBoolean());
             return;
         }
-        byte[] message = HeartbeatRequest.newBuilder()
-                .setNode(self)
+        HeartbeatRequest.Builder message = HeartbeatRequest.newBuilder()
                 .setIncarnationHigh(incarnation.getMostSignificantBits())
                 .setIncarnationLow(incarnation.getLeastSignificantBits())
                 .setAppliedIndex(applied)
-                .setReady(ready.getAsBoolean())
-                .build()
-                .toByteArray();
+                .setReady(ready.getAsBoolean());
         long sentNanos = clock.nanos();
-        var _ = net.call(leader, Network.Call.HEARTBEAT, message, config.sessionMs())
-                .thenAccept(bytes -> onResponse(bytes, sentNanos))
-                .exceptionally(_ -> null);
+        var _ = call(leader, message, config.sessionMs()).thenAccept(response -> onResponse(response, sentNanos));
+    }
+
+    private CompletableFuture<HeartbeatResponse> call(int node, HeartbeatRequest.Builder request, int timeoutMs) {
+        return net.call(
+                        node,
+                        Network.Call.HEARTBEAT,
+                        request.setNode(self).build().toByteArray(),
+                        timeoutMs)
+                .thenApply(bytes -> PeerRequests.parse(HeartbeatResponse.parser(), bytes, "invalid response"));
     }
 
     /**
@@ -191,39 +195,41 @@ final class Heartbeats {
     CompletableFuture<Long> committedIndex() {
         int leader = loop.leader();
         if (leader == self) {
-            return loop.appliedIndex();
-        }
-        if (leader < 0) {
+            return confirmLeadership().thenCompose(_ -> loop.appliedIndex());
+        } else if (leader < 0) {
             return CompletableFuture.failedFuture(new IllegalStateException("no active controller"));
         }
-        return net.call(leader, Network.Call.HEARTBEAT, probeRequest(), config.sessionMs())
-                .thenApply(Heartbeats::controllerIndex);
+        return probe(leader, config.sessionMs())
+                .thenCompose(response -> response.getController()
+                        ? CompletableFuture.completedFuture(response.getIndex())
+                        : CompletableFuture.failedFuture(new IllegalStateException("the controller has changed")));
     }
 
-    private static long controllerIndex(byte[] bytes) {
-        try {
-            HeartbeatResponse response = HeartbeatResponse.parseFrom(bytes);
-            if (response.getController()) {
-                return response.getIndex();
-            }
-        } catch (InvalidProtocolBufferException e) {
-            throw new IllegalStateException("invalid response to a heartbeat", e);
-        }
-        throw new IllegalStateException("the active controller has changed");
+    /** Raft's ReadIndex: a controller that was frozen may have been replaced, unless a majority knows no later term. */
+    private CompletableFuture<?> confirmLeadership() {
+        int term = loop.term();
+        List<Integer> voters = loop.voters();
+        AtomicInteger missing = new AtomicInteger(voters.size() / 2 + 1);
+        CompletableFuture<Boolean> confirmed = new CompletableFuture<>();
+        CompletableFuture<?>[] answers = voters.stream()
+                .map(node -> node == self
+                        ? CompletableFuture.completedFuture(term)
+                        : probe(node, config.sessionMs()).thenApply(HeartbeatResponse::getTerm))
+                .map(answer -> answer.thenApply(
+                        known -> known <= term && missing.decrementAndGet() == 0 && confirmed.complete(true)))
+                .toArray(CompletableFuture[]::new);
+        var _ = CompletableFuture.allOf(answers)
+                .handle((_, _) -> confirmed.completeExceptionally(new IllegalStateException("no majority")));
+        return confirmed;
     }
 
-    private void onResponse(byte[] bytes, long sentNanos) {
-        try {
-            HeartbeatResponse response = HeartbeatResponse.parseFrom(bytes);
-            if (response.getController()) {
-                if (sentNanos - contactNanos.get() > TimeUnit.MILLISECONDS.toNanos(config.sessionMs())) {
-                    // this node may have been fenced in the meantime: it must first apply what was decided then
-                    neededIndex = response.getIndex();
-                }
-                recordContact(sentNanos);
+    private void onResponse(HeartbeatResponse response, long sentNanos) {
+        if (response.getController()) {
+            if (sentNanos - contactNanos.get() > TimeUnit.MILLISECONDS.toNanos(config.sessionMs())) {
+                // this node may have been fenced in the meantime: it must first apply what was decided then
+                neededIndex = response.getIndex();
             }
-        } catch (InvalidProtocolBufferException e) {
-            LOGGER.log(System.Logger.Level.WARNING, "invalid response to a heartbeat", e);
+            recordContact(sentNanos);
         }
     }
 
@@ -285,12 +291,9 @@ final class Heartbeats {
         return CompletableFuture.completedFuture(response(true, images.current().index()));
     }
 
-    private static byte[] response(boolean controller, long index) {
-        return HeartbeatResponse.newBuilder()
-                .setController(controller)
-                .setIndex(index)
-                .build()
-                .toByteArray();
+    private byte[] response(boolean controller, long index) {
+        HeartbeatResponse.Builder response = HeartbeatResponse.newBuilder().setController(controller);
+        return response.setIndex(index).setTerm(loop.term()).build().toByteArray();
     }
 
     /**
@@ -338,16 +341,11 @@ final class Heartbeats {
 
     private void probe(ClusterImage image, int node) {
         UUID registered = image.node(node).map(NodeImage::incarnation).orElse(incarnation);
-        var _ = net.call(node, Network.Call.HEARTBEAT, probeRequest(), PROBE_MS)
-                .whenComplete((_, failure) -> onProbeResult(node, registered, failure));
+        var _ = probe(node, PROBE_MS).whenComplete((_, failure) -> onProbeResult(node, registered, failure));
     }
 
-    private byte[] probeRequest() {
-        return HeartbeatRequest.newBuilder()
-                .setNode(self)
-                .setProbe(true)
-                .build()
-                .toByteArray();
+    private CompletableFuture<HeartbeatResponse> probe(int node, int timeoutMs) {
+        return call(node, HeartbeatRequest.newBuilder().setProbe(true), timeoutMs);
     }
 
     private synchronized void onProbeResult(int node, UUID registered, @Nullable Throwable failure) {

@@ -359,6 +359,22 @@ class ControllerLoopTest {
         assertFenced();
     }
 
+    @Test
+    void aControllerTellsItselfWhatIsCommittedOnlyIfAMajorityKnowsNoLaterTerm() throws Exception {
+        lead(1);
+        TalkingController net = new TalkingController();
+        Heartbeats heartbeats = watching(net);
+        net.term = 1;
+        assertThat(
+                heartbeats.committedIndex().get(60, TimeUnit.SECONDS),
+                is(images.current().index()));
+        net.term = 2;
+        assertThat(heartbeats.committedIndex().isCompletedExceptionally(), is(true));
+        net.term = 1;
+        net.gone = true;
+        assertThat(heartbeats.committedIndex().isCompletedExceptionally(), is(true));
+    }
+
     private Heartbeats watching(TalkingController net) throws Exception {
         NodeImage node = new NodeImage(2, OTHER_LIFE, true, false, false, "", Map.of(), List.of());
         CompletableFuture<ControllerReply<Outcome<OptionalInt>>> registered =
@@ -387,6 +403,7 @@ class ControllerLoopTest {
     /** Takes every heartbeat; its clock is the test's. */
     private static final class TalkingController implements Network, Clock {
         long index;
+        int term;
         boolean gone;
         int probes;
         private long nanos;
@@ -429,6 +446,7 @@ class ControllerLoopTest {
             return CompletableFuture.completedFuture(HeartbeatResponse.newBuilder()
                     .setController(true)
                     .setIndex(index)
+                    .setTerm(term)
                     .build()
                     .toByteArray());
         }

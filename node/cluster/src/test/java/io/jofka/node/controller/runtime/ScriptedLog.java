@@ -96,6 +96,11 @@ final class ScriptedLog implements MetadataLog {
     }
 
     @Override
+    public List<Integer> voters() {
+        return List.of(1, 2, 3);
+    }
+
+    @Override
     public QuorumView status() {
         return new QuorumView(1, 1, 1, history.size(), history.size(), List.of(), List.of(), Optional.empty());
     }
